@@ -112,7 +112,7 @@ final class CacheBench {
     private void burnInMix(CacheStage stage) throws IOException, InterruptedException {
         BurnIn.run(options.burnIn(), time -> {
             var load = new CacheClients(stage, zipf).mixing(BURN_IN_CLIENTS, WRITE_PERCENT);
-            var outcome = new RequestLoop(stage.cluster().pids(), Duration.ZERO, time).run(load);
+            var outcome = new ClosedLoop(stage.cluster().pids(), Duration.ZERO, time).run(load);
             out.printf(
                     "  ... burning in the mix, %.3f CPU s per 1000, %.0f requests/s%n",
                     outcome.cpuSecondsPer1000(), outcome.perSecond());
@@ -127,7 +127,7 @@ final class CacheBench {
             var turns = turns(1);
             for (var ask : turns) {
                 var load = load(stage, ask, BURN_IN_CLIENTS);
-                cost += new RequestLoop(stage.cluster().pids(), Duration.ZERO, time.dividedBy(turns.size()))
+                cost += new ClosedLoop(stage.cluster().pids(), Duration.ZERO, time.dividedBy(turns.size()))
                         .run(load)
                         .cpuSecondsPer1000();
             }
@@ -143,7 +143,7 @@ final class CacheBench {
         return round % 2 == 1 ? turns : turns.reversed();
     }
 
-    private List<RequestLoop.Client> load(CacheStage stage, Ask ask, int clients) {
+    private List<ClosedLoop.Client> load(CacheStage stage, Ask ask, int clients) {
         var source = new CacheClients(stage, zipf);
         return ask.name().equals(HITS)
                 ? source.reading(clients, 0)
@@ -164,7 +164,7 @@ final class CacheBench {
             }
             var load = load(stage, turn, clients);
             var before = stage.gets(0);
-            var outcome = new RequestLoop(asked, options.warmup(), options.measure()).run(load);
+            var outcome = new ClosedLoop(asked, options.warmup(), options.measure()).run(load);
             double local = isHits ? stage.gets(0).since(before).localShare() : Double.NaN;
             note(new CacheRow(turn.name(), round, clients, outcome, local, isHits ? 0.99 : 0));
         }
@@ -173,7 +173,7 @@ final class CacheBench {
     private void mix(CacheStage stage, int round, int clients) throws IOException, InterruptedException {
         var before = stage.gets();
         var load = new CacheClients(stage, zipf).mixing(clients, WRITE_PERCENT);
-        var outcome = new RequestLoop(stage.cluster().pids(), options.warmup(), options.measure()).run(load);
+        var outcome = new ClosedLoop(stage.cluster().pids(), options.warmup(), options.measure()).run(load);
         double local = stage.gets().since(before).localShare();
         note(new CacheRow(MIX, round, clients, outcome, local, 0));
     }
@@ -193,13 +193,13 @@ final class CacheBench {
                         HITS,
                         ask.name(),
                         clients,
-                        ratio(ask.name(), clients, RequestLoop.Outcome::perSecond),
-                        ratio(ask.name(), clients, RequestLoop.Outcome::cpuSecondsPer1000));
+                        ratio(ask.name(), clients, ClosedLoop.Outcome::perSecond),
+                        ratio(ask.name(), clients, ClosedLoop.Outcome::cpuSecondsPer1000));
             }
         }
     }
 
-    private double ratio(String other, int clients, ToDoubleFunction<RequestLoop.Outcome> figure) {
+    private double ratio(String other, int clients, ToDoubleFunction<ClosedLoop.Outcome> figure) {
         double[] ratios = rows.stream()
                 .filter(row -> row.name().equals(HITS) && row.clients() == clients && row.isValid())
                 .flatMapToDouble(hits -> rows.stream()

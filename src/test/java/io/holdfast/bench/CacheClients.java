@@ -9,15 +9,15 @@ import java.util.function.IntFunction;
 record CacheClients(CacheStage stage, Zipf keys) {
 
     /** Sends the same request again and again, and expects this status. */
-    record Asking(HttpConnection connection, HttpRequest request, int status) implements RequestLoop.Client {
+    record Asking(HttpConnection connection, HttpRequest request, int status) implements ClosedLoop.Client {
 
         @Override
-        public RequestLoop.Deed once() throws IOException {
+        public ClosedLoop.Deed once() throws IOException {
             var response = connection.exchange(request);
             if (response.status != status) {
                 throw new IOException(request + ": " + response);
             }
-            return RequestLoop.Deed.READ;
+            return ClosedLoop.Deed.READ;
         }
 
         @Override
@@ -30,7 +30,7 @@ record CacheClients(CacheStage stage, Zipf keys) {
      * Reads and writes entries at random. The operations are drawn in advance, because drawing them during the
      * measurement would cost CPU time that {@link Asking} clients do not spend.
      */
-    private static final class Mixing implements RequestLoop.Client {
+    private static final class Mixing implements ClosedLoop.Client {
 
         /** How many operations are drawn before they repeat. */
         private static final int DRAWN = 8_192;
@@ -53,16 +53,16 @@ record CacheClients(CacheStage stage, Zipf keys) {
         }
 
         @Override
-        public RequestLoop.Deed once() throws IOException {
+        public ClosedLoop.Deed once() throws IOException {
             int key = keys[next];
             boolean isWrite = writes[next];
             next = (next + 1) % DRAWN;
             if (isWrite) {
                 CacheStage.expectWritten(connection.exchange(stage.write(key)));
-                return RequestLoop.Deed.WRITE;
+                return ClosedLoop.Deed.WRITE;
             }
             CacheStage.expectValue(connection.exchange(stage.read(node, key)));
-            return RequestLoop.Deed.READ;
+            return ClosedLoop.Deed.READ;
         }
 
         @Override
@@ -72,26 +72,26 @@ record CacheClients(CacheStage stage, Zipf keys) {
     }
 
     /** Clients that all send the request to one node. */
-    List<RequestLoop.Client> asking(int count, int node, HttpRequest request, int status) {
+    List<ClosedLoop.Client> asking(int count, int node, HttpRequest request, int status) {
         request.bytesFor(stage.cluster().endpoints().get(node), ""); // built here, since clients share it
         return clients(count, number -> new Asking(stage.connect(node), request, status));
     }
 
     /** Clients that all read at one node. */
-    List<RequestLoop.Client> reading(int count, int node) {
+    List<ClosedLoop.Client> reading(int count, int node) {
         return clients(count, number -> new Mixing(stage, node, keys.seeded(number), 0));
     }
 
     /** Clients that read and write, spread over the nodes. */
-    List<RequestLoop.Client> mixing(int count, int writePercent) {
+    List<ClosedLoop.Client> mixing(int count, int writePercent) {
         return clients(count, number -> {
             int node = number % stage.nodes();
             return new Mixing(stage, node, keys.seeded(number), writePercent);
         });
     }
 
-    private static List<RequestLoop.Client> clients(int count, IntFunction<RequestLoop.Client> client) {
-        var clients = new ArrayList<RequestLoop.Client>();
+    private static List<ClosedLoop.Client> clients(int count, IntFunction<ClosedLoop.Client> client) {
+        var clients = new ArrayList<ClosedLoop.Client>();
         for (int number = 0; number < count; number++) {
             clients.add(client.apply(number));
         }

@@ -1,6 +1,6 @@
 package io.holdfast.bench;
 
-import io.holdfast.bench.RequestLoop.Deed;
+import io.holdfast.bench.ClosedLoop.Deed;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Map;
  * @param local the share of reads that a node answered from its memory; NaN if no entries were read
  * @param localMin the least share with which the measurement is valid
  */
-record CacheRow(String name, int round, int clients, RequestLoop.Outcome outcome, double local, double localMin) {
+record CacheRow(String name, int round, int clients, ClosedLoop.Outcome outcome, double local, double localMin) {
 
     static String head() {
         return String.format(
@@ -43,14 +43,14 @@ record CacheRow(String name, int round, int clients, RequestLoop.Outcome outcome
                 outcome.perSecond(),
                 millis(Deed.READ, 50),
                 millis(Deed.READ, 99),
-                known("%.2f", millis(Deed.WRITE, 50)),
-                known("%.2f", millis(Deed.WRITE, 99)),
+                ResultTable.known("%.2f", millis(Deed.WRITE, 50)),
+                ResultTable.known("%.2f", millis(Deed.WRITE, 99)),
                 outcome.cpuSecondsPer1000(),
-                known("%.1f%%", local * 100),
-                outcome.errors(),
+                ResultTable.known("%.1f%%", local * 100),
+                outcome.trouble().errors(),
                 outcome.others() * 100,
                 isValid() ? "" : "  INVALID",
-                outcome.firstError().isEmpty() ? "" : "  " + outcome.firstError());
+                outcome.trouble().firstError().isEmpty() ? "" : "  " + outcome.trouble().firstError());
     }
 
     Map<String, Object> json() {
@@ -66,18 +66,14 @@ record CacheRow(String name, int round, int clients, RequestLoop.Outcome outcome
         content.put("writeP99Millis", millis(Deed.WRITE, 99));
         content.put("serverCpuSecondsPer1000", outcome.cpuSecondsPer1000());
         content.put("localShare", local);
-        content.put("errors", outcome.errors());
-        content.put("firstError", outcome.firstError());
+        content.put("errors", outcome.trouble().errors());
+        content.put("firstError", outcome.trouble().firstError());
         content.put("othersShareOfMachine", outcome.others());
         return content;
     }
 
     private double millis(Deed deed, double percent) {
-        var seen = outcome.latencies().get(deed);
-        return seen == null || seen.total() == 0 ? Double.NaN : seen.percentileNanos(percent) / 1e6;
-    }
-
-    private static String known(String format, double value) {
-        return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, format, value);
+        var seen = outcome.of(deed);
+        return seen.total() == 0 ? Double.NaN : seen.percentileNanos(percent) / 1e6;
     }
 }

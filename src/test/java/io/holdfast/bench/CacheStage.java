@@ -173,27 +173,12 @@ final class CacheStage {
      * failed.
      */
     void inParallel(int workers, Work work) throws IOException, InterruptedException {
-        var failures = new ArrayList<IOException>();
-        var threads = new ArrayList<Thread>();
-        for (int number = 0; number < workers; number++) {
-            int worker = number;
-            threads.add(Thread.ofPlatform().daemon().start(() -> {
-                int node = worker % nodes();
-                try (var connection = connect(node)) {
-                    work.by(connection, node, worker);
-                } catch (IOException e) {
-                    synchronized (failures) {
-                        failures.add(e);
-                    }
-                }
-            }));
-        }
-        for (var thread : threads) {
-            thread.join();
-        }
-        if (!failures.isEmpty()) {
-            throw failures.getFirst();
-        }
+        Workers.run(workers, worker -> {
+            int node = worker % nodes();
+            try (var connection = connect(node)) {
+                work.by(connection, node, worker);
+            }
+        });
     }
 
     /** The counts of one node. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * Runs all requested measurements, one after the other.
@@ -80,7 +79,7 @@ final class Campaign implements AutoCloseable {
         }
         try {
             var outcome = loop(clusters.get(name), clients, options.warmup(), options.measure());
-            return Run.of(name, round, clients, options.measure().toMillis() / 1e3, outcome);
+            return Run.of(name, round, clients, outcome);
         } catch (IOException e) {
             return Run.failed(name, round, clients, String.valueOf(e.getMessage()));
         }
@@ -88,10 +87,7 @@ final class Campaign implements AutoCloseable {
 
     private ClosedLoop.Outcome loop(Cluster cluster, int clients, Duration warmup, Duration measure)
             throws IOException, InterruptedException {
-        var locks =
-                IntStream.rangeClosed(1, clients).mapToObj(n -> "bench-" + n).toList();
-        var keepAliveEvery = Duration.ofSeconds(options.ttlSeconds()).dividedBy(3);
-        return new ClosedLoop(cluster).run(locks, new ClosedLoop.Window(warmup, measure, keepAliveEvery));
+        return new ClosedLoop(cluster.pids(), warmup, measure).run(LockCycle.clients(cluster, clients, Duration.ofSeconds(options.ttlSeconds())));
     }
 
     private void start(Contender contender) throws InterruptedException {
@@ -117,7 +113,7 @@ final class Campaign implements AutoCloseable {
         remarks.accept("burning in " + name + " " + cluster.version());
         BurnIn.run(options.burnIn(), time -> {
             var outcome = loop(cluster, BURN_IN_CLIENTS, Duration.ZERO, time);
-            return outcome.cpu().servers() / outcome.latencies().total();
+            return outcome.cpu().servers() / outcome.operations();
         });
     }
 

@@ -4,114 +4,148 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * A closed-loop load: each client acquires and releases its own lock, and starts the next cycle as soon as the last has
- * ended.
- */
+/** A closed-loop load: each client starts its next operation as soon as the last has ended. */
 final class ClosedLoop {
 
-    private static final long OPEN_SECONDS = 60;
     private static final long ERROR_PAUSE_MILLIS = 5;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
-    /** The durations of a run; the warm-up is not counted. */
-    record Window(Duration warmup, Duration measure, Duration keepAliveEvery) {}
-
-    /** The combined results of all clients, with the CPU time. */
-    record Outcome(
-            LatencyHistogram latencies,
-            long errors,
-            long warmupErrors,
-            String firstError,
-            long detours,
-            long connections,
-            CpuClock.Reading cpu) {}
-
-    private final Cluster cluster;
-    private final List<LockClient> clients = new ArrayList<>();
-    private final List<Tally> tallies = new ArrayList<>();
-
-    ClosedLoop(Cluster cluster) {
-        this.cluster = cluster;
+    /** What a latency is of. */
+    enum Deed {
+        READ,
+        WRITE,
+        /** The way of a message from its producer to its consumer, which no single client waits for. */
+        DELIVERY
     }
 
-    Outcome run(List<String> locks, Window window) throws IOException, InterruptedException {
-        for (String lock : locks) {
-            clients.add(cluster.clients().apply(lock));
+    /** One client, used by one thread at a time. */
+    interface Client extends AutoCloseable {
+
+        /** Called before the first operation, and again after {@link #close} if one has failed. */
+        default void open() throws IOException {}
+
+        /** Does what is due between two operations; its time is part of neither. */
+        default void between() throws IOException {}
+
+        /** Does one operation and checks its answers. */
+        Deed once() throws IOException;
+
+        /** How many requests were sent again after a redirect or a temporary refusal. */
+        default long detours() {
+            return 0;
         }
+
+        /** How many connections this client has opened. */
+        default long connections() {
+            return 1;
+        }
+
+        @Override
+        void close();
+    }
+
+    /** The combined results of all clients in the measured time, with the CPU time. */
+    record Outcome(Map<Deed, LatencyHistogram> latencies, long operations, double seconds, Run.Trouble trouble, CpuClock.Reading cpu) {
+
+        LatencyHistogram of(Deed deed) {
+            return latencies.getOrDefault(deed, new LatencyHistogram());
+        }
+
+        /** Reads and writes together. */
+        LatencyHistogram all() {
+            var all = new LatencyHistogram();
+            all.add(of(Deed.READ));
+            all.add(of(Deed.WRITE));
+            return all;
+        }
+
+        double perSecond() {
+            return operations / seconds;
+        }
+
+        double cpuSecondsPer1000() {
+            return cpu.servers() * 1_000 / operations;
+        }
+
+        /** The share of the machine's cores that other programs used, 0 to 1. */
+        double others() {
+            return cpu.others() / seconds / Runtime.getRuntime().availableProcessors();
+        }
+
+        boolean isValid() {
+            return operations > 0 && trouble.errors() <= operations * Run.ERROR_SHARE_MAX;
+        }
+    }
+
+    private final List<Long> pids;
+    private final Duration warmup;
+    private final Duration measure;
+
+    /** @param pids the processes whose CPU time is counted */
+    ClosedLoop(List<Long> pids, Duration warmup, Duration measure) {
+        this.pids = pids;
+        this.warmup = warmup;
+        this.measure = measure;
+    }
+
+    Outcome run(List<? extends Client> clients) throws IOException, InterruptedException {
         try {
-            inParallel(LockClient::open);
-            return runOpened(window);
+            Workers.run(clients.size(), number -> clients.get(number).open());
+            return runOpened(clients);
         } finally {
-            inParallel(LockClient::close);
+            Workers.run(clients.size(), number -> clients.get(number).close());
         }
     }
 
-    private Outcome runOpened(Window window) throws InterruptedException {
-        var cpu = new CpuClock(cluster.pids());
-        long from = System.nanoTime() + window.warmup().toNanos();
-        long until = from + window.measure().toNanos();
+    private Outcome runOpened(List<? extends Client> clients) throws InterruptedException {
+        var cpu = new CpuClock(pids);
+        long from = System.nanoTime() + warmup.toNanos();
+        long until = from + measure.toNanos();
+        var reads = new ArrayList<Tally>();
+        var writes = new ArrayList<Tally>();
         var running = new ArrayList<Thread>();
-        for (int client = 0; client < clients.size(); client++) {
-            var tally = new Tally(from, until);
-            tallies.add(tally);
-            // spread over the interval, so that the keepalives do not come as a burst
-            long every = window.keepAliveEvery().toNanos();
-            var turn = new Turn(clients.get(client), tally, every, every * client / clients.size());
+        for (var client : clients) {
+            var turn = new Turn(client, new Tally(from, until), new Tally(from, until));
+            reads.add(turn.reads());
+            writes.add(turn.writes());
             // platform threads: a blocking read on a virtual one costs this program a fifth more
             running.add(Thread.ofPlatform().daemon().start(turn));
         }
-        sleepUntil(from);
-        CpuClock.Reading before = cpu.read();
-        sleepUntil(until);
-        CpuClock.Reading used = cpu.read().since(before);
-        for (Thread thread : running) {
+        TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
+        var before = cpu.read();
+        TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
+        var used = cpu.read().since(before);
+        awaitEnd(running);
+        var read = Tally.sum(reads);
+        var written = Tally.sum(writes);
+        var trouble = Tally.trouble(writes, clients.stream().mapToLong(Client::detours).sum(), clients.stream().mapToLong(Client::connections).sum());
+        return new Outcome(Map.of(Deed.READ, read, Deed.WRITE, written), read.total() + written.total(), measure.toNanos() / 1e9, trouble, used);
+    }
+
+    static void awaitEnd(List<Thread> running) throws InterruptedException {
+        for (var thread : running) {
             if (!thread.join(STOP_TIMEOUT)) {
                 thread.interrupt();
             }
         }
-        return outcome(used);
     }
 
-    private Outcome outcome(CpuClock.Reading used) {
-        var latencies = new LatencyHistogram();
-        long errors = 0;
-        long warmupErrors = 0;
-        String firstError = "";
-        for (Tally tally : tallies) {
-            latencies.add(tally.latencies());
-            errors += tally.errors();
-            warmupErrors += tally.warmupErrors();
-            firstError = firstError.isEmpty() ? tally.firstError() : firstError;
-        }
-        long detours = clients.stream().mapToLong(LockClient::detours).sum();
-        long connections = clients.stream().mapToLong(LockClient::connections).sum();
-        return new Outcome(latencies, errors, warmupErrors, firstError, detours, connections, used);
-    }
-
-    /** The thread of one client. */
-    private record Turn(LockClient client, Tally tally, long keepAliveEvery, long firstKeepAliveIn)
-            implements Runnable {
+    /** The thread of one client. Errors of any kind are counted with the writes. */
+    private record Turn(Client client, Tally reads, Tally writes) implements Runnable {
 
         @Override
         public void run() {
-            long keepAliveAt = System.nanoTime() + firstKeepAliveIn;
-            for (long now = System.nanoTime(); !tally.isOver(now); now = System.nanoTime()) {
+            while (!writes.isOver(System.nanoTime())) {
                 try {
-                    if (now - keepAliveAt >= 0) {
-                        keepAliveAt = now + keepAliveEvery;
-                        client.keepAlive();
-                        now = System.nanoTime();
-                    }
-                    client.acquire();
-                    client.release();
-                    tally.cycle(now, System.nanoTime());
+                    client.between();
+                    long began = System.nanoTime();
+                    var tally = client.once() == Deed.READ ? reads : writes;
+                    tally.cycle(began, System.nanoTime());
                 } catch (IOException | RuntimeException e) {
-                    tally.error(System.nanoTime(), e);
+                    writes.error(System.nanoTime(), e);
                     if (!startOver()) {
                         return;
                     }
@@ -119,48 +153,18 @@ final class ClosedLoop {
             }
         }
 
-        /** Opens a new session after a failed cycle, which may have left the lock held by the old one. */
+        /** Opens the client anew after a failure, which may have left a lock held by its session. */
         private boolean startOver() {
             try {
                 TimeUnit.MILLISECONDS.sleep(ERROR_PAUSE_MILLIS);
                 client.close();
                 client.open();
             } catch (IOException | RuntimeException e) {
-                tally.error(System.nanoTime(), e);
+                writes.error(System.nanoTime(), e);
             } catch (InterruptedException e) {
                 return false;
             }
             return true;
         }
-    }
-
-    private interface Step {
-        void on(LockClient client) throws IOException;
-    }
-
-    private void inParallel(Step step) throws IOException, InterruptedException {
-        var failure = new AtomicReference<>("");
-        var done = new CountDownLatch(clients.size());
-        for (LockClient client : clients) {
-            Thread.ofVirtual().start(() -> {
-                try {
-                    step.on(client);
-                } catch (IOException | RuntimeException e) {
-                    failure.compareAndSet("", String.valueOf(e));
-                } finally {
-                    done.countDown();
-                }
-            });
-        }
-        if (!done.await(OPEN_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException(done.getCount() + " clients are not through after " + OPEN_SECONDS + " s");
-        }
-        if (!failure.get().isEmpty()) {
-            throw new IOException(failure.get());
-        }
-    }
-
-    private static void sleepUntil(long nanos) throws InterruptedException {
-        TimeUnit.NANOSECONDS.sleep(nanos - System.nanoTime());
     }
 }

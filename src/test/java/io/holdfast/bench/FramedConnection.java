@@ -1,42 +1,25 @@
 package io.holdfast.bench;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.Socket;
 
 /** A connection that sends one frame and receives one, each with a length prefix. */
 final class FramedConnection implements AutoCloseable {
 
-    private static final int CONNECT_MILLIS = 3_000;
-
     private final Endpoint endpoint;
-    private final int timeoutMillis;
+    private final TcpConnection connection;
     private final Frame frame = new Frame();
-    private Socket socket = new Socket();
-    private DataInputStream in = new DataInputStream(InputStream.nullInputStream());
-    private OutputStream out = OutputStream.nullOutputStream();
-    private boolean open;
 
     FramedConnection(Endpoint endpoint, int timeoutMillis) {
         this.endpoint = endpoint;
-        this.timeoutMillis = timeoutMillis;
+        this.connection = new TcpConnection(endpoint, timeoutMillis);
     }
 
     void open() throws IOException {
-        socket = new Socket();
-        socket.setTcpNoDelay(true);
-        socket.connect(endpoint.address(), CONNECT_MILLIS);
-        socket.setSoTimeout(timeoutMillis);
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-        out = socket.getOutputStream();
-        open = true;
+        connection.open();
     }
 
     boolean isOpen() {
-        return open;
+        return connection.isOpen();
     }
 
     /** The frame of this connection, cleared: fill it, then call {@link #exchange}. */
@@ -47,8 +30,8 @@ final class FramedConnection implements AutoCloseable {
     /** Sends the frame and reads the answer into it. */
     Frame exchange() throws IOException {
         try {
-            frame.sendTo(out);
-            frame.readFrom(in);
+            frame.sendTo(connection.out());
+            frame.readFrom(connection.in());
             return frame;
         } catch (IOException e) {
             close();
@@ -58,11 +41,6 @@ final class FramedConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        open = false;
-        try {
-            socket.close();
-        } catch (IOException e) {
-            // the connection is closed either way
-        }
+        connection.close();
     }
 }

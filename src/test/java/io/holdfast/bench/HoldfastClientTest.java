@@ -32,16 +32,12 @@ class HoldfastClientTest {
             var cluster = new Cluster(
                     "", List.of(ProcessHandle.current().pid()), lock -> new HoldfastClient(seeds, lock, 3, false));
 
-            var outcome = new ClosedLoop(cluster)
-                    .run(
-                            List.of("bench-1", "bench-2", "bench-3"),
-                            new ClosedLoop.Window(
-                                    Duration.ofMillis(100), Duration.ofMillis(300), Duration.ofMillis(50)));
+            var outcome = new ClosedLoop(cluster.pids(), Duration.ofMillis(100), Duration.ofMillis(300)).run(LockCycle.clients(cluster, 3, Duration.ofMillis(150)));
 
-            assertThat(outcome.errors()).isZero();
-            assertThat(outcome.latencies().total()).isPositive();
-            assertThat(outcome.connections()).isEqualTo(3);
-            assertThat(Run.of("floor", 1, 3, 0.3, outcome).isValid()).isTrue();
+            assertThat(outcome.trouble().errors()).isZero();
+            assertThat(outcome.operations()).isPositive();
+            assertThat(outcome.trouble().connections()).isEqualTo(3);
+            assertThat(Run.of("floor", 1, 3, outcome).isValid()).isTrue();
         }
     }
 

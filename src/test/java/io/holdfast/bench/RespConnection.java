@@ -1,37 +1,20 @@
 package io.holdfast.bench;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** A connection with the part of Redis' protocol that a lock needs. Commands can be pipelined. */
 final class RespConnection implements AutoCloseable {
 
-    private static final int CONNECT_MILLIS = 3_000;
-
-    private final Endpoint endpoint;
-    private final int timeoutMillis;
-    private Socket socket = new Socket();
-    private InputStream in = InputStream.nullInputStream();
-    private OutputStream out = OutputStream.nullOutputStream();
+    private final TcpConnection connection;
 
     RespConnection(Endpoint endpoint, int timeoutMillis) {
-        this.endpoint = endpoint;
-        this.timeoutMillis = timeoutMillis;
+        this.connection = new TcpConnection(endpoint, timeoutMillis);
     }
 
     void open() throws IOException {
-        socket = new Socket();
-        socket.setTcpNoDelay(true);
-        socket.connect(endpoint.address(), CONNECT_MILLIS);
-        socket.setSoTimeout(timeoutMillis);
-        in = new BufferedInputStream(socket.getInputStream());
-        out = socket.getOutputStream();
+        connection.open();
     }
 
     /** The bytes of a command, so that a constant command is encoded only once. */
@@ -48,7 +31,7 @@ final class RespConnection implements AutoCloseable {
     }
 
     void send(byte[] commands) throws IOException {
-        out.write(commands);
+        connection.out().write(commands);
     }
 
     void send(String... words) throws IOException {
@@ -71,21 +54,14 @@ final class RespConnection implements AutoCloseable {
         if (length < 0) {
             return "";
         }
-        byte[] text = in.readNBytes(length);
+        byte[] text = connection.in().readNBytes(length);
         line();
         return new String(text, StandardCharsets.UTF_8);
     }
 
     private String line() throws IOException {
-        var text = new StringBuilder();
-        for (int b = in.read(); b != '\n'; b = in.read()) {
-            if (b < 0) {
-                throw new EOFException(endpoint.authority() + " closed the connection");
-            }
-            text.append((char) b);
-        }
-        text.setLength(Math.max(0, text.length() - 1));
-        return text.isEmpty() ? " " : text.toString();
+        String text = TcpConnection.line(connection.in());
+        return text.isEmpty() ? " " : text;
     }
 
     private static byte[] ascii(String text) {
@@ -94,10 +70,6 @@ final class RespConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            // the connection is closed either way
-        }
+        connection.close();
     }
 }

@@ -129,7 +129,7 @@ final class ResultTable {
                 : String.format(Locale.ROOT, "  %d rounds: %.0f-%.0f", all.length, all[0], all[all.length - 1]);
     }
 
-    private static String known(String format, double value) {
+    static String known(String format, double value) {
         return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, format, value);
     }
 }

@@ -59,7 +59,7 @@ class ResultTest {
 
     @Test
     void anUnknownCpuTimeIsADash() {
-        var run = new Run("holdfast", 1, 4, 10, 50, latencies(), noTrouble(), Double.NaN, Double.NaN, Double.NaN, "");
+        var run = new Run("holdfast", 1, 4, 10, 50, latencies(), Run.Latencies.UNKNOWN, noTrouble(), Double.NaN, Double.NaN, Double.NaN, "");
 
         assertThat(ResultTable.row(run).split("\\s+")).contains("-", "-");
     }
@@ -111,7 +111,7 @@ class ResultTest {
 
     private static Run run(String contender, int round, int clients, long cycles, long errors) {
         var trouble = new Run.Trouble(errors, 0, errors == 0 ? "" : "not granted", 0, clients);
-        return new Run(contender, round, clients, 10, cycles, latencies(), trouble, 6, 2, 0.25, "");
+        return new Run(contender, round, clients, 10, cycles, latencies(), Run.Latencies.UNKNOWN, trouble, 6, 2, 0.25, "");
     }
 
     private static Run.Latencies latencies() {

@@ -3,6 +3,8 @@ package io.holdfast.bench;
 /**
  * One measurement of one system at one number of clients.
  *
+ * @param cycles cycles of a lock, messages or requests
+ * @param deliveries how long messages took from producer to consumer; unknown where there are none
  * @param othersShare the share of the machine's cores that other programs used meanwhile, 0 to 1
  * @param failure why there is no measurement; otherwise empty
  */
@@ -13,6 +15,7 @@ record Run(
         double seconds,
         long cycles,
         Latencies latencies,
+        Latencies deliveries,
         Trouble trouble,
         double serverCpuSeconds,
         double clientCpuSeconds,
@@ -22,43 +25,27 @@ record Run(
     /** A run with a greater share of failed cycles is invalid. */
     static final double ERROR_SHARE_MAX = 0.001;
 
-    record Latencies(double mean, double p50, double p95, double p99, double max) {}
+    record Latencies(double mean, double p50, double p95, double p99, double max) {
+
+        static final Latencies UNKNOWN = new Latencies(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+
+        static Latencies of(LatencyHistogram seen) {
+            return new Latencies(millis(seen.meanNanos()), millis(seen.percentileNanos(50)), millis(seen.percentileNanos(95)), millis(seen.percentileNanos(99)), millis(seen.maxNanos()));
+        }
+    }
 
     record Trouble(long errors, long warmupErrors, String firstError, long detours, long connections) {}
 
-    static Run of(String contender, int round, int clients, double seconds, ClosedLoop.Outcome outcome) {
-        LatencyHistogram seen = outcome.latencies();
-        var latencies = new Latencies(
-                millis(seen.meanNanos()),
-                millis(seen.percentileNanos(50)),
-                millis(seen.percentileNanos(95)),
-                millis(seen.percentileNanos(99)),
-                millis(seen.maxNanos()));
-        var trouble = new Trouble(
-                outcome.errors(),
-                outcome.warmupErrors(),
-                outcome.firstError(),
-                outcome.detours(),
-                outcome.connections());
-        double cores = Runtime.getRuntime().availableProcessors();
-        return new Run(
-                contender,
-                round,
-                clients,
-                seconds,
-                seen.total(),
-                latencies,
-                trouble,
-                outcome.cpu().servers(),
-                outcome.cpu().client(),
-                outcome.cpu().others() / seconds / cores,
-                "");
+    static Run of(String contender, int round, int clients, ClosedLoop.Outcome outcome) {
+        var deliveries = outcome.of(ClosedLoop.Deed.DELIVERY);
+        return new Run(contender, round, clients, outcome.seconds(), outcome.operations(), Latencies.of(outcome.all()),
+            deliveries.total() == 0 ? Latencies.UNKNOWN : Latencies.of(deliveries), outcome.trouble(), outcome.cpu().servers(), outcome.cpu().client(), outcome.others(), "");
     }
 
     static Run failed(String contender, int round, int clients, String why) {
-        var none = new Latencies(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+        var none = Latencies.UNKNOWN;
         var trouble = new Trouble(0, 0, "", 0, 0);
-        return new Run(contender, round, clients, 0, 0, none, trouble, Double.NaN, Double.NaN, Double.NaN, why);
+        return new Run(contender, round, clients, 0, 0, none, none, trouble, Double.NaN, Double.NaN, Double.NaN, why);
     }
 
     double cyclesPerSecond() {

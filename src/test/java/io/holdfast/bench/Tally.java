@@ -1,5 +1,7 @@
 package io.holdfast.bench;
 
+import java.util.List;
+
 /** The results of one client between two instants. Only the client's thread writes to it. */
 final class Tally {
 
@@ -60,6 +62,17 @@ final class Tally {
 
     String firstError() {
         return firstError;
+    }
+
+    static LatencyHistogram sum(List<Tally> tallies) {
+        var sum = new LatencyHistogram();
+        tallies.forEach(tally -> sum.add(tally.latencies));
+        return sum;
+    }
+
+    static Run.Trouble trouble(List<Tally> tallies, long detours, long connections) {
+        return new Run.Trouble(tallies.stream().mapToLong(Tally::errors).sum(), tallies.stream().mapToLong(Tally::warmupErrors).sum(),
+           tallies.stream().map(Tally::firstError).filter(error -> !error.isEmpty()).findFirst().orElse(""), detours, connections);
     }
 
     private boolean isInside(long nowNanos) {
