@@ -86,6 +86,8 @@ record Holdfast(Options options) implements Contender {
     private List<String> command(Nodes nodes, int node, int port, String members) throws IOException {
         var command = new ArrayList<String>();
         command.add(Programs.java());
+        // as many as ./holdfast up forms; before the Java options, so that those can name another number
+        command.add("-Dholdfast.data-groups=" + System.getenv().getOrDefault("HOLDFAST_DATA_GROUPS", "1"));
         command.addAll(options.javaOptions());
         command.add("-jar");
         command.add(options.jar().toAbsolutePath().toString());
