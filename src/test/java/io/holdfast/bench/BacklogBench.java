@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
  */
 final class BacklogBench {
 
-    private static final int BODY_BYTES = 1_024;
     private static final int SLICES = 10;
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int READY_SECONDS = 300;
@@ -47,7 +46,7 @@ final class BacklogBench {
                     Locale.ROOT,
                     "%d messages of %d bytes, %d a request, %d clients%n",
                     options.messages(),
-                    BODY_BYTES,
+                    MessageBody.BYTES,
                     options.batch(),
                     clients);
             shortQueue(endpoints, nodes, clients, options.burnIn());
@@ -71,12 +70,14 @@ final class BacklogBench {
         if (measured.isZero()) {
             return 0;
         }
-        var load = new QueueFlow.Load(clients, options.batch(), BODY_BYTES, options.warmup(), measured);
-        return new QueueFlow(endpoints, nodes.pids(), load, "short").run().messagesPerSecond();
+        var load = new QueueFlow.Load(clients, options.batch(), options.warmup(), measured);
+        return new QueueFlow(HoldfastQueueClient::new, endpoints, nodes.pids(), load)
+                .run()
+                .perSecond();
     }
 
     private QueueClient client(Endpoint endpoint) {
-        return new QueueClient(endpoint, QUEUE, options.batch(), BODY_BYTES);
+        return new HoldfastQueueClient(endpoint, QUEUE, options.batch());
     }
 
     /** Sends one request; returns how many messages it moved. */

@@ -2,13 +2,11 @@ package io.holdfast.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 
 /** The main class of the benchmark: decides what can be measured, measures it, then prints and writes the results. */
 final class Bench {
@@ -35,7 +33,6 @@ final class Bench {
         try {
             var options = BenchOptions.parse(arguments);
             status = switch (options.workload()) {
-                case "queue" -> verdict(new QueueBench(options, System.out).run());
                 case "backlog" -> verdict(new BacklogBench(options, System.out).run());
                 case "waiters" -> verdict(new WaitersBench(options, System.out).run());
                 case "holds" -> verdict(new HoldsBench(options, System.out).run());
@@ -58,48 +55,66 @@ final class Bench {
     }
 
     private int run() throws IOException, InterruptedException {
-        Instant startedAt = Instant.now();
-        var contenders = new ArrayList<Contender>();
         var skipped = new LinkedHashMap<String, String>();
-        for (Contender contender : wanted()) {
-            contender
-                    .missing()
-                    .ifPresentOrElse(why -> skipped.put(contender.name(), why), () -> contenders.add(contender));
-        }
+        var wanted = Comparison.of(options);
+        wanted.stream()
+                .flatMap(it -> it.sides().stream())
+                .forEach(side -> side.contender().missing().ifPresent(why -> skipped.put(side.name(), why)));
         skipped.forEach((name, why) -> out.println("skipped " + name + ": " + why));
-        if (contenders.isEmpty()) {
+        var comparisons = wanted.stream()
+                .map(Comparison::installed)
+                .filter(it -> !it.sides().isEmpty())
+                .toList();
+        if (comparisons.isEmpty()) {
             throw new IllegalArgumentException("nothing left to measure");
         }
-        if (options.measuresHoldfast() && skipped.containsKey("holdfast")) {
+        if (skipped.containsKey("holdfast")) {
             throw new IllegalArgumentException("Holdfast cannot be started; --no-holdfast measures the peers alone");
         }
-        MachineDescription machineDescription = MachineDescription.look(options.directory());
-        introduce(machineDescription, contenders);
-        var file = new ResultFile(startedAt, options, machineDescription, contenders);
-        return measure(contenders, file, skipped);
+        var file = new ResultFile(Instant.now(), options, MachineDescription.look(options.directory()), skipped);
+        introduce(file.machine());
+        try (var campaign = new Campaign(
+                options, run -> out.println(ResultTable.row(run)), remark -> out.println("  ... " + remark))) {
+            closeAtExit(campaign);
+            return measure(campaign, comparisons, file);
+        }
     }
 
-    private int measure(List<Contender> contenders, ResultFile file, Map<String, String> skipped)
+    private int measure(Campaign campaign, List<Comparison> comparisons, ResultFile file)
             throws IOException, InterruptedException {
-        try (var campaign = new Campaign(
-                options,
-                contenders,
-                run -> out.println(ResultTable.row(run)),
-                remark -> out.println("  ... " + remark))) {
-            closeAtExit(campaign);
-            List<Run> runs = campaign.run();
-            Path written = file.write(runs, campaign.versions(), skipped);
-            out.println();
-            out.println(ResultTable.summary(runs));
-            out.println(ResultTable.ratios(runs));
-            out.println("Versions: " + campaign.versions());
-            out.println("Results: " + written);
-            long invalid = runs.stream().filter(run -> !run.isValid()).count();
-            if (invalid > 0) {
-                out.println(invalid + " of " + runs.size() + " runs are INVALID: their figures say nothing.");
+        var results = new LinkedHashMap<Comparison, List<Run>>();
+        Optional<Overhead> overhead = Optional.empty();
+        for (var comparison : comparisons) {
+            results.put(comparison, compare(campaign, comparison));
+            // after the locks the code is compiled, and the cluster has no queue or cache to look after yet
+            var holdfast = campaign.running("holdfast");
+            if (options.measuresAll() && results.size() == 1 && holdfast.isPresent()) {
+                out.println("  ... measuring context switches and the idle cluster");
+                overhead = Optional.of(Overhead.of(holdfast.get(), options));
             }
-            return invalid == 0 ? VALID : INVALID;
         }
+        out.println("Versions: " + campaign.versions());
+        out.println("Results: " + file.write(results, campaign.versions(), overhead));
+        overhead.ifPresent(it -> out.print("\n" + it.text()));
+        if (options.measuresAll() && options.measuresHoldfast()) {
+            out.print("\n" + ResultTable.overview(results));
+        }
+        var runs = results.values().stream().flatMap(List::stream).toList();
+        long invalid = runs.stream().filter(run -> !run.isValid()).count();
+        if (invalid > 0) {
+            out.println(invalid + " of " + runs.size() + " runs are INVALID: their figures say nothing.");
+        }
+        return verdict(invalid == 0 && overhead.map(Overhead::isValid).orElse(true));
+    }
+
+    private List<Run> compare(Campaign campaign, Comparison comparison) throws InterruptedException {
+        out.println("\n== " + comparison.name());
+        comparison.sides().forEach(side -> out.println(side.name() + ": " + side.method()));
+        out.println("\n" + ResultTable.head(comparison.unit()));
+        var runs = campaign.run(comparison);
+        out.println("\n" + ResultTable.summary(comparison.unit(), runs));
+        out.println(ResultTable.ratios(runs));
+        return runs;
     }
 
     /** Stops all servers at exit, also after an interrupt from the keyboard. */
@@ -111,30 +126,7 @@ final class Bench {
         }));
     }
 
-    private List<Contender> wanted() {
-        var wanted = new ArrayList<Contender>();
-        if (options.measuresHoldfast()) {
-            wanted.add(options.holdfast());
-        }
-        for (String peer : options.peers()) {
-            wanted.add(
-                    switch (peer) {
-                        case "etcd" -> new Etcd(options.ttlSeconds());
-                        case "zookeeper" -> new ZooKeeper(options.ttlSeconds());
-                        case "redis" -> new Redis(options.ttlSeconds());
-                        default -> throw new IllegalArgumentException("there is no peer " + peer);
-                    });
-        }
-        if (options.measuresSecured()) {
-            wanted.addAll(options.secured());
-        }
-        if (options.measuresFloor()) {
-            wanted.add(new Floor(options.ttlSeconds()));
-        }
-        return wanted;
-    }
-
-    private void introduce(MachineDescription machineDescription, List<Contender> contenders) {
+    private void introduce(MachineDescription machineDescription) {
         out.println(String.format(
                 Locale.ROOT,
                 "%d cores, %s, %s; data on %s, a sync takes %.2f ms",
@@ -146,8 +138,5 @@ final class Bench {
         if (machineDescription.keepsFilesInMemory()) {
             out.println("WARNING: the data is kept in memory, so syncing costs nothing. Give --dir on a real disk.");
         }
-        contenders.forEach(it -> out.println(it.name() + ": " + it.cycle()));
-        out.println();
-        out.println(ResultTable.head());
     }
 }

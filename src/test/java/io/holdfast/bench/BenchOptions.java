@@ -12,10 +12,23 @@ import java.util.Set;
 /** The command-line options of the benchmark. */
 final class BenchOptions {
 
-    static final List<String> PEERS = List.of("etcd", "zookeeper", "redis");
+    /** The peers that a workload measures unless others are named. */
+    private static final Map<String, List<String>> PEERS = Map.of(
+            "locks",
+            List.of("etcd", "zookeeper", "redis"),
+            "queue",
+            List.of("rabbitmq", "nats"),
+            "all",
+            List.of("etcd", "zookeeper", "rabbitmq", "nats"));
+
+    /** Workloads of many measurements take shorter ones. */
+    private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
+            "all", Map.of("--warmup", "1s", "--measure", "4s", "--burn-in", "80s", "--rounds", "2"),
+            "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "60s"),
+            "waiters", Map.of("--burn-in", "60s"));
 
     private static final List<String> WORKLOADS =
-            List.of("locks", "queue", "backlog", "waiters", "holds", "cache", "backup");
+            List.of("locks", "queue", "all", "backlog", "waiters", "holds", "cache", "backup");
 
     static final String USAGE = """
             Usage: ./holdfast bench [options]
@@ -30,14 +43,19 @@ final class BenchOptions {
               --burn-in 5m            not counted, after a cluster has started, with 64 clients: until a cycle
                                       no longer gets cheaper, at most that long
               --rounds 1              how often everything is measured, in alternating order
-              --peers LIST            of etcd, zookeeper, redis; or all (the default) or none
+              --peers LIST            of etcd, zookeeper, redis (locks), rabbitmq, nats (queue); or all (the
+                                      default) or none
               --no-holdfast           measure the peers only
               --floor                 also measure a server that does nothing
               --secured               also measure Holdfast where every request shows a key that has rules,
                                       without and with the audit
-              --workload locks        or, Holdfast only: queue (producers and consumers), backlog (a long queue filled,
-                                      a node with it restarted, and drained), waiters (what a long queue before a
-                                      lock costs), holds (100,000 locks of 10,000 sessions),
+              --workload locks        or queue (producers and consumers), or all (locks, cache and queues beside
+                                      the peers but redis, and the idle cluster, as one table; by default with
+                                      --warmup 1s --measure 4s --burn-in 80s --rounds 2). Or, Holdfast only:
+                                      growth (time and heap with 1, 10 and 100 times the usual number of things;
+                                      by default with --warmup 1s --measure 3s --burn-in 60s), waiters (its part
+                                      about waiters), backlog (a long queue filled, a node with it restarted, and
+                                      drained), holds (100,000 locks of 10,000 sessions),
                                       cache (hits, a mix of reads and writes, what writers wait for),
                                       backup (what one of 1 GB costs others, and a new cluster that begins with it)
               --batch 1               messages a request, with --workload queue or backlog
@@ -103,6 +121,7 @@ final class BenchOptions {
             }
         }
         var options = new BenchOptions(given);
+        WORKLOAD_DEFAULTS.getOrDefault(options.workload(), Map.of()).forEach(given::putIfAbsent);
         options.check();
         return options;
     }
@@ -116,17 +135,25 @@ final class BenchOptions {
         require(!warmup().isNegative() && !burnIn().isNegative(), "--warmup and --burn-in are not negative");
         require(ttlSeconds() >= 3, "--ttl is at least 3s");
         for (String peer : peers()) {
-            require(PEERS.contains(peer), "there is no peer " + peer + ", only " + String.join(", ", PEERS));
+            require(
+                    knownPeers().contains(peer),
+                    "this workload has no peer " + peer + ", only " + String.join(", ", knownPeers()));
         }
         require(WORKLOADS.contains(workload()), "--workload is one of " + String.join(", ", WORKLOADS));
         require(batch() >= 1 && batch() <= 100, "--batch is 1 to 100");
         require(messages() >= 1_000 && messages() <= 10_000_000, "--messages is 1000 to 10000000");
+        require(!measuresAll() || !separately(), "--workload all keeps one cluster running: leave out --separately");
         pids();
         urls().forEach(Endpoint::of);
     }
 
     List<Integer> clients() {
         return list("--clients").stream().map(BenchOptions::number).toList();
+    }
+
+    /** The numbers of clients on the command line, or else these. */
+    List<Integer> clientsOr(Integer... usual) {
+        return has("--clients") ? clients() : List.of(usual);
     }
 
     Duration warmup() {
@@ -158,7 +185,20 @@ final class BenchOptions {
         if (peers.equals("none") || (peers.isEmpty() && !urls().isEmpty())) {
             return List.of();
         }
-        return peers.isEmpty() || peers.equals("all") ? PEERS : list("--peers");
+        return peers.isEmpty() || peers.equals("all") ? knownPeers() : list("--peers");
+    }
+
+    private List<String> knownPeers() {
+        return PEERS.getOrDefault(workload(), PEERS.get("locks"));
+    }
+
+    /** Whether Holdfast or a peer of this name is to be measured. */
+    boolean wants(String system) {
+        return system.equals("holdfast") ? measuresHoldfast() : peers().contains(system);
+    }
+
+    boolean measuresAll() {
+        return workload().equals("all");
     }
 
     List<String> urls() {

@@ -28,6 +28,17 @@ class BenchOptionsTest {
     }
 
     @Test
+    void aWorkloadHasPeersAndDefaultsOfItsOwn() {
+        var all = BenchOptions.parse("--workload", "all", "--rounds", "5");
+
+        assertThat(BenchOptions.parse("--workload", "queue").peers()).containsExactly("rabbitmq", "nats");
+        assertThat(all.measure()).isEqualTo(Duration.ofSeconds(4));
+        assertThat(all.rounds()).isEqualTo(5);
+        assertThat(Comparison.of(all).stream().map(Comparison::clients).toList())
+                .isEqualTo(List.of(List.of(1, 16, 64, 256), List.of(64), List.of(1, 16, 64), List.of(16)));
+    }
+
+    @Test
     void valuesComeBehindABlankOrAnEqualsSign() {
         var options = BenchOptions.parse(
                 "--clients=4,8", "--warmup", "500ms", "--floor", "--secured", "--java-options=-Xmx1g -Da=b");
@@ -77,6 +88,7 @@ class BenchOptionsTest {
                 "--rounds=0",
                 "--measure=10ms",
                 "--peers=consul",
+                "--peers=nats",
                 "--url=https://n1",
                 "--pids=x",
                 "--warmup"

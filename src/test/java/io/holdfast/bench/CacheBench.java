@@ -14,10 +14,7 @@ import java.util.function.ToDoubleFunction;
 /** Measures the cache: the cost of a hit, a mix of reads and writes, the latency of writes, and the hit rate. */
 final class CacheBench {
 
-    private static final double EXPONENT = 0.99;
-    private static final int WRITE_PERCENT = 10;
     private static final int BURN_IN_CLIENTS = 64;
-    private static final long SEED = 42;
     private static final String HITS = "local hits";
     private static final String PING = "GET /ping";
     private static final String JSON = "GET /mirror";
@@ -25,7 +22,7 @@ final class CacheBench {
 
     private final BenchOptions options;
     private final PrintStream out;
-    private final Zipf zipf = Zipf.of(CacheStage.KEYS, EXPONENT, SEED);
+    private final Zipf zipf = EntryMix.POPULARITY;
     private final List<CacheRow> rows = new ArrayList<>();
 
     /** A request that clients send to one node, and its expected status. */
@@ -51,12 +48,9 @@ final class CacheBench {
                     cluster.version(),
                     CacheStage.KEYS,
                     CacheStage.VALUE_BYTES,
-                    EXPONENT,
+                    EntryMix.EXPONENT,
                     machineDescription.syncMillis());
-            var stage = new CacheStage(cluster, "bench");
-            stage.create();
-            stage.fill();
-            stage.warm(allNodes(stage));
+            var stage = CacheStage.filled(cluster);
             burnInMix(stage);
             out.println(CacheRow.head());
             everyRound((round, clients) -> mix(stage, round, clients));
@@ -101,17 +95,9 @@ final class CacheBench {
         return valid;
     }
 
-    private static List<Integer> allNodes(CacheStage stage) {
-        var nodes = new ArrayList<Integer>();
-        for (int node = 0; node < stage.nodes(); node++) {
-            nodes.add(node);
-        }
-        return nodes;
-    }
-
     private void burnInMix(CacheStage stage) throws IOException, InterruptedException {
         BurnIn.run(options.burnIn(), time -> {
-            var load = new CacheClients(stage, zipf).mixing(BURN_IN_CLIENTS, WRITE_PERCENT);
+            var load = new CacheClients(stage, zipf).mixing(BURN_IN_CLIENTS, EntryMix.WRITE_PERCENT);
             var outcome = new ClosedLoop(stage.cluster().pids(), Duration.ZERO, time).run(load);
             out.printf(
                     "  ... burning in the mix, %.3f CPU s per 1000, %.0f requests/s%n",
@@ -172,7 +158,7 @@ final class CacheBench {
 
     private void mix(CacheStage stage, int round, int clients) throws IOException, InterruptedException {
         var before = stage.gets();
-        var load = new CacheClients(stage, zipf).mixing(clients, WRITE_PERCENT);
+        var load = new CacheClients(stage, zipf).mixing(clients, EntryMix.WRITE_PERCENT);
         var outcome = new ClosedLoop(stage.cluster().pids(), options.warmup(), options.measure()).run(load);
         double local = stage.gets().since(before).localShare();
         note(new CacheRow(MIX, round, clients, outcome, local, 0));

@@ -26,43 +26,17 @@ record CacheClients(CacheStage stage, Zipf keys) {
         }
     }
 
-    /**
-     * Reads and writes entries at random. The operations are drawn in advance, because drawing them during the
-     * measurement would cost CPU time that {@link Asking} clients do not spend.
-     */
-    private static final class Mixing implements ClosedLoop.Client {
+    /** The entries of the cache as one node serves them. */
+    private record AtNode(CacheStage stage, int node, HttpConnection connection) implements EntryMix.Store {
 
-        /** How many operations are drawn before they repeat. */
-        private static final int DRAWN = 8_192;
-
-        private final CacheStage stage;
-        private final int node;
-        private final HttpConnection connection;
-        private final int[] keys = new int[DRAWN];
-        private final boolean[] writes = new boolean[DRAWN];
-        private int next;
-
-        private Mixing(CacheStage stage, int node, Zipf zipf, int writePercent) {
-            this.stage = stage;
-            this.node = node;
-            this.connection = stage.connect(node);
-            for (int draw = 0; draw < DRAWN; draw++) {
-                keys[draw] = zipf.next();
-                writes[draw] = zipf.percent(writePercent);
-            }
+        @Override
+        public void read(int key) throws IOException {
+            CacheStage.expectValue(connection.exchange(stage.read(node, key)));
         }
 
         @Override
-        public ClosedLoop.Deed once() throws IOException {
-            int key = keys[next];
-            boolean isWrite = writes[next];
-            next = (next + 1) % DRAWN;
-            if (isWrite) {
-                CacheStage.expectWritten(connection.exchange(stage.write(key)));
-                return ClosedLoop.Deed.WRITE;
-            }
-            CacheStage.expectValue(connection.exchange(stage.read(node, key)));
-            return ClosedLoop.Deed.READ;
+        public void write(int key) throws IOException {
+            CacheStage.expectWritten(connection.exchange(stage.write(key)));
         }
 
         @Override
@@ -79,14 +53,15 @@ record CacheClients(CacheStage stage, Zipf keys) {
 
     /** Clients that all read at one node. */
     List<ClosedLoop.Client> reading(int count, int node) {
-        return clients(count, number -> new Mixing(stage, node, keys.seeded(number), 0));
+        return clients(
+                count, number -> new EntryMix(new AtNode(stage, node, stage.connect(node)), keys.seeded(number), 0));
     }
 
     /** Clients that read and write, spread over the nodes. */
     List<ClosedLoop.Client> mixing(int count, int writePercent) {
         return clients(count, number -> {
             int node = number % stage.nodes();
-            return new Mixing(stage, node, keys.seeded(number), writePercent);
+            return new EntryMix(new AtNode(stage, node, stage.connect(node)), keys.seeded(number), writePercent);
         });
     }
 

@@ -50,7 +50,9 @@ record CacheRow(String name, int round, int clients, ClosedLoop.Outcome outcome,
                 outcome.trouble().errors(),
                 outcome.others() * 100,
                 isValid() ? "" : "  INVALID",
-                outcome.trouble().firstError().isEmpty() ? "" : "  " + outcome.trouble().firstError());
+                outcome.trouble().firstError().isEmpty()
+                        ? ""
+                        : "  " + outcome.trouble().firstError());
     }
 
     Map<String, Object> json() {

@@ -3,6 +3,7 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A cache of a running cluster, with prepared requests to read and write its entries. */
 final class CacheStage {
@@ -14,7 +15,7 @@ final class CacheStage {
     private static final int FILLERS = 16;
     private static final int CREATE_ATTEMPTS = 20;
     private static final byte[] HOME = HttpResponse.name("home");
-    private static final String VALUE = "v".repeat(VALUE_BYTES);
+    static final String VALUE = "v".repeat(VALUE_BYTES);
 
     /**
      * How many reads of entries were answered from where so far.
@@ -71,6 +72,15 @@ final class CacheStage {
             }
             reads.add(requests);
         }
+    }
+
+    /** A cache with all entries, each of which every node has read. */
+    static CacheStage filled(Cluster cluster) throws IOException, InterruptedException {
+        var stage = new CacheStage(cluster, "bench");
+        stage.create();
+        stage.fill();
+        stage.warm(IntStream.range(0, stage.nodes()).boxed().toList());
+        return stage;
     }
 
     Cluster cluster() {
@@ -184,7 +194,7 @@ final class CacheStage {
     /** The counts of one node. */
     Gets gets(int node) throws IOException {
         try (var connection = connect(node)) {
-            return Gets.in(WaitersBench.ask(connection, HttpRequest.get(path + "/stats"), 200));
+            return Gets.in(HoldfastRequests.ask(connection, HttpRequest.get(path + "/stats"), 200));
         }
     }
 
@@ -200,7 +210,7 @@ final class CacheStage {
     /** The home of the entry. */
     Endpoint homeOf(String key) throws IOException {
         try (var connection = connect(0)) {
-            var home = WaitersBench.ask(connection, HttpRequest.get(path + "/entries/" + key + "/line"), 200)
+            var home = HoldfastRequests.ask(connection, HttpRequest.get(path + "/entries/" + key + "/line"), 200)
                     .text(HOME);
             var url = HoldfastClient.clientUrl(connection.exchange(HoldfastClient.CLUSTER), home);
             if (url.isEmpty()) {

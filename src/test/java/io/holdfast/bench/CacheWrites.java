@@ -47,9 +47,10 @@ final class CacheWrites {
         var acquires = new LatencyHistogram();
         var alone = new LatencyHistogram();
         var together = new LatencyHistogram();
-        try (var locks = WaitersBench.leader(stage.cluster().endpoints())) {
+        try (var locks =
+                HoldfastRequests.connect(HoldfastRequests.leader(stage.cluster().endpoints()))) {
             prepare();
-            var session = WaitersBench.session(locks, "writer");
+            var session = HoldfastRequests.session(locks, "writer");
             long from = System.nanoTime() + warmup.toNanos();
             long until = from + measure.toNanos();
             var before = stage.gets();
@@ -94,11 +95,11 @@ final class CacheWrites {
         var path = "/api/v1/locks/bench-" + number;
         var acquire = HttpRequest.post(path + "/acquire", "{\"session\":\"" + session + "\"}");
         long began = System.nanoTime();
-        var granted = WaitersBench.ask(locks, acquire, 200);
+        var granted = HoldfastRequests.ask(locks, acquire, 200);
         long nanos = System.nanoTime() - began;
         var token = granted.text(TOKEN);
         var release = "{\"session\":\"" + session + "\",\"token\":\"" + token + "\"}";
-        WaitersBench.ask(locks, HttpRequest.post(path + "/release", release), 200);
+        HoldfastRequests.ask(locks, HttpRequest.post(path + "/release", release), 200);
         return nanos;
     }
 

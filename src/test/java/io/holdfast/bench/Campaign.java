@@ -3,9 +3,11 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -19,32 +21,43 @@ import java.util.function.Consumer;
  */
 final class Campaign implements AutoCloseable {
 
-    private static final int BURN_IN_CLIENTS = 64;
+    private static final Duration NATIVE_BURN_IN_MAX = Duration.ofSeconds(3);
+    /** A cluster that has been under another load needs only this part of the burn-in: most of its code is compiled. */
+    private static final int WARM_DIVISOR = 3;
 
     private final BenchOptions options;
-    private final List<Contender> contenders;
     private final Consumer<Run> progress;
     private final Consumer<String> remarks;
     private final Map<String, Nodes> nodes = new ConcurrentHashMap<>();
     private final Map<String, Cluster> clusters = new LinkedHashMap<>();
+    private final Map<String, Comparison.Load> loads = new LinkedHashMap<>();
     private final Map<String, String> failures = new LinkedHashMap<>();
     private final Map<String, String> versions = new LinkedHashMap<>();
     private volatile boolean closed;
 
-    Campaign(BenchOptions options, List<Contender> contenders, Consumer<Run> progress, Consumer<String> remarks) {
+    Campaign(BenchOptions options, Consumer<Run> progress, Consumer<String> remarks) {
         this.options = options;
-        this.contenders = contenders;
         this.progress = progress;
         this.remarks = remarks;
     }
 
-    List<Run> run() throws InterruptedException {
+    /** Goes on with the clusters of earlier comparisons, and stops those that have no part in this one. */
+    List<Run> run(Comparison comparison) throws InterruptedException {
+        var sides = comparison.sides();
+        stopAllBut(sides.stream().map(Comparison.Side::name).toList());
+        loads.clear();
+        failures.clear();
+        if (!options.separately()) {
+            for (var side : sides) {
+                prepare(comparison, side);
+            }
+        }
         var runs = new ArrayList<Run>();
-        int turn = 0;
         for (int round = 1; round <= options.rounds(); round++) {
-            for (int clients : options.clients()) {
-                for (Contender contender : turn % 2 == 0 ? contenders : contenders.reversed()) {
-                    Run run = measure(contender, round, clients);
+            int turn = round;
+            for (int clients : comparison.clients()) {
+                for (var side : turn % 2 == 1 ? sides : sides.reversed()) {
+                    Run run = measure(comparison, side, round, clients);
                     progress.accept(run);
                     runs.add(run);
                 }
@@ -52,6 +65,10 @@ final class Campaign implements AutoCloseable {
             }
         }
         return runs;
+    }
+
+    Optional<Cluster> running(String name) {
+        return Optional.ofNullable(clusters.get(name));
     }
 
     /** The versions that the systems reported. */
@@ -66,64 +83,79 @@ final class Campaign implements AutoCloseable {
         nodes.values().forEach(Nodes::close);
     }
 
-    private Run measure(Contender contender, int round, int clients) throws InterruptedException {
-        String name = contender.name();
-        if (options.separately()) {
-            stopAllBut(name);
-        }
-        if (!clusters.containsKey(name) && !failures.containsKey(name)) {
-            start(contender);
+    private Run measure(Comparison comparison, Comparison.Side side, int round, int clients)
+            throws InterruptedException {
+        String name = side.name();
+        if (!loads.containsKey(name) && !failures.containsKey(name)) {
+            stopAllBut(List.of(name));
+            prepare(comparison, side);
         }
         if (failures.containsKey(name)) {
             return Run.failed(name, round, clients, failures.get(name));
         }
         try {
-            var outcome = loop(clusters.get(name), clients, options.warmup(), options.measure());
-            return Run.of(name, round, clients, outcome);
+            return Run.of(name, round, clients, loads.get(name).run(clients, options.warmup(), options.measure()));
         } catch (IOException e) {
             return Run.failed(name, round, clients, String.valueOf(e.getMessage()));
         }
     }
 
-    private ClosedLoop.Outcome loop(Cluster cluster, int clients, Duration warmup, Duration measure)
-            throws IOException, InterruptedException {
-        return new ClosedLoop(cluster.pids(), warmup, measure).run(LockCycle.clients(cluster, clients, Duration.ofSeconds(options.ttlSeconds())));
-    }
-
-    private void start(Contender contender) throws InterruptedException {
-        String name = contender.name();
-        remarks.accept("starting " + name);
+    private void prepare(Comparison comparison, Comparison.Side side) throws InterruptedException {
+        String name = side.name();
+        boolean warm = clusters.containsKey(name);
         try {
-            var fresh = new Nodes(options.directory(), name, options.keepsFiles());
-            nodes.put(name, fresh);
-            if (closed) {
-                fresh.close();
-            }
-            Cluster cluster = contender.start(fresh);
-            versions.put(name, cluster.version());
-            burnIn(name, cluster);
-            clusters.put(name, cluster);
+            var load = side.preparation().on(warm ? clusters.get(name) : start(side.contender()));
+            var time = options.burnIn().dividedBy(warm ? WARM_DIVISOR : 1);
+            remarks.accept("burning in " + name + " " + versions.get(name));
+            burnIn(
+                    load,
+                    comparison.burnInClients(),
+                    side.contender().runsOnJvm() ? time : Collections.min(List.of(time, NATIVE_BURN_IN_MAX)));
+            loads.put(name, load);
         } catch (IOException e) {
             remarks.accept(name + " cannot be measured: " + e.getMessage());
             failures.put(name, "did not start: " + e.getMessage());
         }
     }
 
-    private void burnIn(String name, Cluster cluster) throws IOException, InterruptedException {
-        remarks.accept("burning in " + name + " " + cluster.version());
-        BurnIn.run(options.burnIn(), time -> {
-            var outcome = loop(cluster, BURN_IN_CLIENTS, Duration.ZERO, time);
-            return outcome.cpu().servers() / outcome.operations();
+    private Cluster start(Contender contender) throws IOException, InterruptedException {
+        String name = contender.name();
+        remarks.accept("starting " + name);
+        var fresh = new Nodes(options.directory(), name, options.keepsFiles());
+        nodes.put(name, fresh);
+        if (closed) {
+            fresh.close();
+        }
+        try {
+            Cluster cluster = contender.start(fresh);
+            versions.put(name, cluster.version());
+            clusters.put(name, cluster);
+            return cluster;
+        } catch (IOException e) {
+            fresh.close();
+            throw e;
+        }
+    }
+
+    /** An error of a cold cluster is reported, but does not keep it from being measured. */
+    private void burnIn(Comparison.Load load, int clients, Duration atMost) throws IOException, InterruptedException {
+        BurnIn.run(atMost, time -> {
+            try {
+                return load.run(clients, Duration.ZERO, time).cpuSecondsPer1000();
+            } catch (IOException e) {
+                remarks.accept("an error while burning in: " + e.getMessage());
+                return Double.POSITIVE_INFINITY;
+            }
         });
     }
 
-    private void stopAllBut(String name) {
-        clusters.keySet().removeIf(other -> {
-            if (other.equals(name)) {
-                return false;
+    private void stopAllBut(List<String> names) {
+        clusters.keySet().retainAll(names);
+        loads.keySet().retainAll(names);
+        nodes.forEach((name, processes) -> {
+            if (!names.contains(name)) {
+                processes.close();
             }
-            nodes.get(other).close();
-            return true;
         });
     }
 }

@@ -48,7 +48,12 @@ final class ClosedLoop {
     }
 
     /** The combined results of all clients in the measured time, with the CPU time. */
-    record Outcome(Map<Deed, LatencyHistogram> latencies, long operations, double seconds, Run.Trouble trouble, CpuClock.Reading cpu) {
+    record Outcome(
+            Map<Deed, LatencyHistogram> latencies,
+            long operations,
+            double seconds,
+            Run.Trouble trouble,
+            CpuClock.Reading cpu) {
 
         LatencyHistogram of(Deed deed) {
             return latencies.getOrDefault(deed, new LatencyHistogram());
@@ -121,8 +126,16 @@ final class ClosedLoop {
         awaitEnd(running);
         var read = Tally.sum(reads);
         var written = Tally.sum(writes);
-        var trouble = Tally.trouble(writes, clients.stream().mapToLong(Client::detours).sum(), clients.stream().mapToLong(Client::connections).sum());
-        return new Outcome(Map.of(Deed.READ, read, Deed.WRITE, written), read.total() + written.total(), measure.toNanos() / 1e9, trouble, used);
+        var trouble = Tally.trouble(
+                writes,
+                clients.stream().mapToLong(Client::detours).sum(),
+                clients.stream().mapToLong(Client::connections).sum());
+        return new Outcome(
+                Map.of(Deed.READ, read, Deed.WRITE, written),
+                read.total() + written.total(),
+                measure.toNanos() / 1e9,
+                trouble,
+                used);
     }
 
     static void awaitEnd(List<Thread> running) throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.holdfast.bench;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -15,5 +16,19 @@ record Cluster(String version, List<Long> pids, List<Endpoint> endpoints, Functi
 
     Cluster(String version, List<Long> pids, Function<String, LockClient> clients) {
         this(version, pids, List.of(), clients);
+    }
+
+    /** A cluster of a system that has no locks. */
+    Cluster(String version, List<Long> pids, List<Endpoint> endpoints) {
+        this(version, pids, endpoints, lock -> {
+            throw new UnsupportedOperationException("this system has no locks");
+        });
+    }
+
+    /** The process of a node, if those of all nodes are known. */
+    Optional<Long> pidOf(Endpoint node) {
+        return pids.size() == endpoints.size() && endpoints.contains(node)
+                ? Optional.of(pids.get(endpoints.indexOf(node)))
+                : Optional.empty();
     }
 }

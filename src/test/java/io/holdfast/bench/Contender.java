@@ -15,6 +15,11 @@ interface Contender {
     /** False if an acknowledged lock can be lost although a majority of the nodes survives. */
     boolean consensus();
 
+    /** Whether it gets faster for minutes under load, while its code is compiled. */
+    default boolean runsOnJvm() {
+        return true;
+    }
+
     /** What to install, if it cannot be started on this machine. */
     Optional<String> missing();
 

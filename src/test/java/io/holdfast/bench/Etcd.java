@@ -36,6 +36,11 @@ record Etcd(int ttlSeconds) implements Contender {
     }
 
     @Override
+    public boolean runsOnJvm() {
+        return false;
+    }
+
+    @Override
     public Optional<String> missing() {
         return Programs.onPath("etcd").isPresent()
                 ? Optional.empty()

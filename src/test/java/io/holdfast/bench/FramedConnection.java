@@ -1,5 +1,6 @@
 package io.holdfast.bench;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /** A connection that sends one frame and receives one, each with a length prefix. */
@@ -8,6 +9,7 @@ final class FramedConnection implements AutoCloseable {
     private final Endpoint endpoint;
     private final TcpConnection connection;
     private final Frame frame = new Frame();
+    private final ByteArrayOutputStream deferred = new ByteArrayOutputStream();
 
     FramedConnection(Endpoint endpoint, int timeoutMillis) {
         this.endpoint = endpoint;
@@ -15,6 +17,7 @@ final class FramedConnection implements AutoCloseable {
     }
 
     void open() throws IOException {
+        deferred.reset();
         connection.open();
     }
 
@@ -27,10 +30,21 @@ final class FramedConnection implements AutoCloseable {
         return frame.clear();
     }
 
-    /** Sends the frame and reads the answer into it. */
+    /** Keeps the frame back, so that it leaves together with the next one. */
+    void defer() throws IOException {
+        frame.sendTo(deferred);
+    }
+
+    /** Sends the frame and reads the first answer into it. */
     Frame exchange() throws IOException {
+        defer();
+        return next();
+    }
+
+    /** Sends what was kept back, and reads one more answer. */
+    Frame next() throws IOException {
         try {
-            frame.sendTo(connection.out());
+            connection.send(deferred);
             frame.readFrom(connection.in());
             return frame;
         } catch (IOException e) {

@@ -2,7 +2,6 @@ package io.holdfast.bench;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Acquires and releases a Holdfast lock over HTTP.
@@ -21,7 +20,6 @@ final class HoldfastClient implements LockClient {
     private static final byte[] CLIENT = HttpResponse.name("client");
 
     private static final int DETOURS_MAX = 100;
-    private static final long DETOUR_PAUSE_MILLIS = 50;
     private static final int TIMEOUT_MILLIS = 15_000;
     static final HttpRequest CLUSTER = HttpRequest.get("/api/v1/cluster");
 
@@ -136,7 +134,7 @@ final class HoldfastClient implements LockClient {
             if (response.status == 307 && !response.location.isEmpty()) {
                 connection.moveTo(Endpoint.of(response.location));
             } else if (response.status == 503) {
-                pause();
+                HoldfastRequests.pause();
                 goToLeader();
             } else {
                 return response;
@@ -175,14 +173,5 @@ final class HoldfastClient implements LockClient {
         int nodes = response.indexOf(NODES, 0);
         int member = nodes < 0 ? -1 : response.indexOf(HttpResponse.pattern("\"node\":\"" + node + "\""), nodes);
         return member < 0 ? "" : response.text(CLIENT, member);
-    }
-
-    private static void pause() throws IOException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(DETOUR_PAUSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
     }
 }

@@ -32,7 +32,8 @@ class HoldfastClientTest {
             var cluster = new Cluster(
                     "", List.of(ProcessHandle.current().pid()), lock -> new HoldfastClient(seeds, lock, 3, false));
 
-            var outcome = new ClosedLoop(cluster.pids(), Duration.ofMillis(100), Duration.ofMillis(300)).run(LockCycle.clients(cluster, 3, Duration.ofMillis(150)));
+            var outcome = new ClosedLoop(cluster.pids(), Duration.ofMillis(100), Duration.ofMillis(300))
+                    .run(LockCycle.clients(cluster, 3, Duration.ofMillis(150)));
 
             assertThat(outcome.trouble().errors()).isZero();
             assertThat(outcome.operations()).isPositive();

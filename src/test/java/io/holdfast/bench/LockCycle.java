@@ -21,7 +21,9 @@ final class LockCycle implements ClosedLoop.Client {
     /** Clients whose keepalives are spread over a third of the time to live, so that they do not come as a burst. */
     static List<LockCycle> clients(Cluster cluster, int count, Duration ttl) {
         long every = ttl.toNanos() / 3;
-        return IntStream.range(0, count).mapToObj(n -> new LockCycle(cluster.clients().apply("bench-" + (n + 1)), every, every * n / count)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(n -> new LockCycle(cluster.clients().apply("bench-" + (n + 1)), every, every * n / count))
+                .toList();
     }
 
     @Override

@@ -85,6 +85,22 @@ final class Nodes implements AutoCloseable {
         }
     }
 
+    /** A request that fails while the nodes are not ready. */
+    interface Probe {
+        void run() throws IOException;
+    }
+
+    void awaitSuccess(String what, int seconds, Probe probe) throws IOException, InterruptedException {
+        await(what, seconds, () -> {
+            try {
+                probe.run();
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        });
+    }
+
     private synchronized boolean allAlive() {
         return running.stream().allMatch(Process::isAlive);
     }
@@ -92,6 +108,7 @@ final class Nodes implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        var descendants = running.stream().flatMap(Process::descendants).toList();
         running.forEach(Process::destroy);
         try {
             for (Process process : running) {
@@ -103,6 +120,7 @@ final class Nodes implements AutoCloseable {
             running.forEach(Process::destroyForcibly);
             Thread.currentThread().interrupt();
         }
+        descendants.forEach(ProcessHandle::destroyForcibly);
         running.clear();
         if (!keepFiles) {
             deleteFiles();

@@ -35,6 +35,11 @@ record Redis(int ttlSeconds) implements Contender {
     }
 
     @Override
+    public boolean runsOnJvm() {
+        return false;
+    }
+
+    @Override
     public Optional<String> missing() {
         return Programs.onPath("redis-server").isPresent()
                 ? Optional.empty()

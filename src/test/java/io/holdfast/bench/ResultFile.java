@@ -9,12 +9,32 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The results as JSON: all values of the table, and a description of the machine. */
-record ResultFile(Instant startedAt, BenchOptions options, MachineDescription machine, List<Contender> contenders) {
+record ResultFile(Instant startedAt, BenchOptions options, MachineDescription machine, Map<String, String> skipped) {
 
-    Path write(List<Run> runs, Map<String, String> versions, Map<String, String> skipped) throws IOException {
-        return write(startedAt, options, content(runs, versions, skipped));
+    /** A single comparison stands at the top of the file; those of the workload "all" stand under their names. */
+    Path write(Map<Comparison, List<Run>> results, Map<String, String> versions, Optional<Overhead> overhead)
+            throws IOException {
+        var content = new LinkedHashMap<String, Object>();
+        content.put("skipped", skipped);
+        results.forEach((comparison, runs) -> {
+            var part = content(comparison, runs, versions);
+            content.putAll(options.measuresAll() ? Map.of(comparison.name(), part) : part);
+        });
+        overhead.ifPresent(it -> content.put("overhead", it.json()));
+        return write(content);
+    }
+
+    /** Writes results behind the time, the machine and the settings. */
+    Path write(Map<String, Object> results) throws IOException {
+        var content = new LinkedHashMap<String, Object>();
+        content.put("startedAt", startedAt.toString());
+        content.put("machine", machine(machine));
+        content.put("settings", settings(options));
+        content.putAll(results);
+        return write(startedAt, options, content);
     }
 
     /** Writes the results to the file in the options, or by default to a file that is named after the time. */
@@ -28,14 +48,12 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
         return Files.writeString(file, JsonText.of(content));
     }
 
-    Map<String, Object> content(List<Run> runs, Map<String, String> versions, Map<String, String> skipped) {
+    private static Map<String, Object> content(Comparison comparison, List<Run> runs, Map<String, String> versions) {
         var content = new LinkedHashMap<String, Object>();
-        content.put("startedAt", startedAt.toString());
-        content.put("machine", machine(machine));
-        content.put("settings", settings());
+        content.put("load", comparison.name());
         content.put(
-                "systems", contenders.stream().map(it -> system(it, versions)).toList());
-        content.put("skipped", skipped);
+                "systems",
+                comparison.sides().stream().map(it -> system(it, versions)).toList());
         content.put("runs", runs.stream().map(ResultFile::run).toList());
         content.put("ratios", ratios(runs));
         return content;
@@ -51,10 +69,6 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
         return content;
     }
 
-    private Map<String, Object> settings() {
-        return settings(options);
-    }
-
     static Map<String, Object> settings(BenchOptions options) {
         var content = new LinkedHashMap<String, Object>();
         content.put("warmupMillis", options.warmup().toMillis());
@@ -68,12 +82,12 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
         return content;
     }
 
-    private static Map<String, Object> system(Contender contender, Map<String, String> versions) {
+    private static Map<String, Object> system(Comparison.Side side, Map<String, String> versions) {
         var content = new LinkedHashMap<String, Object>();
-        content.put("name", contender.name());
-        content.put("version", versions.getOrDefault(contender.name(), "did not start"));
-        content.put("consensus", contender.consensus());
-        content.put("cycle", contender.cycle());
+        content.put("name", side.name());
+        content.put("version", versions.getOrDefault(side.name(), "did not start"));
+        content.put("consensus", side.contender().consensus());
+        content.put("cycle", side.method());
         return content;
     }
 
@@ -89,6 +103,8 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
         content.put("p95Millis", run.latencies().p95());
         content.put("p99Millis", run.latencies().p99());
         content.put("maxMillis", run.latencies().max());
+        content.put("wayP50Millis", run.deliveries().p50());
+        content.put("wayP99Millis", run.deliveries().p99());
         content.put("serverCpuSecondsPer1000", run.cpuSecondsPer1000());
         content.put("serverCpuSeconds", run.serverCpuSeconds());
         content.put("clientCpuSeconds", run.clientCpuSeconds());

@@ -2,29 +2,29 @@ package io.holdfast.bench;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The results as text: a line for each run as it ends, then the typical runs and the ratios. */
 final class ResultTable {
 
-    private static final String HEAD = String.format(
-            Locale.ROOT,
-            "%-10s %7s %10s %9s %9s %9s %9s %12s %8s %7s",
-            "system",
-            "clients",
-            "cycles/s",
-            "p50 ms",
-            "p95 ms",
-            "p99 ms",
-            "max ms",
-            "CPU s/1000",
-            "errors",
-            "others");
-
     private ResultTable() {}
 
-    static String head() {
-        return HEAD;
+    static String head(String unit) {
+        return "%-10s %7s %10s %9s %9s %9s %9s %12s %8s %7s"
+                .formatted(
+                        "system",
+                        "clients",
+                        unit + "/s",
+                        "p50 ms",
+                        "p95 ms",
+                        "p99 ms",
+                        "max ms",
+                        "CPU s/1000",
+                        "errors",
+                        "others");
     }
 
     static String row(Run run) {
@@ -45,6 +45,10 @@ final class ResultTable {
                 known("%.3f", run.cpuSecondsPer1000()),
                 run.trouble().errors(),
                 known("%.0f%%", run.othersShare() * 100));
+        var way = run.deliveries();
+        if (!Double.isNaN(way.p50())) {
+            row += String.format(Locale.ROOT, "  way p50 %.2f, p99 %.2f", way.p50(), way.p99());
+        }
         if (!run.isValid()) {
             return row + "  INVALID: " + run.complaint();
         }
@@ -52,9 +56,9 @@ final class ResultTable {
     }
 
     /** One row per system and number of clients: the median run of all rounds, with the range. */
-    static String summary(List<Run> runs) {
+    static String summary(String unit, List<Run> runs) {
         var ratios = new Ratios(runs);
-        var text = new StringBuilder(HEAD).append('\n');
+        var text = new StringBuilder(head(unit)).append('\n');
         for (String contender : runs.stream().map(Run::contender).distinct().toList()) {
             for (int clients : clientCounts(runs)) {
                 text.append(ratios.typical(contender, clients)
@@ -85,6 +89,37 @@ final class ResultTable {
         head.append(String.format(Locale.ROOT, "%-10s %-14s", "peer", "clients:"));
         counts.forEach(clients -> head.append(String.format(Locale.ROOT, " %18d", clients)));
         return head.append('\n').append(text).toString();
+    }
+
+    /** The ratios of throughput and p99 of all comparisons as one table in Markdown; empty without peers. */
+    static String overview(Map<Comparison, List<Run>> results) {
+        var counts = results.values().stream()
+                .flatMap(runs -> clientCounts(runs).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        var rows = new StringBuilder();
+        results.forEach((comparison, runs) -> {
+            for (String peer : peers(runs)) {
+                var label = comparison.name() + ", " + comparison.unit() + "/s, against " + peer;
+                rows.append(markdownRow(label, counts.stream().map(n -> cell(runs, peer, n, Ratios.Figure.CYCLES))));
+                rows.append(markdownRow("its p99", counts.stream().map(n -> cell(runs, peer, n, Ratios.Figure.P99))));
+            }
+        });
+        var head = markdownRow("Holdfast / peer", counts.stream().map(n -> n == 1 ? "1 client" : n + " clients"));
+        return rows.isEmpty() ? "" : head + "|---".repeat(counts.size() + 1) + "|\n" + rows;
+    }
+
+    /** Empty where nothing was measured, and a dash where no pair of runs is valid. */
+    private static String cell(List<Run> runs, String peer, int clients, Ratios.Figure figure) {
+        return new Ratios(runs)
+                .holdfastTo(peer, clients, figure)
+                .map(ResultTable::ratioText)
+                .orElse(clientCounts(runs).contains(clients) ? "-" : "");
+    }
+
+    static String markdownRow(String label, Stream<String> cells) {
+        return cells.collect(Collectors.joining(" | ", "| " + label + " | ", " |\n"));
     }
 
     static List<String> peers(List<Run> runs) {

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -59,14 +61,26 @@ class ResultTest {
 
     @Test
     void anUnknownCpuTimeIsADash() {
-        var run = new Run("holdfast", 1, 4, 10, 50, latencies(), Run.Latencies.UNKNOWN, noTrouble(), Double.NaN, Double.NaN, Double.NaN, "");
+        var run = new Run(
+                "holdfast",
+                1,
+                4,
+                10,
+                50,
+                latencies(),
+                Run.Latencies.UNKNOWN,
+                noTrouble(),
+                Double.NaN,
+                Double.NaN,
+                Double.NaN,
+                "");
 
         assertThat(ResultTable.row(run).split("\\s+")).contains("-", "-");
     }
 
     @Test
     void theSummaryHasARowPerSystemAndNumberOfClientsWithItsRange() {
-        String summary = ResultTable.summary(TWO_ROUNDS);
+        String summary = ResultTable.summary("cycles", TWO_ROUNDS);
 
         assertThat(summary.lines()).hasSize(3);
         assertThat(summary).contains("2 rounds: 200-300").contains("2 rounds: 100-200");
@@ -81,12 +95,36 @@ class ResultTest {
     }
 
     @Test
-    void theFileHoldsEveryRunAndTheRatios(@TempDir Path directory) throws Exception {
-        var options = BenchOptions.parse("--dir", directory.toString());
-        var machineDescription = new MachineDescription(2, "Linux", "a VM", "ext4", 0.25);
-        var file = new ResultFile(Instant.EPOCH, options, machineDescription, List.of(new Etcd(30)));
+    void theOverviewTellsWhatWasNotMeasuredFromWhatWasInvalid() {
+        var comparisons = Comparison.of(BenchOptions.parse("--workload", "all"));
+        var results = new LinkedHashMap<Comparison, List<Run>>();
+        results.put(comparisons.getFirst(), TWO_ROUNDS);
+        results.put(
+                comparisons.getLast(),
+                List.of(
+                        run("holdfast", 1, 1, 100, 0),
+                        run("nats", 1, 1, 400, 0),
+                        run("holdfast", 1, 16, 100, 0),
+                        Run.failed("nats", 1, 16, "timed out")));
 
-        Path written = file.write(TWO_ROUNDS, Map.of("etcd", "3.4"), Map.of("redis", "not there"));
+        assertThat(ResultTable.overview(results)).isEqualTo("""
+                | Holdfast / peer | 1 client | 16 clients |
+                |---|---|---|
+                | locks, cycles/s, against etcd |  | 1.75 (1.50-2.00) |
+                | its p99 |  | 1.00 (1.00-1.00) |
+                | messages by 100, messages/s, against nats | 0.25 | - |
+                | its p99 | 1.00 | - |
+                """);
+    }
+
+    @Test
+    void theFileHoldsEveryRunAndTheRatios(@TempDir Path directory) throws Exception {
+        var options = BenchOptions.parse("--no-holdfast", "--dir", directory.toString());
+        var machineDescription = new MachineDescription(2, "Linux", "a VM", "ext4", 0.25);
+        var file = new ResultFile(Instant.EPOCH, options, machineDescription, Map.of("redis", "not there"));
+
+        Path written = file.write(
+                Map.of(Comparison.of(options).getFirst(), TWO_ROUNDS), Map.of("etcd", "3.4"), Optional.empty());
 
         JsonNode json = JsonMapper.shared().readTree(Files.readString(written));
         assertThat(written.getParent()).isEqualTo(directory);
@@ -111,7 +149,8 @@ class ResultTest {
 
     private static Run run(String contender, int round, int clients, long cycles, long errors) {
         var trouble = new Run.Trouble(errors, 0, errors == 0 ? "" : "not granted", 0, clients);
-        return new Run(contender, round, clients, 10, cycles, latencies(), Run.Latencies.UNKNOWN, trouble, 6, 2, 0.25, "");
+        return new Run(
+                contender, round, clients, 10, cycles, latencies(), Run.Latencies.UNKNOWN, trouble, 6, 2, 0.25, "");
     }
 
     private static Run.Latencies latencies() {

@@ -30,7 +30,12 @@ record Run(
         static final Latencies UNKNOWN = new Latencies(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
 
         static Latencies of(LatencyHistogram seen) {
-            return new Latencies(millis(seen.meanNanos()), millis(seen.percentileNanos(50)), millis(seen.percentileNanos(95)), millis(seen.percentileNanos(99)), millis(seen.maxNanos()));
+            return new Latencies(
+                    millis(seen.meanNanos()),
+                    millis(seen.percentileNanos(50)),
+                    millis(seen.percentileNanos(95)),
+                    millis(seen.percentileNanos(99)),
+                    millis(seen.maxNanos()));
         }
     }
 
@@ -38,8 +43,19 @@ record Run(
 
     static Run of(String contender, int round, int clients, ClosedLoop.Outcome outcome) {
         var deliveries = outcome.of(ClosedLoop.Deed.DELIVERY);
-        return new Run(contender, round, clients, outcome.seconds(), outcome.operations(), Latencies.of(outcome.all()),
-            deliveries.total() == 0 ? Latencies.UNKNOWN : Latencies.of(deliveries), outcome.trouble(), outcome.cpu().servers(), outcome.cpu().client(), outcome.others(), "");
+        return new Run(
+                contender,
+                round,
+                clients,
+                outcome.seconds(),
+                outcome.operations(),
+                Latencies.of(outcome.all()),
+                deliveries.total() == 0 ? Latencies.UNKNOWN : Latencies.of(deliveries),
+                outcome.trouble(),
+                outcome.cpu().servers(),
+                outcome.cpu().client(),
+                outcome.others(),
+                "");
     }
 
     static Run failed(String contender, int round, int clients, String why) {

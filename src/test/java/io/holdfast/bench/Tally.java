@@ -71,8 +71,16 @@ final class Tally {
     }
 
     static Run.Trouble trouble(List<Tally> tallies, long detours, long connections) {
-        return new Run.Trouble(tallies.stream().mapToLong(Tally::errors).sum(), tallies.stream().mapToLong(Tally::warmupErrors).sum(),
-           tallies.stream().map(Tally::firstError).filter(error -> !error.isEmpty()).findFirst().orElse(""), detours, connections);
+        return new Run.Trouble(
+                tallies.stream().mapToLong(Tally::errors).sum(),
+                tallies.stream().mapToLong(Tally::warmupErrors).sum(),
+                tallies.stream()
+                        .map(Tally::firstError)
+                        .filter(error -> !error.isEmpty())
+                        .findFirst()
+                        .orElse(""),
+                detours,
+                connections);
     }
 
     private boolean isInside(long nowNanos) {

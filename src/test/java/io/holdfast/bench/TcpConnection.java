@@ -35,6 +35,10 @@ final class TcpConnection implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
     }
 
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
     boolean isOpen() {
         return socket.isConnected() && !socket.isClosed();
     }

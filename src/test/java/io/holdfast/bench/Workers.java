@@ -17,13 +17,15 @@ final class Workers {
     /** Returns when all have finished, and fails if one of them failed. */
     static void run(int workers, Work work) throws IOException, InterruptedException {
         var failure = new AtomicReference<Exception>();
-        var threads = IntStream.range(0, workers).mapToObj(worker -> Thread.ofVirtual().start(() -> {
-            try {
-                work.by(worker);
-            } catch (IOException | InterruptedException | RuntimeException e) {
-                failure.compareAndSet(null, e);
-            }
-        })).toList();
+        var threads = IntStream.range(0, workers)
+                .mapToObj(worker -> Thread.ofVirtual().start(() -> {
+                    try {
+                        work.by(worker);
+                    } catch (IOException | InterruptedException | RuntimeException e) {
+                        failure.compareAndSet(null, e);
+                    }
+                }))
+                .toList();
         for (var thread : threads) {
             thread.join();
         }

@@ -73,6 +73,7 @@ record ZooKeeper(int ttlSeconds) implements Contender {
                 return new Cluster(
                         report(endpoint, "Zookeeper version: ").replaceFirst("[-,].*", ""),
                         nodes.pids(),
+                        endpoints,
                         lock -> new ZooKeeperClient(endpoint, lock, ttlSeconds));
             }
         }

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Acquires and releases a ZooKeeper lock by the recipe in its documentation.
+ * Acquires and releases a ZooKeeper lock by the recipe in its documentation, or reads and writes the nodes below
+ * one.
  *
  * <p>It implements the protocol itself instead of using the client library, so that it costs as little as the HTTP
  * client, and the threads of a library do not distort the comparison. Any request keeps the session alive.
@@ -13,7 +14,10 @@ final class ZooKeeperClient implements LockClient {
 
     private static final int CREATE = 1;
     private static final int DELETE = 2;
+    private static final int GET_DATA = 4;
+    private static final int SET_DATA = 5;
     private static final int GET_CHILDREN = 8;
+    private static final int SYNC = 9;
     private static final int CLOSE_SESSION = -11;
     private static final int PERSISTENT = 0;
     private static final int EPHEMERAL_SEQUENTIAL = 3;
@@ -44,8 +48,8 @@ final class ZooKeeperClient implements LockClient {
         session = 0;
         password = new byte[PASSWORD_LENGTH];
         connect();
-        ensureExists(ROOT);
-        ensureExists(lock);
+        ensureExists(ROOT, NO_BYTES);
+        ensureExists(lock, NO_BYTES);
     }
 
     /** Opens a session, or resumes the existing one. */
@@ -65,7 +69,7 @@ final class ZooKeeperClient implements LockClient {
 
     @Override
     public void acquire() throws IOException {
-        create(lock + "/lock-", EPHEMERAL_SEQUENTIAL);
+        create(lock + "/lock-", NO_BYTES, EPHEMERAL_SEQUENTIAL);
         node = succeeded("create", call()).takeText();
         begin(GET_CHILDREN).putText(lock).putBoolean(false);
         List<String> children = succeeded("getChildren", call()).takeTexts();
@@ -108,8 +112,27 @@ final class ZooKeeperClient implements LockClient {
         connection.close();
     }
 
-    private void ensureExists(String path) throws IOException {
-        create(path, PERSISTENT);
+    void add(String child, byte[] value) throws IOException {
+        ensureExists(lock + "/" + child, value);
+    }
+
+    void write(String child, byte[] value) throws IOException {
+        begin(SET_DATA).putText(lock + "/" + child).putBytes(value).putInt(ANY_VERSION);
+        succeeded("setData", call());
+    }
+
+    /** Reads the newest value: a sync and the read leave together, and the server keeps their order. */
+    byte[] read(String child) throws IOException {
+        String path = lock + "/" + child;
+        begin(SYNC).putText(path);
+        connection.defer();
+        begin(GET_DATA).putText(path).putBoolean(false);
+        succeeded("sync", answerTo(exchange - 1, connection.exchange()));
+        return succeeded("getData", answerTo(exchange, connection.next())).takeBytes();
+    }
+
+    private void ensureExists(String path, byte[] value) throws IOException {
+        create(path, value, PERSISTENT);
         Frame answer = call();
         int error = answer.takeInt();
         if (error != 0 && error != NODE_EXISTS) {
@@ -117,8 +140,8 @@ final class ZooKeeperClient implements LockClient {
         }
     }
 
-    private void create(String path, int mode) {
-        Frame frame = begin(CREATE).putText(path).putBytes(NO_BYTES);
+    private void create(String path, byte[] value, int mode) {
+        Frame frame = begin(CREATE).putText(path).putBytes(value);
         frame.putInt(1).putInt(ALL_PERMISSIONS).putText("world").putText("anyone");
         frame.putInt(mode);
     }
@@ -130,7 +153,10 @@ final class ZooKeeperClient implements LockClient {
 
     /** Sends the frame, and reads the header of the response up to the error code. */
     private Frame call() throws IOException {
-        Frame answer = connection.exchange();
+        return answerTo(exchange, connection.exchange());
+    }
+
+    private static Frame answerTo(int exchange, Frame answer) throws IOException {
         int answered = answer.takeInt();
         if (answered != exchange) {
             throw new IOException("asked " + exchange + " and was answered " + answered);
