@@ -34,7 +34,7 @@ final class Bench {
             var options = BenchOptions.parse(arguments);
             status = switch (options.workload()) {
                 case "backlog" -> verdict(new BacklogBench(options, System.out).run());
-                case "waiters" -> verdict(new WaitersBench(options, System.out).run());
+                case "growth", "waiters" -> verdict(new GrowthBench(options, System.out).run());
                 case "holds" -> verdict(new HoldsBench(options, System.out).run());
                 case "cache" -> verdict(new CacheBench(options, System.out).run());
                 case "backup" -> verdict(new BackupBench(options, System.out).run());

@@ -28,7 +28,7 @@ final class BenchOptions {
             "waiters", Map.of("--burn-in", "60s"));
 
     private static final List<String> WORKLOADS =
-            List.of("locks", "queue", "all", "backlog", "waiters", "holds", "cache", "backup");
+            List.of("locks", "queue", "all", "growth", "backlog", "waiters", "holds", "cache", "backup");
 
     static final String USAGE = """
             Usage: ./holdfast bench [options]

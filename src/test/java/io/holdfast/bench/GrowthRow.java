@@ -1,0 +1,54 @@
+package io.holdfast.bench;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How the cost of one kind of item grows with their number.
+ *
+ * @param heapAfter the live heap of a node after all items were deleted, in bytes
+ */
+record GrowthRow(String name, String operation, List<Level> levels, double heapAfter) {
+
+    static final String HEAD = """
+            | items | numbers | operation | p50 ms | last / first | CPU ms | bytes an item: added | freed |
+            |---|---|---|---|---|---|---|---|
+            """;
+
+    /** The time of an operation and the live heap of a node with so many items. */
+    record Level(int items, double p50Millis, double cpuMillis, double heapBytes) {
+
+        Map<String, Object> json() {
+            return Map.of("items", items, "p50Millis", p50Millis, "cpuMillis", cpuMillis, "heapBytes", heapBytes);
+        }
+    }
+
+    String text() {
+        var first = levels.getFirst();
+        var last = levels.getLast();
+        return ResultTable.markdownRow(
+                name,
+                Stream.of(
+                        each("%.0f", Level::items),
+                        operation,
+                        each("%.2f", Level::p50Millis),
+                        ResultTable.known("%.2f", last.p50Millis() / first.p50Millis()),
+                        each("%.2f", Level::cpuMillis),
+                        ResultTable.known(
+                                "%.0f", (last.heapBytes() - first.heapBytes()) / (last.items() - first.items())),
+                        ResultTable.known("%.0f", (last.heapBytes() - heapAfter) / last.items())));
+    }
+
+    Map<String, Object> json() {
+        return Map.of("name", name, "levels", levels.stream().map(Level::json).toList(), "heapBytesAfter", heapAfter);
+    }
+
+    private String each(String format, Function<Level, Number> figure) {
+        return levels.stream()
+                .map(level -> ResultTable.known(format, figure.apply(level).doubleValue()))
+                .collect(Collectors.joining(", "));
+    }
+}
