@@ -63,8 +63,7 @@ final class PeerRequestDispatcher {
         return switch (question) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
-            case PeerRequest.ConfirmIndex asked ->
-                inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex()));
+            case PeerRequest.ConfirmIndex asked -> inGroup(asked.group(), PeerRequestDispatcher::confirmIndex);
             case PeerRequest.Admit asked -> inGroup(asked.group(), group -> group.admit(asked));
             case PeerRequest.AskReadiness asked -> inGroup(asked.group(), this::readinessToLead);
             case PeerRequest.Propose asked -> asLeader(asked.group(), group -> execute(group, asked));
@@ -154,6 +153,14 @@ final class PeerRequestDispatcher {
         } catch (ClusterException e) {
             return new PeerResponse.Declined(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static PeerResponse confirmIndex(LocalGroup group) {
+        var here = group.division();
+        if (here != null) {
+            QuietLogAppender.fastestFollowersOf(here).readAtFollower(System.nanoTime());
+        }
+        return new PeerResponse.Confirmed(group.confirmIndex());
     }
 
     private static PeerResponse termOf(LocalGroup group) {

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -8,10 +9,12 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,29 +22,51 @@ import org.jspecify.annotations.Nullable;
  * heartbeat if no entry carries the commit index within {@value #NEWS_MILLIS} ms; Ratis would leave that to an extra
  * entry in every member's log, or to the next regular heartbeat. It sends snapshots only to followers that are in contact,
  * and from a few buffers that are used again.
+ *
+ * <p>A follower that is not among the {@link FastestFollowers} gets its entries every {@value #DELAY_MILLIS} ms. If a
+ * faster one stalls, a commit is late by that much, and the two change places.
  */
 final class QuietLogAppender extends GrpcLogAppender {
 
     static final long NEWS_MILLIS = 5;
+    static final long DELAY_MILLIS = 10;
 
     private static final long CONTACT_MILLIS = 1_000;
     private static final long NEWS_NANOS = TimeUnit.MILLISECONDS.toNanos(NEWS_MILLIS);
 
     private final AwaitForSignal stickySignal;
     private final int chunksUnanswered;
+    private final FastestFollowers<LogAppender> fastestFollowers;
     /** The highest commit index that was sent; only this appender's thread sends. */
     private volatile long sentCommit = -1;
 
     private long sentNanos;
 
-    /** Whether the thread waits no longer than {@value #NEWS_MILLIS} ms, and then looks for a commit to announce by itself. */
+    /** When entries were last sent. */
+    private volatile long entriesNanos = System.nanoTime();
+
+    /** Whether the thread waits for a few milliseconds only, and then looks by itself for what was not urgent. */
     private volatile boolean looksSoon;
 
     QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
         this.stickySignal = new StickySignal(this);
+        this.fastestFollowers = fastestFollowersOf(server);
         this.chunksUnanswered = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
                 server.getRaftServer().getProperties());
+    }
+
+    static FastestFollowers<LogAppender> fastestFollowersOf(RaftServer.Division group) {
+        return group.getStateMachine() instanceof ReplicaStateMachine machine
+                ? machine.fastestFollowers()
+                : new FastestFollowers<>();
+    }
+
+    @Override
+    public CompletableFuture<LifeCycle.State> stopAsync() {
+        var stopped = super.stopAsync();
+        fastestFollowers.remove(this);
+        return stopped;
     }
 
     @Override
@@ -49,12 +74,36 @@ final class QuietLogAppender extends GrpcLogAppender {
         return stickySignal;
     }
 
-    /** A commit wakes the thread only if it would not look soon: it does after it has sent an entry. */
+    /**
+     * Called for each new entry, commit and answer. What is not urgent wakes the thread only if it would not look soon: it
+     * does after it has sent an entry.
+     */
     @Override
     public void notifyLogAppender() {
-        if (shouldSendAppendEntries() || (!looksSoon && hasNews())) {
+        if (isRunning() && !getLeaderState().isFollowerBootstrapping(getFollower())) {
+            fastestFollowers.acknowledged(this, getFollower().getMatchIndex());
+        }
+        if (shouldSendAppendEntries() || (!looksSoon && (super.hasAppendEntries() || hasNews()))) {
             stickySignal.signal();
         }
+    }
+
+    @Override
+    public boolean hasAppendEntries() {
+        return super.hasAppendEntries() && delayMillis() == 0;
+    }
+
+    /** How long new entries for this follower are still held back. None are while the members change. */
+    private long delayMillis() {
+        long now = System.nanoTime();
+        long left = DELAY_MILLIS - TimeUnit.NANOSECONDS.toMillis(now - entriesNanos);
+        var members = getServer().getRaftConf();
+        return left > 0
+                        && members.getPreviousPeers().isEmpty()
+                        && fastestFollowers.canWait(
+                                this, members.getCurrentPeers().size(), now)
+                ? left
+                : 0;
     }
 
     /** Whether there is a commit to announce: the follower has all entries, and does not know of it yet. */
@@ -74,6 +123,12 @@ final class QuietLogAppender extends GrpcLogAppender {
             return Math.max(1, getHeartbeatWaitTimeMs());
         }
         long wait = super.getWaitTimeMs();
+        long delay = delayMillis();
+        // Entries without a delay, too: it may have ended since Ratis looked for them.
+        if (delay > 0 || (super.hasAppendEntries() && isInContact())) {
+            looksSoon = true;
+            return Math.min(wait, delay > 0 ? delay : NEWS_MILLIS);
+        }
         if (wait <= 0 || sentCommit >= getFollower().getNextIndex() - 1 || !isInContact()) {
             return wait;
         }
@@ -117,6 +172,9 @@ final class QuietLogAppender extends GrpcLogAppender {
             // Ratis asks for one whenever the thread looks and too many requests are unanswered.
             return null;
         }
+        if (!heartbeat && getHeartbeatWaitTimeMs() > 0 && delayMillis() > 0) {
+            return null;
+        }
         var request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request == null && System.nanoTime() - sentNanos >= NEWS_NANOS && hasNews()) {
             request = super.newAppendEntriesRequest(callId, true);
@@ -127,6 +185,9 @@ final class QuietLogAppender extends GrpcLogAppender {
         var safe = withoutUnsentCommit(request);
         sentCommit = Math.max(sentCommit, safe.getLeaderCommit());
         sentNanos = System.nanoTime();
+        if (safe.getEntriesCount() > 0) {
+            entriesNanos = sentNanos;
+        }
         return safe;
     }
 

@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
@@ -85,6 +86,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     private final Consumer<Throwable> logFailed;
     private final ReplicaSnapshots snapshots;
     private final BackgroundSnapshots background;
+    private final FastestFollowers<LogAppender> fastestFollowers = new FastestFollowers<>();
     private @Nullable SnapshotTrigger snapshotTrigger;
 
     /**
@@ -167,6 +169,11 @@ final class ReplicaStateMachine extends BaseStateMachine {
             LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }
         return Objects.requireNonNull(storage.getLatestSnapshot()).getFile().getPath();
+    }
+
+    /** Shared by the group's log appenders, which Ratis creates, and which know nothing else of Holdfast. */
+    FastestFollowers<LogAppender> fastestFollowers() {
+        return fastestFollowers;
     }
 
     private void purge(long index) {

@@ -79,6 +79,37 @@ class ThreeNodeClusterTest {
         }
     }
 
+    /** Entries follow each other so fast that one follower gets them late. It may be the one that is left. */
+    @Test
+    void bothFollowersGetEverythingAndEitherIsEnough() throws IOException {
+        try (var cluster = new LocalCluster(data, 3).startAll()) {
+            open(cluster.leader(), ALICE);
+            for (var follower : cluster.followers()) {
+                cycle(cluster.leader());
+                long applied = appliedAt(cluster, cluster.awaitLeader());
+                for (var node : cluster.running()) {
+                    LocalCluster.await(() -> appliedAt(cluster, node) >= applied, () -> node + " lags");
+                }
+
+                cluster.stop(follower);
+                cycle(cluster.leader());
+                cluster.start(follower);
+                cluster.awaitReady(follower);
+            }
+        }
+    }
+
+    private void cycle(RatisCoordinationGroup leader) {
+        for (int round = 0; round < 50; round++) {
+            var token = ((Granted) submit(leader, acquire(ALICE, 0))).token();
+            submit(leader, new Release(PRINTER, ALICE, null, token, 1));
+        }
+    }
+
+    private static long appliedAt(LocalCluster cluster, String node) {
+        return cluster.raftNode(node).groups().getFirst().state().index();
+    }
+
     @Test
     void aFollowerSendsChangesToTheLeader() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
