@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of requests that wait for a log entry, and the rule for when the next entry is due (group commit): at once
- * if none is in flight; otherwise only when enough requests wait to be worth one. An entry costs every node about the
- * same whatever its size, so requests that arrive meanwhile had better share one.
+ * The queue of requests that wait for a log entry, and the rule for when the next entry is due (group commit):
+ * if none is in flight, at once or after a short {@link BatchLinger}; otherwise only when enough requests wait to be
+ * worth one. An entry costs every node about the same whatever its size, so requests had better share one.
  */
 final class ProposalQueue {
 
@@ -32,16 +32,18 @@ final class ProposalQueue {
     /** If the oldest request has waited for this long, a new one would wait as long, so it is rejected at once. */
     static final long WAIT_NANOS_MAX = 2_000_000_000L;
 
-    /** Marks an entry without requests, in place of an arrival time. */
-    private static final long NO_REQUESTS = Long.MIN_VALUE;
+    /** @param arrivedNanos when the first of its requests arrived, if it has any */
+    private record Started(int requests, long arrivedNanos, long startedNanos) {}
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition due = lock.newCondition();
     private final ArrayDeque<ProposalBatch.Proposal> waiting = new ArrayDeque<>();
+    private final BatchLinger linger = new BatchLinger();
     private long bytes;
+    private boolean lingering;
     private boolean closed;
-    /** The arrival time of the first request of each entry in flight; entries end in the order in which they began. */
-    private final ArrayDeque<Long> inFlight = new ArrayDeque<>();
+    /** Entries end in the order in which they began. */
+    private final ArrayDeque<Started> inFlight = new ArrayDeque<>();
 
     /**
      * The limit for one group; four groups together take an eighth of a small heap. The largest request always fits, or
@@ -84,17 +86,45 @@ final class ProposalQueue {
     List<ProposalBatch.Proposal> start() {
         lock.lock();
         try {
-            while (!isDue() && !closed) {
-                due.awaitUninterruptibly();
-            }
+            do {
+                while (!isDue() && !closed) {
+                    due.awaitUninterruptibly();
+                }
+                linger();
+            } while (!isDue() && !closed);
             if (closed) {
                 return null;
             }
-            inFlight.addLast(waiting.getFirst().arrivedNanos());
-            return takeEntry();
+            var entry = takeEntry();
+            inFlight.addLast(new Started(entry.size(), entry.getFirst().arrivedNanos(), System.nanoTime()));
+            return entry;
         } finally {
             lock.unlock();
         }
+    }
+
+    private void linger() {
+        long left = lingerNanos();
+        if (left == 0) {
+            return;
+        }
+        int before = waiting.size();
+        lingering = true;
+        try {
+            for (; left > 0; left = lingerNanos()) {
+                var unused = due.awaitNanos(left);
+            }
+        } catch (InterruptedException _) {
+            // Not passed on: Ratis closes the group if the thread that appends is interrupted.
+        }
+        lingering = false;
+        if (waiting.size() <= before) {
+            linger.waitedInVain();
+        }
+    }
+
+    private long lingerNanos() {
+        return closed || isWorthAnEntry() ? 0 : linger.leftNanos(waiting.size(), System.nanoTime());
     }
 
     /** Starts no further entries with requests. */
@@ -115,7 +145,7 @@ final class ProposalQueue {
             if (inFlight.size() == IN_FLIGHT_MAX) {
                 return false;
             }
-            inFlight.addLast(NO_REQUESTS);
+            inFlight.addLast(new Started(0, 0, System.nanoTime()));
             return true;
         } finally {
             lock.unlock();
@@ -126,7 +156,10 @@ final class ProposalQueue {
     void ended() {
         lock.lock();
         try {
-            var unused = inFlight.pollFirst();
+            var entry = inFlight.pollFirst();
+            if (entry != null) {
+                linger.entryEnded(entry.requests() + waiting.size(), entry.startedNanos(), System.nanoTime());
+            }
             signalIfDue();
         } finally {
             lock.unlock();
@@ -171,23 +204,24 @@ final class ProposalQueue {
     }
 
     private boolean isBehind(long nowNanos) {
-        for (long firstNanos : inFlight) {
-            if (firstNanos != NO_REQUESTS) {
-                return nowNanos - firstNanos > WAIT_NANOS_MAX;
+        for (var entry : inFlight) {
+            if (entry.requests() > 0) {
+                return nowNanos - entry.arrivedNanos() > WAIT_NANOS_MAX;
             }
         }
         return !waiting.isEmpty() && nowNanos - waiting.getFirst().arrivedNanos() > WAIT_NANOS_MAX;
     }
 
     private boolean isDue() {
-        return !waiting.isEmpty()
-                && (inFlight.isEmpty()
-                        || (inFlight.size() < IN_FLIGHT_MAX
-                                && (waiting.size() >= WORTH_REQUESTS || bytes >= WORTH_BYTES)));
+        return !waiting.isEmpty() && (inFlight.isEmpty() || (inFlight.size() < IN_FLIGHT_MAX && isWorthAnEntry()));
+    }
+
+    private boolean isWorthAnEntry() {
+        return waiting.size() >= WORTH_REQUESTS || bytes >= WORTH_BYTES;
     }
 
     private void signalIfDue() {
-        if (isDue()) {
+        if (isDue() && (!lingering || lingerNanos() == 0)) {
             due.signal();
         }
     }

@@ -66,6 +66,20 @@ class ProposalQueueTest {
     }
 
     @Test
+    void anEntryGoesAlthoughTheClientsOfTheLastOneDoNotComeBack() throws InterruptedException {
+        offer(10, SMALL);
+        proposalQueue.start();
+        TimeUnit.NANOSECONDS.sleep(BatchLinger.NANOS_MAX);
+        offer(1, SMALL);
+
+        long ended = System.nanoTime();
+        proposalQueue.ended();
+
+        assertThat(proposalQueue.start()).hasSize(1);
+        assertThat(System.nanoTime() - ended).isGreaterThanOrEqualTo(BatchLinger.NANOS_MAX);
+    }
+
+    @Test
     void aLargeQueueDoesNotWaitForTheEntryInFlight() {
         offer(1, SMALL);
         proposalQueue.start();
