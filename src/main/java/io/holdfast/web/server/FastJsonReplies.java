@@ -38,6 +38,10 @@ final class FastJsonReplies implements HandlerMethodReturnValueHandler {
             @Nullable Object value, MethodParameter type, ModelAndViewContainer container, NativeWebRequest request)
             throws IOException {
         container.setRequestHandled(true);
+        reply(value, request);
+    }
+
+    void reply(@Nullable Object value, NativeWebRequest request) throws IOException {
         var response = request.getNativeResponse(HttpServletResponse.class);
         if (value == null || response == null) {
             return;

@@ -10,9 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
  * Finds the operation for a request through an index by method, first path segment below the root, such as {@code POST /locks},
@@ -21,7 +24,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  */
 final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
 
-    /** @param plain its pattern, if method and path alone select the operation */
+    /** @param plain its pattern, if that is a simple one */
     private record Operation(
             RequestMappingInfo mapping,
             HandlerMethod method,
@@ -64,16 +67,9 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
     @Override
     protected @Nullable HandlerMethod lookupHandlerMethod(String path, HttpServletRequest request) throws Exception {
         var candidates = index.getOrDefault(key(request.getMethod(), path), List.of());
-        var plain = path.indexOf('%') < 0 ? onlyPlain(candidates, path) : null;
-        if (plain != null) {
-            var method = plain.operation().method();
-            request.setAttribute(BEST_MATCHING_HANDLER_ATTRIBUTE, method);
-            request.setAttribute(
-                    BEST_MATCHING_PATTERN_ATTRIBUTE,
-                    String.valueOf(plain.operation().plain()));
-            request.setAttribute(PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE, path);
-            request.setAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE, plain.variables());
-            return method;
+        var plain = onlyPlain(candidates, path);
+        if (plain != null && plain.operation().mapping().getProducesCondition().isEmpty()) {
+            return select(plain, path, request);
         }
         Operation found = null;
         RequestMappingInfo match = null;
@@ -99,6 +95,36 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
         return found.method();
     }
 
+    /** The operation that method and path select and whose answers the client accepts; null if it takes more to tell. */
+    @Nullable
+    HandlerMethod plainOperation(HttpServletRequest request) {
+        var path = request.getRequestURI();
+        var plain = onlyPlain(index.getOrDefault(key(request.getMethod(), path), List.of()), path);
+        return plain != null && isAccepted(plain.operation(), request) ? select(plain, path, request) : null;
+    }
+
+    private static boolean isAccepted(Operation operation, HttpServletRequest request) {
+        return request.getHeader(HttpHeaders.ACCEPT) == null
+                || operation.mapping().getProducesCondition().getMatchingCondition(request) != null;
+    }
+
+    private static HandlerMethod select(Match match, String path, HttpServletRequest request) {
+        var operation = match.operation();
+        request.setAttribute(BEST_MATCHING_HANDLER_ATTRIBUTE, operation.method());
+        request.setAttribute(BEST_MATCHING_PATTERN_ATTRIBUTE, String.valueOf(operation.plain()));
+        request.setAttribute(PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE, path);
+        request.setAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE, match.variables());
+        return operation.method();
+    }
+
+    /** The interceptors that apply to this request, in their order. */
+    List<HandlerInterceptor> interceptors(HandlerMethod operation, HttpServletRequest request) {
+        if (!ServletRequestPathUtils.hasParsedRequestPath(request)) {
+            ServletRequestPathUtils.parseAndCache(request);
+        }
+        return getHandlerExecutionChain(operation, request).getInterceptorList();
+    }
+
     /** Normalizes the names in the path here, before access checks and controllers read them. */
     @Override
     protected void handleMatch(RequestMappingInfo mapping, String path, HttpServletRequest request) {
@@ -114,6 +140,9 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
 
     /** The operation whose pattern matches the path, if it is the only one and all candidates have a plain pattern. */
     private static @Nullable Match onlyPlain(List<Operation> candidates, String path) {
+        if (path.indexOf('%') >= 0) {
+            return null;
+        }
         Match only = null;
         for (var candidate : candidates) {
             if (candidate.plain() == null) {

@@ -9,7 +9,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 
 /**
  * A path pattern whose segments are literals or whole variables, such as {@code /locks/{name}/acquire}, of an operation that
- * method and path alone select. Matches in one pass; Spring parses a path twice.
+ * method, path and {@code Accept} select. Matches in one pass; Spring parses a path twice.
  */
 final class SegmentPattern {
 
@@ -33,12 +33,11 @@ final class SegmentPattern {
                 .toList();
     }
 
-    /** Null if headers, parameters or types also select the operation, or if the pattern has other elements. */
+    /** Null if headers, parameters or the type of the body also select the operation, or if the pattern has other elements. */
     static @Nullable SegmentPattern of(RequestMappingInfo mapping, String pattern) {
         boolean isPlain = mapping.getParamsCondition().isEmpty()
                 && mapping.getHeadersCondition().isEmpty()
                 && mapping.getConsumesCondition().isEmpty()
-                && mapping.getProducesCondition().isEmpty()
                 && mapping.getVersionCondition().isEmpty()
                 && mapping.getCustomCondition() == null;
         return isPlain && pattern.matches("(/([\\w.-]*|\\{\\w+}))+") ? new SegmentPattern(pattern) : null;

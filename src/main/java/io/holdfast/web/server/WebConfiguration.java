@@ -35,23 +35,17 @@ import io.holdfast.web.server.ClusterController.ClusterStatusView;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.DispatcherType;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
-import org.springframework.web.filter.RequestContextFilter;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
@@ -219,43 +213,6 @@ class WebConfiguration {
                 interceptors.addInterceptor(new QueryParameterCheck()).order(Ordered.LOWEST_PRECEDENCE);
             }
         };
-    }
-
-    @Bean
-    WebMvcRegistrations indexedHandlerMapping() {
-        return new WebMvcRegistrations() {
-            @Override
-            public RequestMappingHandlerMapping getRequestMappingHandlerMapping() {
-                return new IndexedHandlerMapping();
-            }
-        };
-    }
-
-    /** Disables this filter: the dispatcher servlet sets the request context too, and nothing before it needs one. */
-    @Bean
-    FilterRegistrationBean<RequestContextFilter> noRequestContextFilter() {
-        var registration = new FilterRegistrationBean<>(new RequestContextFilter());
-        registration.setEnabled(false);
-        return registration;
-    }
-
-    /** Puts our resolver and handler before Spring's, because the first that supports a type is used. */
-    @Bean
-    SmartInitializingSingleton fastArgumentsAndReplies(
-            RequestMappingHandlerAdapter adapter, JsonMapper mapper, JsonInput json) {
-        return () -> {
-            adapter.setArgumentResolvers(before(new FastArgumentResolver(json), adapter.getArgumentResolvers()));
-            adapter.setReturnValueHandlers(before(new FastJsonReplies(mapper), adapter.getReturnValueHandlers()));
-        };
-    }
-
-    private static <T> List<T> before(T first, @Nullable List<T> others) {
-        var all = new ArrayList<T>();
-        all.add(first);
-        if (others != null) {
-            all.addAll(others);
-        }
-        return all;
     }
 
     @Bean

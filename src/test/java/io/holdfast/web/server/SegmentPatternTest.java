@@ -62,8 +62,7 @@ class SegmentPatternTest {
     void soIsWhatMoreThanThePathDecides() {
         assertThat(SegmentPattern.of(mapping(ENTRY).consumes("text/plain").build(), ENTRY))
                 .isNull();
-        assertThat(SegmentPattern.of(mapping(ENTRY).produces("text/plain").build(), ENTRY))
-                .isNull();
+
         assertThat(SegmentPattern.of(mapping(ENTRY).params("a").build(), ENTRY)).isNull();
         assertThat(SegmentPattern.of(mapping(ENTRY).headers("a").build(), ENTRY))
                 .isNull();
