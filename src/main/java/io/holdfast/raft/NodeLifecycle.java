@@ -63,6 +63,7 @@ final class NodeLifecycle implements SmartLifecycle {
                     continue;
                 }
                 peerReconnector.tick(ratisServer, raftNode.groups());
+                raftNode.groups().forEach(this::checkDisk);
                 if (now >= nextWatchdog) {
                     nextWatchdog = now + WATCHDOG_MILLIS;
                     raftNode.groups().forEach(group -> tick(group, now));
@@ -83,11 +84,14 @@ final class NodeLifecycle implements SmartLifecycle {
         watchdogs
                 .computeIfAbsent(group.name(), _ -> new ReplicationWatchdog())
                 .tick(group, raftNode.clusterMembership()::isAlive, nowMillis);
+        raftNode.clusterMembership().spread().tick(group, nowMillis);
+    }
+
+    private void checkDisk(LocalGroup group) {
         var spread = raftNode.clusterMembership().spread();
         stalledLogs
                 .computeIfAbsent(group.name(), _ -> new StalledLogDetector(raftNode.sharedStorage(), spread::successor))
-                .tick(group, nowMillis);
-        spread.tick(group, nowMillis);
+                .tick(group);
     }
 
     private boolean hasEnded() {

@@ -7,20 +7,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a leader hand over whose disk has taken no entry for a while. Ratis commits only what the leader itself has forced
- * to disk, so nobody could write until the disk goes on, although a majority without it is there.
+ * Has a leader hand over whose disk hangs or is slow. Ratis commits only what the leader itself has forced to disk, so
+ * everybody would wait for that disk, although a majority without it is there.
  */
 final class StalledLogDetector {
 
-    static final long STALLED_MILLIS = 2_000;
+    /** The disk has held up commits for 2 of the last 8 seconds. */
+    static final int STALLS_MAX = 8;
+
+    static final int LOOKS = Integer.SIZE;
 
     private static final long HANDOVER_MILLIS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(StalledLogDetector.class);
 
     private final SharedStorage sharedStorage;
     private final Function<LocalGroup, Optional<String>> successor;
-    private long flushIndex = Long.MIN_VALUE;
-    private long sinceMillis;
+    private long flushIndex;
+    private boolean wasWaiting;
+
+    /** A bit for each of the last looks, set if the disk had stalled since the one before. */
+    private int stalls;
 
     /** @param successor chooses the next leader of a group */
     StalledLogDetector(SharedStorage sharedStorage, Function<LocalGroup, Optional<String>> successor) {
@@ -28,17 +34,17 @@ final class StalledLogDetector {
         this.successor = successor;
     }
 
-    /** Checks the group's log; called about every second with a monotonic time. */
-    void tick(LocalGroup group, long nowMillis) {
+    /** Checks the group's log; called four times a second. */
+    void tick(LocalGroup group) {
         var here = group.division();
         if (here == null || !group.leads()) {
-            flushIndex = Long.MIN_VALUE;
+            stalls = 0;
             return;
         }
         var log = here.getRaftLog();
         long flushed = log.getFlushIndex();
-        if (isStalled(flushed, log.getNextIndex() - 1, nowMillis) && isMajorityAhead(here, flushed)) {
-            flushIndex = Long.MIN_VALUE;
+        if (isStalled(flushed, flushed < log.getNextIndex() - 1 && isMajorityAhead(here, flushed))) {
+            stalls = 0;
             sharedStorage.stalled();
             Thread.ofVirtual().name("stalled-log").start(() -> handOver(group));
         }
@@ -53,19 +59,21 @@ final class StalledLogDetector {
         return ahead * 2 > here.getRaftConf().getCurrentPeers().size();
     }
 
-    /** Whether entries wait, and none has reached the disk for {@value #STALLED_MILLIS} ms. */
-    boolean isStalled(long flushed, long last, long nowMillis) {
-        if (flushed >= last || flushed != flushIndex) {
-            flushIndex = flushed;
-            sinceMillis = nowMillis;
-            return false;
-        }
-        return nowMillis - sinceMillis >= STALLED_MILLIS;
+    /**
+     * Whether the disk has taken no entry from one look to the next too often.
+     *
+     * @param isWaiting whether a commit waits for this disk alone
+     */
+    boolean isStalled(long flushed, boolean isWaiting) {
+        stalls = (stalls << 1) | (wasWaiting && isWaiting && flushed == flushIndex ? 1 : 0);
+        flushIndex = flushed;
+        wasWaiting = isWaiting;
+        return Integer.bitCount(stalls) >= STALLS_MAX;
     }
 
     private void handOver(LocalGroup group) {
         successor.apply(group).ifPresent(next -> {
-            LOG.warn("the disk takes no entries: handing leadership of group={} to {}", group.name(), next);
+            LOG.warn("the disk holds up commits: handing leadership of group={} to {}", group.name(), next);
             try {
                 group.handOver(next, HANDOVER_MILLIS);
             } catch (RuntimeException e) {

@@ -61,6 +61,7 @@ class SlowNodeTrial {
     void aLeaderWhoseDiskIsSlow() throws IOException, InterruptedException {
         var leader = cluster.awaitLeader();
         during("slow disk of the leader", () -> stall(leader, STALL, STALLS));
+        assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
     }
 
     @Test
@@ -73,6 +74,7 @@ class SlowNodeTrial {
     void aLeaderWhoseDiskHangs() throws IOException, InterruptedException {
         var leader = cluster.awaitLeader();
         during("hanging disk of the leader", () -> stall(leader, HANG, 1));
+        assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
     }
 
     /** As with lost packets on a long way: now and then what is sent takes longer. */

@@ -9,30 +9,47 @@ import org.junit.jupiter.api.Test;
 
 class StalledLogDetectorTest {
 
-    private static final long LONG = StalledLogDetector.STALLED_MILLIS;
-
     private final StalledLogDetector detector = new StalledLogDetector(
             new SharedStorage(Path.of("unused"), new SnapshotTrigger.Tolerance(Duration.ZERO, 0, 0)),
             _ -> Optional.empty());
 
     @Test
-    void aLogIsStalledWhenEntriesWaitAndNoneReachesTheDisk() {
-        assertThat(detector.isStalled(5, 7, 0)).isFalse();
-        assertThat(detector.isStalled(5, 8, LONG - 1)).isFalse();
-        assertThat(detector.isStalled(5, 9, LONG)).isTrue();
+    void aDiskThatHangsIsStalledAfterTwoSeconds() {
+        for (int look = 0; look < StalledLogDetector.STALLS_MAX; look++) {
+            assertThat(detector.isStalled(5, true)).isFalse();
+        }
+        assertThat(detector.isStalled(5, true)).isTrue();
     }
 
     @Test
-    void aSlowLogIsNotStalled() {
-        for (int second = 0; second < 10; second++) {
-            assertThat(detector.isStalled(second, 100, second * 1_000L)).isFalse();
+    void soIsOneThatTakesHalfASecondForEachWriteAfterFour() {
+        int look = 0;
+        for (; look < 2 * StalledLogDetector.STALLS_MAX - 1; look++) {
+            assertThat(detector.isStalled(look / 2, true)).isFalse();
+        }
+        assertThat(detector.isStalled(look / 2, true)).isTrue();
+    }
+
+    @Test
+    void aBusyDiskThatGoesOnIsNotStalled() {
+        for (int look = 0; look < 100; look++) {
+            assertThat(detector.isStalled(look, true)).isFalse();
+        }
+    }
+
+    @Test
+    void rareStallsAreForgotten() {
+        for (int look = 0; look < 1_000; look++) {
+            assertThat(detector.isStalled(look / StalledLogDetector.LOOKS, look % StalledLogDetector.LOOKS < 4))
+                    .isFalse();
         }
     }
 
     @Test
     void anIdleLogIsNotStalled() {
-        assertThat(detector.isStalled(5, 5, 0)).isFalse();
-        assertThat(detector.isStalled(5, 5, 100 * LONG)).isFalse();
-        assertThat(detector.isStalled(5, 6, 100 * LONG + 1)).isFalse();
+        for (int look = 0; look < 100; look++) {
+            assertThat(detector.isStalled(5, false)).isFalse();
+        }
+        assertThat(detector.isStalled(5, true)).isFalse();
     }
 }
