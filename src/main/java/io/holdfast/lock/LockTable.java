@@ -101,9 +101,14 @@ final class LockTable {
     /** The session's holds on one lock, one for each of its owners that holds it. */
     List<LockHold> holdsOf(SessionId session, LockName lock) {
         var first = new LockHold.Key(lock, new Owner(session, ""));
-        return sessionIndex.holds(session).tailMap(first).values().stream()
-                .takeWhile(hold -> hold.lock.name.equals(lock))
-                .toList();
+        var holds = new ArrayList<LockHold>(1);
+        for (var hold : sessionIndex.holds(session).tailMap(first).values()) {
+            if (!hold.lock.name.equals(lock)) {
+                break;
+            }
+            holds.add(hold);
+        }
+        return holds;
     }
 
     /** The holds of one owner, in order of the locks' names. */

@@ -175,8 +175,11 @@ final class ClusterMembership {
 
     /** Whether the peer is the current one of its node, and the node is alive. */
     boolean isAlive(String peer) {
-        return peerDirectory.others().stream()
-                .anyMatch(other -> other.peer().equals(peer) && failureDetector.state(other.node()) == PeerState.ALIVE);
+        var other = peerDirectory.node(PeerDirectory.nodeOf(peer));
+        return other != null
+                && other.peer().equals(peer)
+                && !other.node().equals(peerDirectory.self().node())
+                && failureDetector.state(other.node()) == PeerState.ALIVE;
     }
 
     /**

@@ -62,8 +62,10 @@ final class DiskLimit {
     }
 
     private static long usable(Path directory) {
+        // Reads the table of mounts only to tell a full disk from an error.
+        long bytes = directory.toFile().getUsableSpace();
         try {
-            return Files.getFileStore(directory).getUsableSpace();
+            return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
         } catch (IOException e) {
             // Writes to the directory fail with the same error, and are where it is handled.
             LOG.debug("cannot tell how much room is left in {}", directory, e);

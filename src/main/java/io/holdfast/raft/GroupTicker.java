@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupTicker implements AutoCloseable {
 
+    /** A node that leads nothing has no deadlines to keep. Less than a stride of the {@link LeaderClock}. */
+    private static final long FOLLOWER_MILLIS = 200;
+
     private static final Logger LOG = LoggerFactory.getLogger(GroupTicker.class);
 
     private final Supplier<List<LocalGroup>> groups;
@@ -28,12 +31,16 @@ final class GroupTicker implements AutoCloseable {
     private void run() {
         while (true) {
             try {
-                Thread.sleep(LeaderClock.LOOK_MILLIS);
+                Thread.sleep(leads() ? LeaderClock.LOOK_MILLIS : FOLLOWER_MILLIS);
             } catch (InterruptedException e) {
                 return;
             }
             groups.get().forEach(GroupTicker::tick);
         }
+    }
+
+    private boolean leads() {
+        return groups.get().stream().anyMatch(group -> group.leaderTasks().isLeading());
     }
 
     private static void tick(LocalGroup group) {

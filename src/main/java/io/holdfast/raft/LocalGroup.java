@@ -124,7 +124,7 @@ final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
         return here != null && RaftGroupStatuses.isMember(here);
     }
 
-    /** Does the periodic work and never blocks. Called by one thread, every {@value LeaderClock#LOOK_MILLIS} ms. */
+    /** Does the periodic work and never blocks. Called by the {@link GroupTicker}. */
     void tick() {
         leaderTasks.tick();
         proposalBatcher.tick();

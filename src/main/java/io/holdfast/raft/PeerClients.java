@@ -187,6 +187,9 @@ final class PeerClients implements AutoCloseable {
                         target,
                         tls.on(impatient(NettyChannelBuilder.forTarget(target)))
                                 .maxInboundMessageSize(PeerFrame.MESSAGE_BYTES_MAX)
+                                // A fixed window: to find one by itself, gRPC would send a ping with nearly every
+                                // message.
+                                .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                                 .directExecutor()
                                 .build()));
         if (closed) {

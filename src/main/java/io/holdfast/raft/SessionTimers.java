@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The leases of the sessions, on the leader only. A change of leader restarts all timers, which can only extend a
@@ -41,6 +42,9 @@ final class SessionTimers {
 
     private final Map<SessionId, Timer> timers = new ConcurrentHashMap<>();
 
+    /** No session is due before this time, so that the timers need not be searched. Lowered after a timer was changed. */
+    private final AtomicLong dueMillis = new AtomicLong(Long.MAX_VALUE);
+
     /** Gives each session a full lease, because this node has just become leader. */
     void restart(List<SessionView> sessions, long nowMillis) {
         timers.clear();
@@ -72,6 +76,11 @@ final class SessionTimers {
 
     void opened(SessionId session, long ttlMillis, long generation, long nowMillis) {
         timers.put(session, new Timer(ttlMillis, generation, nowMillis));
+        dueAt(nowMillis + ttlMillis);
+    }
+
+    private void dueAt(long millis) {
+        dueMillis.accumulateAndGet(millis, Math::min);
     }
 
     void ended(SessionId session) {
@@ -92,6 +101,7 @@ final class SessionTimers {
                     timer.untilMillis = nowMillis + timer.ttlMillis;
                     timer.expiring = false;
                     timer.proposed = false;
+                    dueAt(timer.untilMillis);
                 }
             }
         }
@@ -124,20 +134,28 @@ final class SessionTimers {
 
     /** Returns the sessions to expire now, at most {@code limit}; from here on their keep-alives are refused. */
     List<Expired> takeExpired(long nowMillis, int limit) {
+        if (nowMillis < dueMillis.get()) {
+            return List.of();
+        }
+        dueMillis.set(Long.MAX_VALUE);
+        long next = Long.MAX_VALUE;
         var expired = new ArrayList<Expired>();
         for (var entry : timers.entrySet()) {
-            if (expired.size() == limit) {
-                break;
-            }
             var timer = entry.getValue();
             synchronized (timer) {
-                if (timer.untilMillis <= nowMillis && !timer.proposed) {
+                if (timer.proposed) {
+                    continue;
+                }
+                if (timer.untilMillis <= nowMillis && expired.size() < limit) {
                     timer.expiring = true;
                     timer.proposed = true;
                     expired.add(new Expired(entry.getKey(), timer.generation));
+                } else {
+                    next = Math.min(next, timer.untilMillis);
                 }
             }
         }
+        dueAt(next);
         return expired;
     }
 
@@ -150,6 +168,7 @@ final class SessionTimers {
         if (timer != null) {
             synchronized (timer) {
                 timer.proposed = false;
+                dueAt(timer.untilMillis);
             }
         }
     }

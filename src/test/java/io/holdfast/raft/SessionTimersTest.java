@@ -28,6 +28,27 @@ class SessionTimersTest {
     }
 
     @Test
+    void aShortLeaseEndsBeforeALongOneThatWasThereFirst() {
+        timers.opened(ALICE, TTL, OPENED, 0);
+        timers.renew(ALICE, TTL - 1);
+        assertThat(timers.takeExpired(TTL, 10)).isEmpty();
+
+        timers.opened(BOB, 100, OPENED, TTL);
+
+        assertThat(timers.takeExpired(TTL + 100, 10)).containsExactly(new Expired(BOB, OPENED));
+        assertThat(timers.takeExpired(2 * TTL - 1, 10)).containsExactly(new Expired(ALICE, OPENED));
+    }
+
+    @Test
+    void sessionsBeyondTheLimitExpireAtTheNextLook() {
+        timers.opened(ALICE, TTL, OPENED, 0);
+        timers.opened(BOB, TTL, OPENED, 0);
+
+        assertThat(timers.takeExpired(TTL, 1)).hasSize(1);
+        assertThat(timers.takeExpired(TTL, 1)).hasSize(1);
+    }
+
+    @Test
     void aKeepaliveRestartsTheLease() {
         timers.opened(ALICE, TTL, OPENED, 0);
 
