@@ -1,5 +1,6 @@
 package io.holdfast.bench;
 
+import io.holdfast.testing.JvmTuning;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -73,7 +74,8 @@ final class BenchOptions {
             """;
 
     private static final String NODE_JAVA_OPTIONS =
-            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmx384m";
+            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmx384m "
+                    + String.join(" ", JvmTuning.options());
 
     private static final Set<String> FLAGS =
             Set.of("--no-holdfast", "--floor", "--secured", "--implicit", "--separately", "--keep");

@@ -4,6 +4,7 @@ import io.holdfast.linearizability.HoldMode;
 import io.holdfast.process.LockAnswer.Granted;
 import io.holdfast.process.LocksApi.AcquireRequest;
 import io.holdfast.process.LocksApi.ReleaseRequest;
+import io.holdfast.testing.JvmTuning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -24,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 public record PackagedJar(Path path, List<String> jvmOptions) {
 
     /** The first compiler alone gets a node to its first answer soonest. */
-    static final List<String> JVM_OPTIONS = List.of(
+    static final List<String> JVM_OPTIONS = with(
+            JvmTuning.options(),
             "-Xmx384m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -104,9 +106,9 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         Files.move(unfinished, cache);
     }
 
-    private static List<String> with(List<String> options, String more) {
+    private static List<String> with(List<String> options, String... more) {
         List<String> all = new ArrayList<>(options);
-        all.add(more);
+        all.addAll(List.of(more));
         return List.copyOf(all);
     }
 }

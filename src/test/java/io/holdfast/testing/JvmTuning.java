@@ -1,0 +1,30 @@
+package io.holdfast.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The options for speed that the launcher and the image give the JVM of a node. */
+public final class JvmTuning {
+
+    private JvmTuning() {}
+
+    public static List<String> options() {
+        var options = new ArrayList<>(List.of("-XX:+UseCompactObjectHeaders", "-XX:MaxTenuringThreshold=1"));
+        if (hasHugePagesOnRequest()) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        return options;
+    }
+
+    private static boolean hasHugePagesOnRequest() {
+        try {
+            return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"))
+                    .contains("[madvise]");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}
