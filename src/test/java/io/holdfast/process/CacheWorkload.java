@@ -39,11 +39,17 @@ final class CacheWorkload implements Workload {
 
     private final ProcessCluster cluster;
 
+    private final int operations;
     private final History<Input, Output> history = new History<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private String path;
 
     CacheWorkload(ProcessCluster cluster) {
+        this(cluster, OPERATIONS_MIN);
+    }
+
+    CacheWorkload(ProcessCluster cluster, int operations) {
+        this.operations = operations;
         this.cluster = cluster;
     }
 
@@ -67,7 +73,7 @@ final class CacheWorkload implements Workload {
                     crowd.repeat(run + "-" + number, client::turn);
                 }
             }
-            crowd.live(cluster, fault, OPERATIONS_MIN, TRAFFIC_LIMIT);
+            crowd.live(cluster, fault, operations, TRAFFIC_LIMIT);
             var last = new Client(crowd, cluster.names().getFirst(), number, random.split());
             cluster.names().forEach(last::readEverything);
         }
@@ -78,7 +84,7 @@ final class CacheWorkload implements Workload {
         HistoryFiles.of(cluster, "cache", fault).write(history.operations(), verdict);
         assertThat(verdict).isInstanceOf(Verdict.Linearizable.class);
         assertThat(surprises).isEmpty();
-        assertThat(history.completed()).isGreaterThanOrEqualTo(OPERATIONS_MIN);
+        assertThat(history.completed()).isGreaterThanOrEqualTo(operations);
     }
 
     /** Keeps to one node, whatever becomes of it: only so one sees what that has in its memory. */

@@ -37,4 +37,11 @@ record ClusterPlan(
     ClusterPlan watchedBy(ClientAccess watcher) {
         return new ClusterPlan(name, nodes, jar, jvmOptions, properties, watcher);
     }
+
+    /** Snapshots and segments are so small that faults meet them as they are written and deleted. */
+    ClusterPlan withShortLog() {
+        return with("holdfast.raft.snapshot-threshold", 1_000)
+                .with("holdfast.raft.purge-gap", 100)
+                .with("holdfast.raft.segment-size", "256KB");
+    }
 }

@@ -2,9 +2,7 @@ package io.holdfast.process;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -21,21 +19,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Order(OnSharedCluster.FIRST + 1) // It ends the cluster that the tests before it have shared.
 class FaultsIT {
 
-    /** Longer than a node counts on its copies of cache entries. */
-    private static final Duration PAST_THE_LEASE = Duration.ofSeconds(5);
-
     @RegisterExtension
     static final FailureArtifacts EVIDENCE = new FailureArtifacts();
 
     private static ProcessCluster cluster;
 
-    /** Snapshots and segments are so small that the log is cut while the faults last. */
     @BeforeAll
     static void open() {
-        var plan = ClusterPlan.of("faults", 3)
-                .with("holdfast.raft.snapshot-threshold", 1_000)
-                .with("holdfast.raft.purge-gap", 100)
-                .with("holdfast.raft.segment-size", "256KB");
+        var plan = ClusterPlan.of("faults", 3).withShortLog();
         cluster = EVIDENCE.of(ProcessCluster.open(plan));
     }
 
@@ -93,33 +84,13 @@ class FaultsIT {
 
     @Test
     void cachesHoldWhenANodeStandsStillForLongerThanItsLease() {
-        new CacheWorkload(cluster)
-                .under(new Fault(
-                        "standstill",
-                        () -> {
-                            var node =
-                                    cluster.namesWithout(cluster.awaitLeader()).getFirst();
-                            cluster.pause(node);
-                            LockSupport.parkNanos(PAST_THE_LEASE.toNanos());
-                            return node;
-                        },
-                        cluster::resume));
+        new CacheWorkload(cluster).under(Fault.pauseFollower(cluster));
     }
 
     @Test
     void cachesHoldWhenANodeWithCopiesIsCutOff() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
-        new CacheWorkload(cluster)
-                .under(new Fault(
-                        "cut-off",
-                        () -> {
-                            var node =
-                                    cluster.namesWithout(cluster.awaitLeader()).getFirst();
-                            cluster.isolate(node);
-                            LockSupport.parkNanos(PAST_THE_LEASE.toNanos());
-                            return node;
-                        },
-                        _ -> cluster.healAll()));
+        new CacheWorkload(cluster).under(Fault.isolateFollower(cluster));
     }
 
     /** Apart from those that count deadlocks: locks which are converted may end in one. */

@@ -72,7 +72,9 @@ class GoneClientIT {
         var next = acquire(http, lock, "bob", "1m");
 
         assertThat(next.status()).as(next.text()).isEqualTo(200);
-        assertThat(Duration.ofNanos(System.nanoTime() - freed)).isLessThan(CLAIM.plus(LATE_MAX));
+        var passedOn = Duration.ofNanos(System.nanoTime() - freed);
+        System.out.printf("%s: passed on after %d ms, with a claim of %s%n", way, passedOn.toMillis(), CLAIM);
+        assertThat(passedOn).isLessThan(CLAIM.plus(LATE_MAX));
     }
 
     /** Goes after a moment in which the request arrives and begins to wait. */
@@ -114,7 +116,9 @@ class GoneClientIT {
 
             long asked = System.nanoTime();
             release(http, lock, held);
-            assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(THROUGH_MAX);
+            var through = Duration.ofNanos(System.nanoTime() - asked);
+            System.out.printf("released past %d waiters in %d ms%n", waiting.size(), through.toMillis());
+            assertThat(through).isLessThan(THROUGH_MAX);
             Await.until(
                     Duration.ofSeconds(60),
                     "one of those that wait to be told",

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Nodes join and leave under load: nothing acknowledged is lost, and nobody waits for long. */
-@Timeout(900)
+@Timeout(7_200) // for the counts of a soak; each wait has a limit of its own
 class GrowAndShrinkIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");

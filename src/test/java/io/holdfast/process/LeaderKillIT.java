@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * was met only thanks to that can be told; on a quiet machine nothing is taken off.
  */
 @OnSharedCluster
-@Timeout(900)
+@Timeout(7_200) // for the counts of a soak; each wait has a limit of its own
 class LeaderKillIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");

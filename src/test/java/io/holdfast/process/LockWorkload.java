@@ -17,15 +17,22 @@ final class LockWorkload implements Workload {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
     private static final int CLIENTS = 12;
-    private static final int LOCKS = SOAK ? 640 : 64;
+    private static final int LOCKS_MIN = 64;
+    private static final int OPERATIONS_A_LOCK = 80;
     private static final int OPERATIONS_MIN = SOAK ? 50_000 : 2_000;
     private static final Duration TRAFFIC_LIMIT = SOAK ? Duration.ofMinutes(15) : Duration.ofMinutes(3);
     private static final Duration LIVELY_LIMIT = Duration.ofSeconds(20);
     private static final int STRIKES = SOAK ? 5 : 1;
 
     private final ProcessCluster cluster;
+    private final int operations;
 
     LockWorkload(ProcessCluster cluster) {
+        this(cluster, OPERATIONS_MIN);
+    }
+
+    LockWorkload(ProcessCluster cluster, int operations) {
+        this.operations = operations;
         this.cluster = cluster;
     }
 
@@ -34,8 +41,9 @@ final class LockWorkload implements Workload {
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         System.out.printf("%s: seed %d%n", fault.name(), seed);
+        int locks = Math.max(LOCKS_MIN, operations / OPERATIONS_A_LOCK);
         try (var contention =
-                new LockContention(cluster, new LockContention.Plan(fault.name() + "-" + seed, CLIENTS, LOCKS, seed))) {
+                new LockContention(cluster, new LockContention.Plan(fault.name() + "-" + seed, CLIENTS, locks, seed))) {
             contention.start();
             for (int strike = 1; strike <= STRIKES; strike++) {
                 awaitShare(contention, 3 * strike - 2);
@@ -54,8 +62,8 @@ final class LockWorkload implements Workload {
     }
 
     /** Waits until clients have completed so many of the parts into which faults divide a run. */
-    private static void awaitShare(LockContention contention, int parts) {
-        long wanted = (long) OPERATIONS_MIN * parts / (3L * STRIKES);
+    private void awaitShare(LockContention contention, int parts) {
+        long wanted = (long) operations * parts / (3L * STRIKES);
         Await.until(TRAFFIC_LIMIT, wanted + " completed operations", contention::completed, done -> done >= wanted);
     }
 
@@ -92,6 +100,6 @@ final class LockWorkload implements Workload {
         assertThat(contention.surprises()).isEmpty();
         assertThat(contention.resource().overlaps()).isEmpty();
         assertThat(contention.resource().refusals()).isEmpty();
-        assertThat(contention.completed()).isGreaterThanOrEqualTo(OPERATIONS_MIN);
+        assertThat(contention.completed()).isGreaterThanOrEqualTo(operations);
     }
 }

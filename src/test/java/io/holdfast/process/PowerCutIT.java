@@ -45,14 +45,11 @@ class PowerCutIT {
     private static ProcessCluster cluster;
     private static HttpApi http;
 
-    /** Snapshots and segments are so small that cuts meet them as they are written and deleted. */
     @BeforeAll
     static void open() throws IOException {
         disks = new NodeDisks(3);
-        cluster = EVIDENCE.of(ProcessCluster.open(disks.under(ClusterPlan.of("power", 3))
-                .with("holdfast.raft.snapshot-threshold", 1_000)
-                .with("holdfast.raft.purge-gap", 100)
-                .with("holdfast.raft.segment-size", "256KB")));
+        cluster = EVIDENCE.of(
+                ProcessCluster.open(disks.under(ClusterPlan.of("power", 3)).withShortLog()));
         http = new HttpApi(cluster::url, REQUEST_LIMIT);
     }
 
