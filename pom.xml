@@ -321,6 +321,9 @@
                         <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                         <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                         <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                        <!-- The compiler is done before a second tier of the JIT pays off. -->
+                        <arg>-J-XX:TieredStopAtLevel=1</arg>
+                        <arg>-J-XX:+UseParallelGC</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <path>
