@@ -182,16 +182,8 @@ final class ClusterBootstrap {
      * messages.
      */
     static String clusterId(String clusterName, Map<String, String> births) {
-        return nameBased(clusterName + new TreeMap<>(births)).toString();
-    }
-
-    /** The id of the Raft group of this name in the cluster. */
-    static UUID groupId(String clusterId, String group) {
-        return nameBased(clusterId + "/" + group);
-    }
-
-    private static UUID nameBased(String text) {
-        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+        return UUID.nameUUIDFromBytes((clusterName + new TreeMap<>(births)).getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /**

@@ -27,11 +27,11 @@ final class ClusterMembership {
     private final MembershipMaintenance.Node node;
     private final PeerDirectory peerDirectory;
     private final Supplier<List<LocalGroup>> groups;
-    private final NodeRegistry rosterView;
+    private final NodeRegistry nodeRegistry;
     private final UpgradeAgreement features;
-    private final LeaderBalancer spread;
+    private final LeaderBalancer leaderBalancer;
     private final FailureDetector failureDetector;
-    private final MembershipMaintenance membershipUpkeep;
+    private final MembershipMaintenance maintenance;
     private final NodeRemoval nodeRemoval;
     private final NodeStatuses views;
     private final LeaderHints leaderHints;
@@ -49,43 +49,41 @@ final class ClusterMembership {
 
     /** @param groups this node's replicas, the coordination group's first; empty until the node knows its cluster */
     ClusterMembership(
-            RaftNode.Dependencies dependencies,
+            NodeSetup setup,
             PeerClients peerClients,
             ClusterBootstrap clusterBootstrap,
             MembershipMaintenance.Node node,
             Supplier<List<LocalGroup>> groups) {
-        this.peerDirectory = dependencies.members();
+        this.peerDirectory = setup.members();
         this.node = node;
         this.acknowledgedPositions = new AcknowledgedPositions(peerDirectory, peerClients, groups);
         this.leaderLossDetector = new LeaderLossDetector(groups, peerClients);
         peerClients.onDisconnect(leaderLossDetector::disconnected);
         this.features = new UpgradeAgreement(
-                peerDirectory,
-                peerClients,
-                Objects.requireNonNull(dependencies.node().dataDir()));
+                peerDirectory, peerClients, Objects.requireNonNull(setup.node().dataDir()));
         this.groups = groups;
-        this.voters = dependencies.cluster().voters();
-        int dataGroups = dependencies.groups().dataGroups();
-        int dataReplicas = dependencies.groups().dataReplicas();
-        this.rosterView = new NodeRegistry(
-                peerDirectory, this::coordination, dependencies.primitives().contains(ROSTER), dataReplicas);
+        this.voters = setup.cluster().voters();
+        int dataGroups = setup.groups().dataGroups();
+        int dataReplicas = setup.groups().dataReplicas();
+        this.nodeRegistry = new NodeRegistry(
+                peerDirectory, this::coordination, setup.primitives().contains(ROSTER), dataReplicas);
         this.leaderHints = new LeaderHints(peerDirectory);
-        this.spread = new LeaderBalancer(peerDirectory, dataGroups, peerClients, rosterView);
+        this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, peerClients, nodeRegistry);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
-        this.nodeRemoval = new NodeRemoval(peerDirectory, rosterView, spread, leaderHints, failureDetector);
-        this.replicaMigration = new ReplicaMigration(peerDirectory, rosterView);
+        this.nodeRemoval = new NodeRemoval(peerDirectory, nodeRegistry, leaderBalancer, leaderHints, failureDetector);
+        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry);
         this.replicaAssigner = new ReplicaAssigner(
                 peerDirectory,
-                rosterView,
+                nodeRegistry,
                 failureDetector,
                 leaderHints,
                 new ReplicaAssigner.Numbers(voters, dataGroups, dataReplicas));
-        this.views = new NodeStatuses(peerDirectory, rosterView, failureDetector, voters);
-        this.membershipUpkeep = new MembershipMaintenance(
+        this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, voters);
+        this.maintenance = new MembershipMaintenance(
                 node,
-                dependencies.cluster(),
+                setup.cluster(),
                 new MembershipMaintenance.Dependencies(
-                        peerDirectory, rosterView, clusterBootstrap, peerClients, failureDetector),
+                        peerDirectory, nodeRegistry, clusterBootstrap, peerClients, failureDetector),
                 groups);
     }
 
@@ -94,8 +92,8 @@ final class ClusterMembership {
         return all.isEmpty() ? null : all.getFirst();
     }
 
-    NodeRegistry rosterView() {
-        return rosterView;
+    NodeRegistry nodeRegistry() {
+        return nodeRegistry;
     }
 
     UpgradeAgreement features() {
@@ -110,8 +108,8 @@ final class ClusterMembership {
         return leaderLossDetector;
     }
 
-    LeaderBalancer spread() {
-        return spread;
+    LeaderBalancer leaderBalancer() {
+        return leaderBalancer;
     }
 
     LeaderHints leaderHints() {
@@ -131,18 +129,18 @@ final class ClusterMembership {
     RaftGroupView placed(RaftGroupView seen) {
         return LocalGroups.numberOf(seen.group()) < 0
                 ? seen.readyIf(!features.isUndecided())
-                : RemoteGroupViews.of(seen, peerDirectory, rosterView, leaderHints);
+                : RemoteGroupViews.of(seen, peerDirectory, nodeRegistry, leaderHints);
     }
 
     MembershipChanges membershipChanges() {
-        return new MembershipChanges(rosterView, spread, features, voters);
+        return new MembershipChanges(nodeRegistry, leaderBalancer, features, voters);
     }
 
     /** Refreshes the roster and the agreed features; called several times a second. */
     void tick() {
-        rosterView.tick();
+        nodeRegistry.tick();
         features.tick(knowsAllNodes()
-                && (!rosterView.hasRoster() || !rosterView.rows().isEmpty()));
+                && (!nodeRegistry.hasRoster() || !nodeRegistry.rows().isEmpty()));
     }
 
     /** Whether this node has applied what was committed at its last check. Until then its roster may lack a node. */
@@ -169,7 +167,7 @@ final class ClusterMembership {
             replicaMigration.tick(all);
             replicaAssigner.tick(all);
         }
-        membershipUpkeep.tick(nowMillis);
+        maintenance.tick(nowMillis);
         acknowledgedPositions.tick(node.identity().get().peer(), nowMillis);
     }
 
@@ -200,7 +198,7 @@ final class ClusterMembership {
         if (node.identity().get().removed()) {
             return "this node " + REMOVED;
         }
-        return rosterView.rows().isEmpty()
+        return nodeRegistry.rows().isEmpty()
                 ? "this node has not joined the cluster yet"
                 : "this node waits for a place in the cluster and has no copy of its state";
     }
@@ -214,7 +212,7 @@ final class ClusterMembership {
      */
     boolean isBeingRemoved() {
         return node.identity().get().removed()
-                || rosterView.isLeaving(node.identity().get().node())
-                || membershipUpkeep.askOtherNodes();
+                || nodeRegistry.isLeaving(node.identity().get().node())
+                || maintenance.askOtherNodes();
     }
 }

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,11 +40,11 @@ final class ClusterRestore {
     private final List<Primitive<?, ?>> primitives;
 
     /** A node that joins a cluster gets the state from there, so it restores nothing. */
-    ClusterRestore(RaftNode.Dependencies dependencies, DataDirectory data) {
-        this.members = dependencies.members();
-        this.file = members.joins() ? null : dependencies.groups().restore();
-        this.dataGroups = dependencies.groups().dataGroups();
-        this.primitives = dependencies.primitives();
+    ClusterRestore(NodeSetup setup, DataDirectory data) {
+        this.members = setup.members();
+        this.file = members.joins() ? null : setup.groups().restore();
+        this.dataGroups = setup.groups().dataGroups();
+        this.primitives = setup.primitives();
         this.data = data;
     }
 
@@ -208,7 +207,7 @@ final class ClusterRestore {
         } else {
             SnapshotFile.reposition(snapshot, position);
         }
-        var id = RaftGroupId.valueOf(ClusterBootstrap.groupId(founder.clusterId(), group));
+        var id = LocalGroups.idOf(founder.clusterId(), group);
         data.found(group, id, staged, position, peers);
         return position;
     }

@@ -88,7 +88,7 @@ final class CoordinationGroupJoin {
                         .map(peerDirectory::founder)
                         .toList()
                 : List.<RaftPeer>of();
-        ratisServer.open(group, peers);
+        group.open(ratisServer, peers);
     }
 
     /** Asks to be added until the group's configuration includes this peer. */

@@ -59,7 +59,7 @@ final class DataGroupMembership {
     record Dependencies(
             LocalGroups groups,
             PeerDirectory members,
-            NodeRegistry rosterView,
+            NodeRegistry nodeRegistry,
             ClusterBootstrap clusterBootstrap,
             BooleanSupplier leaving,
             BooleanSupplier isVoter) {}
@@ -108,7 +108,7 @@ final class DataGroupMembership {
         List<RaftPeer> founders = identity.founders().keySet().stream()
                 .map(context.members()::founder)
                 .toList();
-        ratisServer.open(group, founders);
+        group.open(ratisServer, founders);
     }
 
     private LocalGroup group() {
@@ -146,17 +146,17 @@ final class DataGroupMembership {
 
     /** Whether there is nothing to ask the leader: membership and assignment agree, as far as this node knows. */
     private boolean isSettled(LocalGroup group) {
-        var assignedNodes = context.rosterView().assignedNodes(name);
+        var assignedNodes = context.nodeRegistry().assignedNodes(name);
         if (!group.isMember()) {
             return isFounder() && assignedNodes == null;
         }
         return assignedNodes == null
                 || (assignedNodes.contains(identity.node()) && now() - leaderMillis < LEADERLESS_MILLIS)
-                || context.rosterView().isLeaving(identity.node());
+                || context.nodeRegistry().isLeaving(identity.node());
     }
 
     private long enter(RatisServer ratisServer, LocalGroup group) {
-        if (!context.isVoter().getAsBoolean() || !context.rosterView().isAssigned(name, identity.node())) {
+        if (!context.isVoter().getAsBoolean() || !context.nodeRegistry().isAssigned(name, identity.node())) {
             return LOOK_AGAIN_MILLIS;
         }
         var answer = admission(Part.NOTHING, 0);

@@ -38,16 +38,16 @@ final class LeaderBalancer {
     private final PeerDirectory peerDirectory;
     private final int dataGroups;
     private final PeerClients peerClients;
-    private final NodeRegistry rosterView;
+    private final NodeRegistry nodeRegistry;
     private final Map<String, Long> steadySince = new HashMap<>();
     private final Map<String, Long> restUntil = new HashMap<>();
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    LeaderBalancer(PeerDirectory peerDirectory, int dataGroups, PeerClients peerClients, NodeRegistry rosterView) {
+    LeaderBalancer(PeerDirectory peerDirectory, int dataGroups, PeerClients peerClients, NodeRegistry nodeRegistry) {
         this.peerDirectory = peerDirectory;
         this.dataGroups = dataGroups;
         this.peerClients = peerClients;
-        this.rosterView = rosterView;
+        this.nodeRegistry = nodeRegistry;
     }
 
     /**
@@ -75,8 +75,8 @@ final class LeaderBalancer {
     private List<List<String>> assignments() {
         var assignments = new ArrayList<List<String>>();
         for (int number = 0; number < dataGroups; number++) {
-            var nodes = rosterView.assignedNodes(LocalGroups.dataGroup(number));
-            if (nodes == null || nodes.stream().anyMatch(rosterView::isLeaving)) {
+            var nodes = nodeRegistry.assignedNodes(LocalGroups.dataGroup(number));
+            if (nodes == null || nodes.stream().anyMatch(nodeRegistry::isLeaving)) {
                 return List.of();
             }
             assignments.add(nodes);
@@ -86,10 +86,11 @@ final class LeaderBalancer {
 
     /** The nodes with a vote in the group, without those that are leaving the group or the cluster. */
     private List<String> nodes(LocalGroup group, RaftServer.Division here) {
-        var assignedNodes = rosterView.assignedNodes(group.name());
+        var assignedNodes = nodeRegistry.assignedNodes(group.name());
         return NodeRegistry.peers(here).stream()
                 .map(PeerDirectory::nodeOf)
-                .filter(node -> !rosterView.isLeaving(node) && (assignedNodes == null || assignedNodes.contains(node)))
+                .filter(node ->
+                        !nodeRegistry.isLeaving(node) && (assignedNodes == null || assignedNodes.contains(node)))
                 .toList();
     }
 

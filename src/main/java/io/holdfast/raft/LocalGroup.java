@@ -14,6 +14,7 @@ import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.RequestOutcome;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +25,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.ClientInvocationId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
     private final ReadIndex readIndex;
     private final ReadFreshness reads;
     private final ProposalBatcher proposalBatcher;
-    private final MembershipChanges membershipChanges;
+    private final Reconfiguration membershipChanges;
     private final GroupGates gates;
     private final MemoryLimit memory;
     private final DiskLimit disk;
@@ -64,7 +66,7 @@ final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
             GroupGates gates,
             MemoryLimit memory,
             DiskLimit disk,
-            Supplier<MembershipChanges> membershipChanges) {}
+            Supplier<Reconfiguration> membershipChanges) {}
 
     LocalGroup(String name, RaftGroupId id, AppliedState state, Dependencies dependencies, Runnable onChange) {
         this.name = name;
@@ -106,6 +108,18 @@ final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
      */
     void attach(RatisServer opening) {
         ratisServer = opening;
+    }
+
+    /** See {@link RatisServer#open}. */
+    void open(RatisServer server, Collection<RaftPeer> peers) {
+        attach(server);
+        server.open(id, peers);
+    }
+
+    /** See {@link RatisServer#reopen}. */
+    void reopen(RatisServer server) {
+        attach(server);
+        server.reopen(id);
     }
 
     /** The responders that answer some commands without the log while this node leads. */

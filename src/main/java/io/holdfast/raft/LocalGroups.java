@@ -7,10 +7,12 @@ import io.holdfast.store.DurableIndex;
 import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -37,7 +39,7 @@ final class LocalGroups implements AutoCloseable {
      */
     record Prepared(LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex) {}
 
-    private final RaftNode.Dependencies dependencies;
+    private final NodeSetup setup;
     private final DataDirectory data;
     private final SharedStorage sharedStorage;
     private final LogBudget budget;
@@ -49,13 +51,13 @@ final class LocalGroups implements AutoCloseable {
     private volatile List<LocalGroup> all = List.of();
 
     LocalGroups(
-            RaftNode.Dependencies dependencies,
+            NodeSetup setup,
             DataDirectory data,
             SharedStorage sharedStorage,
             LogBudget budget,
             LocalGroup.Dependencies groupDependencies,
             Runnable onChange) {
-        this.dependencies = dependencies;
+        this.setup = setup;
         this.data = data;
         this.sharedStorage = sharedStorage;
         this.budget = budget;
@@ -76,6 +78,11 @@ final class LocalGroups implements AutoCloseable {
         return name.startsWith(DATA) ? Integer.parseInt(name, DATA.length(), name.length(), 10) : -1;
     }
 
+    /** The id of the Raft group of this name in the cluster. */
+    static RaftGroupId idOf(String clusterId, String group) {
+        return RaftGroupId.valueOf(UUID.nameUUIDFromBytes((clusterId + "/" + group).getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** The names of all groups of a cluster with this many data groups. */
     static List<String> names(int dataGroups) {
         var names = new ArrayList<String>();
@@ -90,7 +97,7 @@ final class LocalGroups implements AutoCloseable {
     List<Prepared> prepare(Identity known) {
         var prepared = new ArrayList<Prepared>();
         for (var name : names(known.dataGroups())) {
-            prepared.add(prepare(name, RaftGroupId.valueOf(ClusterBootstrap.groupId(known.clusterId(), name))));
+            prepared.add(prepare(name, idOf(known.clusterId(), name)));
         }
         all = prepared.stream().map(Prepared::group).toList();
         return prepared;
@@ -119,7 +126,7 @@ final class LocalGroups implements AutoCloseable {
 
     private LocalGroup make(String name, RaftGroupId id, DurableIndex durableIndex) {
         var scope = name.equals(COORDINATION) ? Scope.COORDINATION : Scope.DATA;
-        var living = living(scope, dependencies.primitives());
+        var living = living(scope, setup.primitives());
         var state = new AppliedState(living, sharedStorage.of(living));
         var group = new LocalGroup(name, id, state, groupDependencies, onChange);
         machines.put(
@@ -129,7 +136,7 @@ final class LocalGroups implements AutoCloseable {
                         state,
                         group,
                         new ReplicaStateMachine.Disk(
-                                dependencies.tuning(),
+                                setup.tuning(),
                                 budget,
                                 durableIndex,
                                 cause -> sharedStorage.failed(unwritable(name, cause)))));
@@ -162,14 +169,14 @@ final class LocalGroups implements AutoCloseable {
     /** Opens a group on an empty disk, without members: the leader will send the configuration. */
     void open(RatisServer ratisServer, LocalGroup group, PeerResponse.Admission admission) {
         if (data.formerMembership(group.name()) == null) {
-            ratisServer.open(group, List.of());
+            group.open(ratisServer, List.of());
         } else {
             var durableIndex = durableIndex(group);
             long enough = data.comeBack(group.name(), group.id(), durableIndex, admission.term(), admission.index());
             // Once the group counts on this node, a crash must not let it take the replica for one that never counted.
             durableIndex.storeAtOnceUntil(enough);
             returning.put(group.id().toByteString(), () -> durableIndex.value() < enough);
-            ratisServer.reopen(group);
+            group.reopen(ratisServer);
         }
     }
 

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * term and vote ({@code FormerMembership}), and is told which configuration without it is committed, so that it does
  * not vote before it has everything that was acknowledged until then.
  */
-final class MembershipChanges {
+final class MembershipChanges implements Reconfiguration {
 
     /** An older peer that was in contact this recently counts as alive: two nodes of one name are refused. */
     private static final long ALIVE_MILLIS = 3_000;
@@ -39,21 +39,22 @@ final class MembershipChanges {
 
     private static final long HANDOVER_MILLIS = 3_000;
 
-    private final NodeRegistry rosterView;
-    private final LeaderBalancer spread;
+    private final NodeRegistry nodeRegistry;
+    private final LeaderBalancer leaderBalancer;
     private final UpgradeAgreement features;
     private final int voters;
 
     /** @param voters how many voters the coordination group may have */
-    MembershipChanges(NodeRegistry rosterView, LeaderBalancer spread, UpgradeAgreement features, int voters) {
-        this.rosterView = rosterView;
-        this.spread = spread;
+    MembershipChanges(NodeRegistry nodeRegistry, LeaderBalancer leaderBalancer, UpgradeAgreement features, int voters) {
+        this.nodeRegistry = nodeRegistry;
+        this.leaderBalancer = leaderBalancer;
         this.features = features;
         this.voters = voters;
     }
 
     /** Makes one change at a time; the caller repeats the request until the stage that it needs is reached. */
-    PeerResponse admit(RatisServer ratisServer, LocalGroup group, PeerRequest.Admit asked) {
+    @Override
+    public PeerResponse admit(RatisServer ratisServer, LocalGroup group, PeerRequest.Admit asked) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         synchronized (this) {
             // The asking node has timed out and asked again since: it may be a member by now, although this request
@@ -89,7 +90,7 @@ final class MembershipChanges {
         if (isIn) {
             // A peer without data of a data group that it once left joins as a new one, even if the group still lists
             // it as a member.
-            return asked.part() != Part.NOTHING || rosterView.assignedNodes(group.name()) == null
+            return asked.part() != Part.NOTHING || nodeRegistry.assignedNodes(group.name()) == null
                     ? new PeerResponse.Admission(Stage.ADDED)
                     : replace(ratisServer, group, here, List.of(newcomer.peer()));
         }
@@ -100,7 +101,7 @@ final class MembershipChanges {
 
     private PeerResponse admitToPlace(
             RatisServer ratisServer, LocalGroup group, List<RaftPeer> current, PeerRequest.Admit asked) {
-        if (rosterView.hasRoster()) {
+        if (nodeRegistry.hasRoster()) {
             var refusal = enlist(asked.newcomer());
             if (refusal != null) {
                 return refusal;
@@ -115,17 +116,17 @@ final class MembershipChanges {
     }
 
     private PeerResponse.@Nullable Declined enlist(Enlist newcomer) {
-        var leaving = rosterView.rows().stream()
+        var leaving = nodeRegistry.rows().stream()
                 .filter(row -> row.standing() == Status.RETIRING)
                 .findFirst();
         if (leaving.isPresent()) {
             return new PeerResponse.Declined(leaving.get().node() + " is being removed; one change at a time");
         }
-        var known = rosterView.row(newcomer.node());
+        var known = nodeRegistry.row(newcomer.node());
         if (known != null && !known.isLeaving() && known.place().equals(newcomer)) {
             return null;
         }
-        return rosterView.submit(newcomer) instanceof NodeResult.Refused refused
+        return nodeRegistry.submit(newcomer) instanceof NodeResult.Refused refused
                 ? new PeerResponse.Declined("the roster refuses " + newcomer.peer() + ": " + refused.reason())
                 : null;
     }
@@ -133,14 +134,14 @@ final class MembershipChanges {
     private PeerResponse admitToData(
             RatisServer ratisServer, LocalGroup group, RaftServer.Division here, PeerRequest.Admit asked) {
         var newcomer = asked.newcomer();
-        if (rosterView.isLeaving(newcomer.node())) {
+        if (nodeRegistry.isLeaving(newcomer.node())) {
             return new PeerResponse.Declined(newcomer.node() + " is being removed");
         }
-        if (!rosterView.currentVoters().contains(newcomer.peer())) {
+        if (!nodeRegistry.currentVoters().contains(newcomer.peer())) {
             return new PeerResponse.Declined(newcomer.peer() + " has no place in the coordination group yet");
         }
-        if (!rosterView.isAssigned(group.name(), newcomer.node())) {
-            return rosterView.assignedNodes(group.name()) == null
+        if (!nodeRegistry.isAssigned(group.name(), newcomer.node())) {
+            return nodeRegistry.assignedNodes(group.name()) == null
                     ? new PeerResponse.Declined("no nodes are assigned yet to " + group.name())
                     : outside(Stage.ELSEWHERE, group, here, newcomer);
         }
@@ -162,7 +163,7 @@ final class MembershipChanges {
      * nodes.
      */
     private @Nullable String missing(LocalGroup group, RaftServer.Division here) {
-        var assignedNodes = rosterView.assignedNodes(group.name());
+        var assignedNodes = nodeRegistry.assignedNodes(group.name());
         var heard = PeerContacts.of(here).stream()
                 .filter(contact -> contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX)
                 .map(PeerContacts.Contact::peer)
@@ -172,7 +173,7 @@ final class MembershipChanges {
                 : NodeRegistry.peers(here).stream()
                         .filter(peer -> !peer.equals(here.getId().toString()) && !heard.contains(peer))
                         .map(PeerDirectory::nodeOf)
-                        .filter(node -> assignedNodes.contains(node) && !rosterView.isLeaving(node))
+                        .filter(node -> assignedNodes.contains(node) && !nodeRegistry.isLeaving(node))
                         .findFirst()
                         .orElse(null);
     }
@@ -195,7 +196,7 @@ final class MembershipChanges {
 
     /** The peer has seen a later term and would reject this leader: transfers leadership so that a new term begins. */
     private PeerResponse hurry(LocalGroup group, PeerRequest.Admit asked) {
-        spread.successor(group).ifPresent(next -> group.handOver(next, HANDOVER_MILLIS));
+        leaderBalancer.successor(group).ifPresent(next -> group.handOver(next, HANDOVER_MILLIS));
         return new PeerResponse.Declined(asked.newcomer().peer() + " has heard of term " + asked.term());
     }
 
@@ -226,7 +227,8 @@ final class MembershipChanges {
      * Removes peers of another node, on the leader. The leader's own peer is never removed: it transfers leadership
      * first.
      */
-    synchronized void removePeers(
+    @Override
+    public synchronized void removePeers(
             RatisServer ratisServer, LocalGroup group, Predicate<String> peers, BooleanSupplier isStillDue) {
         var here = group.division();
         if (here != null && group.leads() && isStillDue.getAsBoolean()) {

@@ -35,7 +35,7 @@ final class MembershipMaintenance {
     private final Node node;
     private final ClusterProperties cluster;
     private final PeerDirectory peerDirectory;
-    private final NodeRegistry rosterView;
+    private final NodeRegistry nodeRegistry;
     private final ClusterBootstrap clusterBootstrap;
     private final PeerClients peerClients;
     private final FailureDetector failureDetector;
@@ -48,7 +48,7 @@ final class MembershipMaintenance {
     /** What it needs to know about other nodes and to reach them. */
     record Dependencies(
             PeerDirectory members,
-            NodeRegistry rosterView,
+            NodeRegistry nodeRegistry,
             ClusterBootstrap clusterBootstrap,
             PeerClients peerClients,
             FailureDetector failureDetector) {}
@@ -58,7 +58,7 @@ final class MembershipMaintenance {
         this.node = node;
         this.cluster = cluster;
         this.peerDirectory = context.members();
-        this.rosterView = context.rosterView();
+        this.nodeRegistry = context.nodeRegistry();
         this.clusterBootstrap = context.clusterBootstrap();
         this.peerClients = context.peerClients();
         this.failureDetector = context.failureDetector();
@@ -69,7 +69,7 @@ final class MembershipMaintenance {
     void tick(long nowMillis) {
         failureDetector.tick(nowMillis);
         var all = groups.get();
-        if (!rosterView.hasRoster() || all.isEmpty()) {
+        if (!nodeRegistry.hasRoster() || all.isEmpty()) {
             return;
         }
         var coordination = all.getFirst();
@@ -78,7 +78,7 @@ final class MembershipMaintenance {
         }
         announce(coordination);
         boolean isAlone = !coordination.isOpen()
-                || rosterView.isLeaving(peerDirectory.self().node())
+                || nodeRegistry.isLeaving(peerDirectory.self().node())
                 || nowMillis - leaderSeenMillis >= LEADERLESS_MILLIS;
         if (isAlone && nowMillis - askedMillis >= ASK_MILLIS && asking.compareAndSet(false, true)) {
             askedMillis = nowMillis;
@@ -99,7 +99,7 @@ final class MembershipMaintenance {
      */
     private void announce(LocalGroup coordination) {
         var place = peerDirectory.place(node.identity().get().peer());
-        var row = rosterView.row(place.node());
+        var row = nodeRegistry.row(place.node());
         var leader = coordination.leader();
         boolean isKnown = row != null && (row.place().equals(place) || row.isLeaving());
         if (isKnown
@@ -119,7 +119,7 @@ final class MembershipMaintenance {
         }
         Thread.ofVirtual().name("announce").start(() -> {
             try {
-                rosterView.submit(place);
+                nodeRegistry.submit(place);
             } catch (ClusterException e) {
                 LOG.debug("the roster was not told, and will be", e);
             } finally {
@@ -151,7 +151,7 @@ final class MembershipMaintenance {
                 }
             }
             if (!groups.get().getFirst().isOpen() && !introduction.roster().isEmpty()) {
-                rosterView.heard(introduction.roster());
+                nodeRegistry.heard(introduction.roster());
             }
         }
         return isLeaving;
@@ -164,15 +164,15 @@ final class MembershipMaintenance {
         if (here == null || grace == 0 || !coordination.leads()) {
             return;
         }
-        var currentVoters = rosterView.currentVoters();
-        boolean isSettled = rosterView.rows().stream().noneMatch(row -> row.standing() == Status.RETIRING);
+        var currentVoters = nodeRegistry.currentVoters();
+        boolean isSettled = nodeRegistry.rows().stream().noneMatch(row -> row.standing() == Status.RETIRING);
         if (!isSettled
                 || currentVoters.size() < cluster.voters()
-                || rosterView.rows().stream().noneMatch(this::isSpare)) {
+                || nodeRegistry.rows().stream().noneMatch(this::isSpare)) {
             return;
         }
         for (var contact : PeerContacts.of(here)) {
-            var row = rosterView.row(PeerDirectory.nodeOf(contact.peer()));
+            var row = nodeRegistry.row(PeerDirectory.nodeOf(contact.peer()));
             boolean isGone = currentVoters.contains(contact.peer()) && contact.millis() >= grace;
             if (isGone && row != null && !row.isLeaving() && NodeRemoval.hasMajorityWithout(row, here)) {
                 LOG.warn("node={} has been gone for {} ms and is replaced", row.node(), contact.millis());
@@ -184,13 +184,13 @@ final class MembershipMaintenance {
 
     private boolean isSpare(NodeRecord row) {
         return !row.isLeaving()
-                && !rosterView.currentVoters().contains(row.peer())
+                && !nodeRegistry.currentVoters().contains(row.peer())
                 && failureDetector.state(row.node()) == PeerState.ALIVE;
     }
 
     private void retire(String gone) {
         try {
-            rosterView.submit(new Retire(gone, Cause.FAILED));
+            nodeRegistry.submit(new Retire(gone, Cause.FAILED));
         } catch (ClusterException e) {
             LOG.debug("{} was not replaced, and will be", gone, e);
         }

@@ -25,12 +25,6 @@ import org.slf4j.LoggerFactory;
 final class MemoryLimit implements StateMemory {
 
     /**
-     * How much of the heap the state may take by default. The rest is for the program itself, the end of the log,
-     * requests in flight, and what the garbage collector needs to keep up.
-     */
-    static final int HEAP_PERCENT = 50;
-
-    /**
      * The state always gets this fraction of its share, a quarter, even if cache copies, the log and requests fill the
      * heap: those make room.
      */
@@ -51,7 +45,7 @@ final class MemoryLimit implements StateMemory {
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final HeapMeasurement heap = new HeapMeasurement();
-    private volatile long share = maxBytesOf(HEAP_PERCENT);
+    private volatile long share = maxBytesOf(MemoryProperties.PERCENT_DEFAULT);
     private volatile long maxBytes = share;
     private volatile long usedBytes;
     /** The nodes that have no memory left, each with the message for clients and the log. */

@@ -10,14 +10,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("holdfast.memory")
 record MemoryProperties(
-        @DefaultValue("" + MemoryLimit.HEAP_PERCENT) int statePercent) {
+        @DefaultValue("" + MemoryProperties.PERCENT_DEFAULT) int statePercent) {
+
+    /**
+     * How much of the heap the state may take by default. The rest is for the program itself, the end of the log,
+     * requests in flight, and what the garbage collector needs to keep up.
+     */
+    static final int PERCENT_DEFAULT = 50;
 
     private static final int PERCENT_MAX = 80;
 
     MemoryProperties {
         if (statePercent < 1 || statePercent > PERCENT_MAX) {
             throw new ConfigurationRefusedException("holdfast.memory.state-percent is " + statePercent + "; write 1 to "
-                    + PERCENT_MAX + ", for example " + MemoryLimit.HEAP_PERCENT);
+                    + PERCENT_MAX + ", for example " + PERCENT_DEFAULT);
         }
     }
 }

@@ -84,13 +84,14 @@ final class NodeLifecycle implements SmartLifecycle {
         watchdogs
                 .computeIfAbsent(group.name(), _ -> new ReplicationWatchdog())
                 .tick(group, raftNode.clusterMembership()::isAlive, nowMillis);
-        raftNode.clusterMembership().spread().tick(group, nowMillis);
+        raftNode.clusterMembership().leaderBalancer().tick(group, nowMillis);
     }
 
     private void checkDisk(LocalGroup group) {
-        var spread = raftNode.clusterMembership().spread();
+        var leaderBalancer = raftNode.clusterMembership().leaderBalancer();
         stalledLogs
-                .computeIfAbsent(group.name(), _ -> new StalledLogDetector(raftNode.sharedStorage(), spread::successor))
+                .computeIfAbsent(
+                        group.name(), _ -> new StalledLogDetector(raftNode.sharedStorage(), leaderBalancer::successor))
                 .tick(group);
     }
 
@@ -182,7 +183,7 @@ final class NodeLifecycle implements SmartLifecycle {
         }
 
         private void handOver(LocalGroup group) {
-            raftNode.clusterMembership().spread().successor(group).ifPresent(successor -> {
+            raftNode.clusterMembership().leaderBalancer().successor(group).ifPresent(successor -> {
                 try {
                     group.handOver(successor, TIMEOUT_MILLIS);
                     LOG.info("leadership group={} handed to {}", group.name(), successor);

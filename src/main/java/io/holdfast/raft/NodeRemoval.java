@@ -26,28 +26,28 @@ final class NodeRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
 
     private final PeerDirectory peerDirectory;
-    private final NodeRegistry rosterView;
-    private final LeaderBalancer spread;
+    private final NodeRegistry nodeRegistry;
+    private final LeaderBalancer leaderBalancer;
     private final LeaderHints leaderHints;
     private final FailureDetector failureDetector;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
     NodeRemoval(
             PeerDirectory peerDirectory,
-            NodeRegistry rosterView,
-            LeaderBalancer spread,
+            NodeRegistry nodeRegistry,
+            LeaderBalancer leaderBalancer,
             LeaderHints leaderHints,
             FailureDetector failureDetector) {
         this.leaderHints = leaderHints;
         this.failureDetector = failureDetector;
         this.peerDirectory = peerDirectory;
-        this.rosterView = rosterView;
-        this.spread = spread;
+        this.nodeRegistry = nodeRegistry;
+        this.leaderBalancer = leaderBalancer;
     }
 
     /** Starts the removals that are due in the groups of this node; called about every second. */
     void tick(List<LocalGroup> groups) {
-        for (var row : rosterView.rows()) {
+        for (var row : nodeRegistry.rows()) {
             if (row.isLeaving()) {
                 groups.stream()
                         .filter(group -> group.leads() && isDue(row, group, groups) && busy.add(group.name()))
@@ -72,17 +72,17 @@ final class NodeRemoval {
      * to wait for it.
      */
     private boolean isReplaced(NodeRecord row, LocalGroup group) {
-        var assignedNodes = rosterView.assignedNodes(group.name());
+        var assignedNodes = nodeRegistry.assignedNodes(group.name());
         var here = group.division();
         if (assignedNodes == null || here == null || row.standing() == Status.REMOVED) {
             return false;
         }
         var there = NodeRegistry.peers(here).stream().map(PeerDirectory::nodeOf).toList();
         return assignedNodes.contains(row.node())
-                ? rosterView.hasSurplusNodes()
+                ? nodeRegistry.hasSurplusNodes()
                 : assignedNodes.stream()
                         .anyMatch(node -> !there.contains(node)
-                                && !rosterView.isLeaving(node)
+                                && !nodeRegistry.isLeaving(node)
                                 && failureDetector.state(node) == PeerState.ALIVE);
     }
 
@@ -130,7 +130,7 @@ final class NodeRemoval {
     }
 
     private void handOver(LocalGroup group) {
-        spread.successor(group).ifPresent(successor -> {
+        leaderBalancer.successor(group).ifPresent(successor -> {
             group.handOver(successor, HANDOVER_MILLIS);
             LOG.info("leadership group={} handed to {}, as this node is being removed", group.name(), successor);
         });
@@ -147,7 +147,7 @@ final class NodeRemoval {
                 group.removePeers(peersOf(row), () -> hasMajorityWithout(row, here));
             }
         } else if (LocalGroups.isCoordination(group)) {
-            rosterView.submit(new Remove(row.node(), row.peer()));
+            nodeRegistry.submit(new Remove(row.node(), row.peer()));
         }
     }
 

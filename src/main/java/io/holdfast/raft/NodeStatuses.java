@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class NodeStatuses {
 
     private final PeerDirectory peerDirectory;
-    private final NodeRegistry rosterView;
+    private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
     private final int voters;
 
-    NodeStatuses(PeerDirectory peerDirectory, NodeRegistry rosterView, FailureDetector failureDetector, int voters) {
+    NodeStatuses(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, FailureDetector failureDetector, int voters) {
         this.peerDirectory = peerDirectory;
-        this.rosterView = rosterView;
+        this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
         this.voters = voters;
     }
@@ -54,7 +54,7 @@ final class NodeStatuses {
             byName.put(clusterNode.node(), withCurrentPeer(clusterNode));
         }
         byName.put(peerDirectory.self().node(), withCurrentPeer(peerDirectory.self()));
-        for (var row : rosterView.rows()) {
+        for (var row : nodeRegistry.rows()) {
             byName.put(row.node(), clusterNode(row));
         }
         return List.copyOf(byName.values());
@@ -62,7 +62,7 @@ final class NodeStatuses {
 
     /** A node that is not in the roster yet gets the peer id that the coordination group has for it. */
     private ClusterNode withCurrentPeer(ClusterNode clusterNode) {
-        for (var peer : rosterView.currentVoters()) {
+        for (var peer : nodeRegistry.currentVoters()) {
             if (PeerDirectory.nodeOf(peer).equals(clusterNode.node())) {
                 return new ClusterNode(
                         clusterNode.node(), peer, clusterNode.address(), clusterNode.client(), clusterNode.forward());
@@ -82,11 +82,11 @@ final class NodeStatuses {
     }
 
     private MembershipState membershipState(ClusterNode clusterNode, boolean isInContact, boolean hasCopy) {
-        var row = rosterView.row(clusterNode.node());
+        var row = nodeRegistry.row(clusterNode.node());
         if (row != null && row.isLeaving()) {
             return row.standing() == NodeRecord.Status.REMOVED ? MembershipState.REMOVED : MembershipState.DRAINING;
         }
-        var currentVoters = rosterView.currentVoters();
+        var currentVoters = nodeRegistry.currentVoters();
         if (!hasCopy || currentVoters.isEmpty()) {
             return MembershipState.UNKNOWN;
         }

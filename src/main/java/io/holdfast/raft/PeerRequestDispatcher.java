@@ -30,7 +30,7 @@ final class PeerRequestDispatcher {
             int dataGroups,
             Supplier<Identity> identity,
             BooleanSupplier leaving,
-            NodeRegistry rosterView,
+            NodeRegistry nodeRegistry,
             Supplier<List<PeerResponse.Led>> led,
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
@@ -110,7 +110,7 @@ final class PeerRequestDispatcher {
                 known.clusterId(),
                 dataGroups,
                 known.founders(),
-                self.rosterView().rows());
+                self.nodeRegistry().rows());
     }
 
     private PeerResponse present() {
@@ -124,10 +124,10 @@ final class PeerRequestDispatcher {
 
     /** Registers the address of a voter. A node that is no voter is registered when it asks to join. */
     private PeerResponse announce(Enlist member) {
-        if (!self.rosterView().currentVoters().contains(member.peer())) {
+        if (!self.nodeRegistry().currentVoters().contains(member.peer())) {
             return new PeerResponse.Declined(member.peer() + " has no place in the coordination group");
         }
-        return self.rosterView().submit(member) instanceof NodeResult.Refused refused
+        return self.nodeRegistry().submit(member) instanceof NodeResult.Refused refused
                 ? new PeerResponse.Declined("the roster refuses " + member.peer() + ": " + refused.reason())
                 : new PeerResponse.Noted();
     }
@@ -176,7 +176,7 @@ final class PeerRequestDispatcher {
      */
     private PeerResponse readinessToLead(LocalGroup group) {
         if (self.leaving().getAsBoolean()
-                || self.rosterView().isLeaving(peerDirectory.self().node())) {
+                || self.nodeRegistry().isLeaving(peerDirectory.self().node())) {
             return new PeerResponse.Declined("this node is stopping, or its disk hung lately");
         }
         return RaftGroupStatuses.of(group, peerDirectory).ready()

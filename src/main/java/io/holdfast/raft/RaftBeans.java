@@ -61,7 +61,7 @@ class RaftBeans {
         var sorted = primitives.stream()
                 .sorted(Comparator.comparingInt((Primitive<?, ?> primitive) -> primitive.number()))
                 .toList();
-        var dependencies = new RaftNode.Dependencies(
+        var setup = new NodeSetup(
                 node,
                 cluster,
                 tuning,
@@ -70,7 +70,7 @@ class RaftBeans {
                 tls,
                 List.copyOf(sorted),
                 responders.stream().toList());
-        var raftNode = new RaftNode(dependencies, null);
+        var raftNode = new RaftNode(setup, null);
         raftNode.memory().allow(MemoryLimit.maxBytesOf(memory.statePercent()));
         build.ifAvailable(known -> raftNode.figures().version(known.getVersion()));
         return raftNode;

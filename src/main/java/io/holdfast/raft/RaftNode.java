@@ -1,9 +1,7 @@
 package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterNode;
-import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.RaftGroupView;
-import io.holdfast.core.Primitive;
 import io.holdfast.raft.LocalGroups.Prepared;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
@@ -26,18 +24,7 @@ final class RaftNode {
     private static final Duration LINGER = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-    /** The node's configuration, and the primitives and leader responders that run in the groups. */
-    record Dependencies(
-            NodeProperties node,
-            ClusterProperties cluster,
-            ConsensusProperties tuning,
-            GroupProperties groups,
-            PeerDirectory members,
-            PeerTls tls,
-            List<Primitive<?, ?>> primitives,
-            List<LeaderResponder> responders) {}
-
-    private final Dependencies dependencies;
+    private final NodeSetup setup;
     private final DataDirectory data;
     private final ClusterRestore restore;
     private final SharedStorage sharedStorage;
@@ -71,50 +58,50 @@ final class RaftNode {
      * @param tolerance how much obsolete data may stay on disk before a snapshot frees it; null for the default of the
      *     volume's size
      */
-    RaftNode(Dependencies dependencies, SnapshotTrigger.@Nullable Tolerance tolerance) {
-        this.dependencies = dependencies;
-        var root = Objects.requireNonNull(dependencies.node().dataDir());
+    RaftNode(NodeSetup setup, SnapshotTrigger.@Nullable Tolerance tolerance) {
+        this.setup = setup;
+        var root = Objects.requireNonNull(setup.node().dataDir());
         this.data = new DataDirectory(root);
-        this.restore = new ClusterRestore(dependencies, data);
-        this.identity = restore.identity(dependencies.node().id());
+        this.restore = new ClusterRestore(setup, data);
+        this.identity = restore.identity(setup.node().id());
         long volumeBytes = root.toFile().getTotalSpace();
         this.sharedStorage =
                 new SharedStorage(root, tolerance == null ? SnapshotTrigger.Tolerance.usual(volumeBytes) : tolerance);
         var codec = new Codec(
-                dependencies.primitives(), () -> clusterMembership().features().isCurrent());
+                setup.primitives(), () -> clusterMembership().features().isCurrent());
         var messages = new PeerMessages(codec);
-        int dataGroups = dependencies.groups().dataGroups();
-        var budget = LogBudget.of(dependencies.tuning(), volumeBytes, 1 + dataGroups);
-        this.disk = new DiskLimit(root, dependencies.tuning(), budget, sharedStorage, this::memory);
-        this.peerClients = new PeerClients(messages, dependencies.tls(), () -> identity.clusterMark());
-        this.clusterBootstrap = new ClusterBootstrap(
-                dependencies.members(), dependencies.cluster().name(), dataGroups, peerClients);
+        int dataGroups = setup.groups().dataGroups();
+        var budget = LogBudget.of(setup.tuning(), volumeBytes, 1 + dataGroups);
+        this.disk = new DiskLimit(root, setup.tuning(), budget, sharedStorage, this::memory);
+        this.peerClients = new PeerClients(messages, setup.tls(), () -> identity.clusterMark());
+        this.clusterBootstrap =
+                new ClusterBootstrap(setup.members(), setup.cluster().name(), dataGroups, peerClients);
         this.clusterMembership = new ClusterMembership(
-                dependencies,
+                setup,
                 peerClients,
                 clusterBootstrap,
                 new MembershipMaintenance.Node(() -> identity, this::onRemoved),
                 this::groups);
         this.figures = new LocalNodeFigures(disk, this::views);
-        this.memory = new MemoryLimit(dependencies.members(), peerClients, this::groups, disk::room);
+        this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room);
         var groupDependencies = new LocalGroup.Dependencies(
-                dependencies.members(),
-                dependencies.tuning(),
-                dependencies.groups().requestTimeout(),
+                setup.members(),
+                setup.tuning(),
+                setup.groups().requestTimeout(),
                 peerClients,
                 codec,
-                dependencies.responders(),
+                setup.responders(),
                 gates,
                 memory,
                 disk,
                 clusterMembership::membershipChanges);
-        this.groups = new LocalGroups(dependencies, data, sharedStorage, budget, groupDependencies, this::noteChange);
+        this.groups = new LocalGroups(setup, data, sharedStorage, budget, groupDependencies, this::noteChange);
         var self = new PeerRequestDispatcher.Self(
-                dependencies.cluster().name(),
+                setup.cluster().name(),
                 dataGroups,
                 () -> identity,
                 () -> resigned || sharedStorage.hasStalled(),
-                clusterMembership.rosterView(),
+                clusterMembership.nodeRegistry(),
                 clusterMembership::led,
                 memory::own,
                 clusterMembership.features()::level,
@@ -122,17 +109,17 @@ final class RaftNode {
                 new SnapshotCopies(data.backupDirectory(), groups::machine),
                 clusterMembership.acknowledgedPositions(),
                 clusterMembership.leaderLossDetector());
-        this.outdatedDisk = new OutdatedDisk(data, groups, dependencies.members(), peerClients, sharedStorage);
-        this.messenger = new PeerMessenger(dependencies.members(), peerClients, threads);
-        var requestRouter = new PeerRequestDispatcher(self, groups::named, dependencies.members(), codec, messenger);
-        this.backup = new SnapshotBackup(this, dependencies.cluster().name(), peerClients, requestRouter::answer);
+        this.outdatedDisk = new OutdatedDisk(data, groups, setup.members(), peerClients, sharedStorage);
+        this.messenger = new PeerMessenger(setup.members(), peerClients, threads);
+        var requestRouter = new PeerRequestDispatcher(self, groups::named, setup.members(), codec, messenger);
+        this.backup = new SnapshotBackup(this, setup.cluster().name(), peerClients, requestRouter::answer);
         var service = new PeerService(messages, requestRouter::answer, threads, () -> identity.clusterMark());
-        this.engineStart = new RatisServerStarter(dependencies, data.raft(), budget, sharedStorage, groups, service);
+        this.engineStart = new RatisServerStarter(setup, data.raft(), budget, sharedStorage, groups, service);
         this.stateChangeLogs = LocalGroups.names(dataGroups).stream()
                 .map(name -> new StateChangeLog(name, () -> view(name)))
                 .toList();
         this.leaderCalls = new LeaderCalls(peerClients);
-        this.ports = RoutedDataGroups.of(dependencies, groups, clusterMembership.leaderHints(), leaderCalls, codec);
+        this.ports = RoutedDataGroups.of(setup, groups, clusterMembership.leaderHints(), leaderCalls, codec);
         this.groupTicker = new GroupTicker(groups::all);
         this.dataGroupMemberships = new DataGroupMemberships(threads, clusterMembership::placed);
     }
@@ -144,7 +131,7 @@ final class RaftNode {
     void start() {
         var known = identity;
         boolean isIn = !known.removed() && !known.clusterId().isEmpty();
-        var reason = isIn ? ClusterBootstrap.refusal(dependencies.groups().dataGroups(), known.dataGroups()) : null;
+        var reason = isIn ? ClusterBootstrap.refusal(setup.groups().dataGroups(), known.dataGroups()) : null;
         if (reason != null) {
             throw new ConfigurationRefusedException(reason);
         }
@@ -173,7 +160,7 @@ final class RaftNode {
                 known.peer(),
                 known.clusterId(),
                 prepared.stream().filter(LocalGroups.Prepared::isOnDisk).count(),
-                dependencies.node().dataDir());
+                setup.node().dataDir());
         enter(prepared);
     }
 
@@ -252,13 +239,13 @@ final class RaftNode {
         var coordination = prepared.getFirst();
         var context = new DataGroupMembership.Dependencies(
                 groups,
-                dependencies.members(),
-                clusterMembership.rosterView(),
+                setup.members(),
+                clusterMembership.nodeRegistry(),
                 clusterBootstrap,
                 () -> leaving || identity.removed(),
                 coordination.group()::isMember);
         var join = new CoordinationGroupJoin(
-                coordination.group(), identity, dependencies.members(), clusterBootstrap, context.leaving());
+                coordination.group(), identity, setup.members(), clusterBootstrap, context.leaving());
         coordinationGroupJoin = join;
         threads.execute(() -> join.enter(running, coordination.isOnDisk()));
         dataGroupMemberships.begin(prepared.subList(1, prepared.size()), identity, context, running);
@@ -335,7 +322,7 @@ final class RaftNode {
     }
 
     ClusterNode self() {
-        return dependencies.members().self();
+        return setup.members().self();
     }
 
     String clusterId() {
@@ -404,7 +391,7 @@ final class RaftNode {
 
     /** The status of all groups as seen by this node, the coordination group first. */
     List<RaftGroupView> views() {
-        return LocalGroups.names(dependencies.groups().dataGroups()).stream()
+        return LocalGroups.names(setup.groups().dataGroups()).stream()
                 .map(this::view)
                 .toList();
     }
@@ -413,7 +400,7 @@ final class RaftNode {
         var group = groups.named(name);
         return group == null || identity.removed()
                 ? RaftGroupStatuses.starting(name)
-                : dataGroupMemberships.show(RaftGroupStatuses.of(group, dependencies.members()));
+                : dataGroupMemberships.show(RaftGroupStatuses.of(group, setup.members()));
     }
 
     /** From now on this node does not take over leadership. */

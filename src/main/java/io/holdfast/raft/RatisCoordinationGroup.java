@@ -154,6 +154,6 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
                 raftNode.clusterId(),
                 raftNode.views(),
                 raftNode.clusterMembership().nodes(raftNode.group()),
-                raftNode.clusterMembership().rosterView().assignedNodes());
+                raftNode.clusterMembership().nodeRegistry().assignedNodes());
     }
 }

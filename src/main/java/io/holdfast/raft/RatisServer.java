@@ -94,17 +94,15 @@ final class RatisServer implements AutoCloseable {
     /**
      * Opens a group on an empty disk: with its founders, or without peers if the leader will send the configuration.
      */
-    void open(LocalGroup group, Collection<RaftPeer> peers) {
-        group.attach(this);
+    void open(RaftGroupId group, Collection<RaftPeer> peers) {
         require(call(() -> server.groupManagement(GroupManagementRequest.newAdd(
-                self, server.getId(), calls.incrementAndGet(), RaftGroup.valueOf(group.id(), peers), true))));
+                self, server.getId(), calls.incrementAndGet(), RaftGroup.valueOf(group, peers), true))));
     }
 
     /** Opens a group whose directory holds only the term and vote of this peer; the leader sends the rest. */
-    void reopen(LocalGroup group) {
-        group.attach(this);
+    void reopen(RaftGroupId group) {
         require(call(() -> server.groupManagement(GroupManagementRequest.newAdd(
-                self, server.getId(), calls.incrementAndGet(), RaftGroup.valueOf(group.id()), false))));
+                self, server.getId(), calls.incrementAndGet(), RaftGroup.valueOf(group), false))));
     }
 
     /** Closes a group and keeps its directory; returns once nothing writes there any more. */

@@ -7,7 +7,7 @@ import java.util.List;
 /** Starts the Ratis server under a peer id, with the groups that this node has on disk. */
 final class RatisServerStarter {
 
-    private final RaftNode.Dependencies dependencies;
+    private final NodeSetup setup;
     private final Path storage;
     private final LogBudget budget;
     private final SharedStorage sharedStorage;
@@ -16,13 +16,13 @@ final class RatisServerStarter {
 
     /** @param storage the directory in which Ratis keeps the groups */
     RatisServerStarter(
-            RaftNode.Dependencies dependencies,
+            NodeSetup setup,
             Path storage,
             LogBudget budget,
             SharedStorage sharedStorage,
             LocalGroups groups,
             PeerService service) {
-        this.dependencies = dependencies;
+        this.setup = setup;
         this.storage = storage;
         this.budget = budget;
         this.sharedStorage = sharedStorage;
@@ -32,14 +32,14 @@ final class RatisServerStarter {
 
     /** @param prepared the groups that may be on disk */
     RatisServer start(String peer, List<Prepared> prepared) {
-        var settings = RatisSettings.properties(dependencies.tuning(), place());
+        var settings = RatisSettings.properties(setup.tuning(), place());
         var interceptor = new ConsensusRequestInterceptor(peer, groups::isHeldBack);
         try {
             var starting = RatisServer.of(
                     peer,
                     groups::machine,
                     settings,
-                    RatisSettings.parameters(service, dependencies.tls(), interceptor),
+                    RatisSettings.parameters(service, setup.tls(), interceptor),
                     interceptor);
             var opening = prepared.stream()
                     .filter(Prepared::isOnDisk)
@@ -59,18 +59,16 @@ final class RatisServerStarter {
     }
 
     private RatisSettings.Place place() {
-        var node = dependencies.node();
+        var node = setup.node();
         int port = node.peerPort() != 0
                 ? node.peerPort()
-                : PeerDirectory.portOf(dependencies.members().self().address());
-        long segmentBytes =
-                budget.segmentBytes(dependencies.tuning().segmentSize().toBytes());
+                : PeerDirectory.portOf(setup.members().self().address());
+        long segmentBytes = budget.segmentBytes(setup.tuning().segmentSize().toBytes());
         return new RatisSettings.Place(storage, node.peerHost(), port, segmentBytes, isAlone());
     }
 
     /** Whether the configuration names no other node; nodes that join later count only from the next start on. */
     private boolean isAlone() {
-        return dependencies.cluster().members().size() <= 1
-                && dependencies.cluster().join().isEmpty();
+        return setup.cluster().members().size() <= 1 && setup.cluster().join().isEmpty();
     }
 }

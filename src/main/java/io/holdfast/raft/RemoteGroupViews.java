@@ -19,13 +19,13 @@ final class RemoteGroupViews {
      * serves the group as long as it knows the leader, even while its own replica is being added or removed.
      */
     static RaftGroupView of(
-            RaftGroupView seen, PeerDirectory peerDirectory, NodeRegistry rosterView, LeaderHints leaderHints) {
+            RaftGroupView seen, PeerDirectory peerDirectory, NodeRegistry nodeRegistry, LeaderHints leaderHints) {
         var self = peerDirectory.self().node();
-        var assignedNodes = rosterView.assignedNodes(seen.group());
+        var assignedNodes = nodeRegistry.assignedNodes(seen.group());
         boolean isMember =
                 seen.peers().stream().anyMatch(peer -> peer.member().node().equals(self));
         boolean isServing = seen.role() != RaftRole.STARTING && seen.role() != RaftRole.CLOSED && isMember;
-        boolean isUndecided = seen.role() == RaftRole.STARTING && !rosterView.isAssigned(seen.group(), self);
+        boolean isUndecided = seen.role() == RaftRole.STARTING && !nodeRegistry.isAssigned(seen.group(), self);
         // The leader is being asked why the group has closed: it may have moved away without this node knowing.
         boolean hasClosed = seen.role() == RaftRole.CLOSED;
         if (isServing || (assignedNodes == null && !isUndecided && !hasClosed)) {
@@ -37,7 +37,7 @@ final class RemoteGroupViews {
         return new RaftGroupView(
                 seen.group(),
                 seen.peer(),
-                isKnownElsewhere && !rosterView.isAssigned(seen.group(), self) ? RaftRole.ABSENT : RaftRole.STARTING,
+                isKnownElsewhere && !nodeRegistry.isAssigned(seen.group(), self) ? RaftRole.ABSENT : RaftRole.STARTING,
                 known != null && isKnownElsewhere,
                 Math.max(seen.term(), term(leaderHints.of(seen.group()))),
                 known,

@@ -32,7 +32,7 @@ final class ReplicaAssigner {
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
     private final PeerDirectory peerDirectory;
-    private final NodeRegistry rosterView;
+    private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
     private final LeaderHints leaderHints;
     private final Numbers numbers;
@@ -43,12 +43,12 @@ final class ReplicaAssigner {
 
     ReplicaAssigner(
             PeerDirectory peerDirectory,
-            NodeRegistry rosterView,
+            NodeRegistry nodeRegistry,
             FailureDetector failureDetector,
             LeaderHints leaderHints,
             Numbers numbers) {
         this.peerDirectory = peerDirectory;
-        this.rosterView = rosterView;
+        this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
         this.leaderHints = leaderHints;
         this.numbers = numbers;
@@ -73,7 +73,7 @@ final class ReplicaAssigner {
     }
 
     private boolean isNeeded() {
-        return rosterView.hasSurplusNodes() || rosterView.assignedNodes(LocalGroups.dataGroup(0)) != null;
+        return nodeRegistry.hasSurplusNodes() || nodeRegistry.assignedNodes(LocalGroups.dataGroup(0)) != null;
     }
 
     private void assign(List<LocalGroup> groups) {
@@ -84,12 +84,12 @@ final class ReplicaAssigner {
                 coordination.state().read(replica -> replica.machine(ROSTER).allotments());
         var nodes = nodes(rows, replicaAssignments);
         boolean isComplete =
-                nodes.size() >= rosterView.copies() && knowsAll(rows, rosterView.currentVoters(), this::isAlive);
+                nodes.size() >= nodeRegistry.copies() && knowsAll(rows, nodeRegistry.currentVoters(), this::isAlive);
         var step =
                 isComplete && !nodes.isEmpty() ? next(replicaAssignments, nodes, number -> led(groups, number)) : null;
         if (step != null) {
             LOG.info("group={} is assigned to {}", LocalGroups.dataGroup(step.group()), step.nodes());
-            rosterView.submit(step);
+            nodeRegistry.submit(step);
         }
     }
 
@@ -108,7 +108,7 @@ final class ReplicaAssigner {
      * disk and are about to regain it.
      */
     private Collection<String> nodes(List<NodeRecord> rows, List<ReplicaAssignment> replicaAssignments) {
-        var currentVoters = rosterView.currentVoters();
+        var currentVoters = nodeRegistry.currentVoters();
         boolean hasPlaces = currentVoters.size() < numbers.voters();
         var nodes = new TreeSet<String>();
         for (var row : rows) {
@@ -164,7 +164,7 @@ final class ReplicaAssigner {
     }
 
     private boolean isMoving(List<String> there, List<String> wanted) {
-        return isMoving(there, wanted, rosterView::isLeaving, this::isAlive);
+        return isMoving(there, wanted, nodeRegistry::isLeaving, this::isAlive);
     }
 
     /**

@@ -25,12 +25,12 @@ final class ReplicaMigration {
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
     private final PeerDirectory peerDirectory;
-    private final NodeRegistry rosterView;
+    private final NodeRegistry nodeRegistry;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    ReplicaMigration(PeerDirectory peerDirectory, NodeRegistry rosterView) {
+    ReplicaMigration(PeerDirectory peerDirectory, NodeRegistry nodeRegistry) {
         this.peerDirectory = peerDirectory;
-        this.rosterView = rosterView;
+        this.nodeRegistry = nodeRegistry;
     }
 
     /** Starts the removals that are due in the groups of this node; called about every second. */
@@ -42,7 +42,7 @@ final class ReplicaMigration {
 
     private boolean isDue(LocalGroup group) {
         var here = group.division();
-        var wanted = rosterView.assignedNodes(group.name());
+        var wanted = nodeRegistry.assignedNodes(group.name());
         return here != null && wanted != null && !surplus(here, wanted).isEmpty();
     }
 
@@ -53,7 +53,7 @@ final class ReplicaMigration {
     private List<String> surplus(RaftServer.Division here, List<String> wanted) {
         return NodeRegistry.peers(here).stream()
                 .filter(peer -> !wanted.contains(PeerDirectory.nodeOf(peer))
-                        && !rosterView.isLeaving(PeerDirectory.nodeOf(peer)))
+                        && !nodeRegistry.isLeaving(PeerDirectory.nodeOf(peer)))
                 .toList();
     }
 
@@ -93,7 +93,7 @@ final class ReplicaMigration {
             LOG.info("membership group={} moving away from={} to={}", group.name(), peer, wanted);
             group.removePeers(
                     peer::equals,
-                    () -> wanted.equals(rosterView.assignedNodes(group.name())) && mayShrink(here, wanted));
+                    () -> wanted.equals(nodeRegistry.assignedNodes(group.name())) && mayShrink(here, wanted));
         } else if (!surplus.isEmpty()) {
             handOver(group, here, wanted);
         }
@@ -101,7 +101,7 @@ final class ReplicaMigration {
 
     /** Whether enough nodes are assigned, and all of them are up to date. */
     private boolean mayShrink(RaftServer.Division here, List<String> wanted) {
-        return wanted.size() >= rosterView.copies() && upToDate(here, wanted).containsAll(wanted);
+        return wanted.size() >= nodeRegistry.copies() && upToDate(here, wanted).containsAll(wanted);
     }
 
     /** Those of the assigned nodes that are members, are in contact, and have nearly all committed entries. */

@@ -15,22 +15,18 @@ record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
 
     /** @param groups this node's replicas */
     static RoutedDataGroups of(
-            RaftNode.Dependencies dependencies,
-            LocalGroups groups,
-            LeaderHints leaderHints,
-            LeaderCalls leaderCalls,
-            Codec codec) {
+            NodeSetup setup, LocalGroups groups, LeaderHints leaderHints, LeaderCalls leaderCalls, Codec codec) {
         var made = new ArrayList<DataGroup>();
-        for (int number = 0; number < dependencies.groups().dataGroups(); number++) {
+        for (int number = 0; number < setup.groups().dataGroups(); number++) {
             var name = LocalGroups.dataGroup(number);
             var context = new LeaderRequest.Dependencies(
                     name,
                     () -> groups.named(name),
-                    dependencies.members(),
+                    setup.members(),
                     () -> leaderHints.leader(name),
                     leaderCalls,
-                    dependencies.groups());
-            made.add(new RoutedDataGroup(context, codec, dependencies.tuning().readTimeout()));
+                    setup.groups());
+            made.add(new RoutedDataGroup(context, codec, setup.tuning().readTimeout()));
         }
         return new RoutedDataGroups(made);
     }

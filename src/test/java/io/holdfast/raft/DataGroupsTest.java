@@ -271,7 +271,7 @@ class DataGroupsTest {
     private static void awaitSpread(LocalCluster cluster) {
         var best = cluster.raftNode(cluster.running().getFirst())
                 .clusterMembership()
-                .spread();
+                .leaderBalancer();
         LocalCluster.await(
                 () -> IntStream.range(0, GROUPS)
                         .allMatch(group -> cluster.running().stream()

@@ -189,7 +189,7 @@ final class LocalCluster implements AutoCloseable {
 
     private RatisCoordinationGroup start(String node, int configuredGroups, ClusterProperties cluster) {
         var properties = new NodeProperties(node, data(node), "127.0.0.1", 0);
-        var dependencies = new RaftNode.Dependencies(
+        var dependencies = new NodeSetup(
                 properties,
                 cluster,
                 tuning,

@@ -58,7 +58,7 @@ class MembershipChangeTest {
             for (var node : cluster.running()) {
                 assertThat(cluster.raftNode(node)
                                 .clusterMembership()
-                                .rosterView()
+                                .nodeRegistry()
                                 .currentVoters())
                         .as(node)
                         .hasSize(4);
@@ -244,7 +244,7 @@ class MembershipChangeTest {
                                 == cluster.leader().view().nodes().size()
                         && cluster.raftNode(cluster.awaitLeader())
                                         .clusterMembership()
-                                        .rosterView()
+                                        .nodeRegistry()
                                         .rows()
                                         .size()
                                 == 3,

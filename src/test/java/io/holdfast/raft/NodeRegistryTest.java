@@ -15,7 +15,7 @@ class NodeRegistryTest {
     private final AppliedState state = new AppliedState(List.of(ROSTER));
     private final PeerDirectory peerDirectory = PeerDirectory.of(
             new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", List.of()), 8080);
-    private final NodeRegistry rosterView = new NodeRegistry(peerDirectory, () -> null, true, 3);
+    private final NodeRegistry nodeRegistry = new NodeRegistry(peerDirectory, () -> null, true, 3);
 
     private void enlist(long index, String node) {
         var command = new Enlist(node, node, "10.0.0.1:7080", "http://" + node, "http://" + node);
@@ -26,17 +26,17 @@ class NodeRegistryTest {
     @Test
     void theLastRosterIsKeptWhileTheStateCannotBeRead() {
         enlist(1, "n2");
-        rosterView.tick(state);
+        nodeRegistry.tick(state);
 
         state.release();
-        rosterView.tick(state);
+        nodeRegistry.tick(state);
 
-        assertThat(rosterView.rows()).extracting(NodeRecord::node).containsExactly("n2");
+        assertThat(nodeRegistry.rows()).extracting(NodeRecord::node).containsExactly("n2");
 
         state.replace(state.newReplica(null), 2);
         enlist(3, "n3");
         enlist(4, "n4");
-        rosterView.tick(state);
-        assertThat(rosterView.rows()).extracting(NodeRecord::node).containsExactly("n3", "n4");
+        nodeRegistry.tick(state);
+        assertThat(nodeRegistry.rows()).extracting(NodeRecord::node).containsExactly("n3", "n4");
     }
 }

@@ -235,7 +235,7 @@ class ReplicaSubsetTest {
     }
 
     private static boolean isEven(LocalCluster cluster) {
-        var leader = cluster.raftNode(cluster.awaitLeader()).clusterMembership().rosterView();
+        var leader = cluster.raftNode(cluster.awaitLeader()).clusterMembership().nodeRegistry();
         Map<String, Integer> loads = new TreeMap<>();
         var nodes = leader.currentVoters().stream().map(PeerDirectory::nodeOf).toList();
         nodes.forEach(node -> loads.put(node, 0));

@@ -216,7 +216,7 @@ class UpgradeAgreementTest {
             cluster.start("n1");
             Eventually.until(() -> !cluster.raftNode("n1")
                     .clusterMembership()
-                    .rosterView()
+                    .nodeRegistry()
                     .rows()
                     .isEmpty());
             var clusterMembership = cluster.raftNode("n1").clusterMembership();
