@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.raft.group.DiskLimit;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.function.Supplier;

@@ -2,7 +2,37 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.RaftGroupView;
-import io.holdfast.raft.LocalGroups.Prepared;
+import io.holdfast.raft.backup.ClusterRestore;
+import io.holdfast.raft.backup.SnapshotCopies;
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.group.DiskLimit;
+import io.holdfast.raft.group.GroupGates;
+import io.holdfast.raft.group.GroupTicker;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.MemoryLimit;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.group.PeerReconnector;
+import io.holdfast.raft.group.RaftGroupStatuses;
+import io.holdfast.raft.membership.ClusterBootstrap;
+import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.membership.CoordinationGroupJoin;
+import io.holdfast.raft.membership.DataGroupMembership;
+import io.holdfast.raft.membership.DataGroupMemberships;
+import io.holdfast.raft.membership.MembershipMaintenance;
+import io.holdfast.raft.membership.OutdatedDisk;
+import io.holdfast.raft.peer.LeaderCalls;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerMessages;
+import io.holdfast.raft.peer.PeerMessenger;
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.peer.PeerSurvey;
+import io.holdfast.raft.ratis.RatisServer;
+import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.storage.LogBudget;
+import io.holdfast.raft.storage.SharedStorage;
+import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
@@ -50,7 +80,7 @@ final class RaftNode {
     private volatile @Nullable RatisServer ratisServer;
     private volatile @Nullable CoordinationGroupJoin coordinationGroupJoin;
     private volatile @Nullable String refusal;
-    private volatile String waitsFor = "";
+
     private volatile boolean resigned;
     private volatile boolean leaving;
 
@@ -173,28 +203,11 @@ final class RaftNode {
     }
 
     private void join() {
-        while (!leaving) {
-            switch (clusterBootstrap.ask(identity)) {
-                case ClusterBootstrap.Verdict.Found found -> {
-                    found(found.identity());
-                    return;
-                }
-                case ClusterBootstrap.Verdict.Rejoin rejoin -> {
-                    rejoin(rejoin.identity());
-                    return;
-                }
-                case ClusterBootstrap.Verdict.Refuse refuse -> {
-                    refusal = refuse.reason();
-                    return;
-                }
-                case ClusterBootstrap.Verdict.Wait wait -> {
-                    if (!wait.reason().equals(waitsFor)) {
-                        waitsFor = wait.reason();
-                        LOG.info("waiting to join: {}", waitsFor);
-                    }
-                }
-            }
-            CoordinationGroupJoin.pause();
+        switch (clusterBootstrap.decide(identity, () -> leaving)) {
+            case ClusterBootstrap.Verdict.Found found -> found(found.identity());
+            case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
+            case ClusterBootstrap.Verdict.Refuse refuse -> refusal = refuse.reason();
+            case ClusterBootstrap.Verdict.Wait _ -> LOG.debug("the node stops before it has joined");
         }
     }
 
@@ -368,9 +381,8 @@ final class RaftNode {
         return refusal;
     }
 
-    /** What a node with an empty disk last waited for; empty if it never had to wait. */
     String waitsFor() {
-        return waitsFor;
+        return clusterBootstrap.waitsFor();
     }
 
     SharedStorage sharedStorage() {

@@ -13,6 +13,8 @@ import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Topic;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.ratis.PeerContacts;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Predicate;

@@ -1,6 +1,16 @@
 package io.holdfast.raft;
 
-import io.holdfast.raft.LocalGroups.Prepared;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
+import io.holdfast.raft.ratis.RatisServer;
+import io.holdfast.raft.ratis.RatisSettings;
+import io.holdfast.raft.storage.LogBudget;
+import io.holdfast.raft.storage.SharedStorage;
+import io.holdfast.raft.storage.StorageRefusedException;
 import java.nio.file.Path;
 import java.util.List;
 

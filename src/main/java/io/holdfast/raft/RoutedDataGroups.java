@@ -2,6 +2,10 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.membership.LeaderHints;
+import io.holdfast.raft.peer.LeaderCalls;
 import io.holdfast.wire.Codec;
 import java.util.ArrayList;
 import java.util.List;

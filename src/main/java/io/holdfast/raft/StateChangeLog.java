@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one log line for each state change of a group: this node's role, and the leader. {@link FailureDetector} logs
+ * Writes one log line for each state change of a group: this node's role, and the leader. {@code FailureDetector} logs
  * which nodes fail and return, once for all groups.
  */
 final class StateChangeLog {

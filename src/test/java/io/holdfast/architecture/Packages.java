@@ -43,6 +43,21 @@ final class Packages {
     /** What the HTTP API of a primitive is made with. What assembles the server is for nobody else. */
     private static final Set<String> WEB_PARTS = Set.of("web", "web.event", "web.openapi", "web.routing");
 
+    /** From the bottom up: each may import those before it, and nobody else may import any. */
+    private static final List<String> RAFT_LAYERS = List.of(
+            "raft.config",
+            "raft.storage",
+            "raft.peer",
+            "raft.log",
+            "raft.ratis",
+            "raft.group",
+            "raft.membership",
+            "raft.backup",
+            "raft");
+
+    private static final Set<String> BELOW_RAFT =
+            Set.of("core", SESSION, NODES, "replica", "wire", "store", "cluster", "placement", "tls", "backup");
+
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
             Map.entry("core", Set.of()),
             Map.entry(SESSION, Set.of("core")),
@@ -53,19 +68,6 @@ final class Packages {
             Map.entry("placement", Set.of()),
             Map.entry("tls", Set.of()),
             Map.entry("backup", Set.of()),
-            Map.entry(
-                    "raft",
-                    Set.of(
-                            "core",
-                            SESSION,
-                            NODES,
-                            "replica",
-                            "wire",
-                            "store",
-                            "cluster",
-                            "placement",
-                            "tls",
-                            "backup")),
             Map.entry("web", Set.of("core", "cluster")),
             Map.entry("web.routing", Set.of("core", "cluster", "web")),
             Map.entry("web.event", Set.of("core", "cluster", "web", "web.routing")),
@@ -149,7 +151,13 @@ final class Packages {
         if (listed != null) {
             return listed;
         }
-        return ofPrimitive(folder);
+        return RAFT_LAYERS.contains(folder) ? ofRaft(folder) : ofPrimitive(folder);
+    }
+
+    private static Set<String> ofRaft(String layer) {
+        var below = new TreeSet<>(BELOW_RAFT);
+        below.addAll(RAFT_LAYERS.subList(0, RAFT_LAYERS.indexOf(layer)));
+        return below;
     }
 
     private @Nullable Set<String> ofPrimitive(String folder) {
@@ -189,6 +197,7 @@ final class Packages {
     /** The table with the primitives that were found. */
     Map<String, Set<String>> table() {
         var table = new TreeMap<>(MAY_IMPORT);
+        RAFT_LAYERS.forEach(layer -> table.put(layer, ofRaft(layer)));
         for (var primitive : primitives) {
             var parts = Stream.concat(Stream.of("", ACCESS, COHERENCE, WEB, REDIS), PURE_PARTS.stream());
             parts.forEach(part -> {

@@ -25,7 +25,7 @@ final class BacklogBench {
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int READY_SECONDS = 300;
     private static final String QUEUE = "backlog";
-    private static final String SAY_HOW_LONG = "--logging.level.io.holdfast.raft.BackgroundSnapshots=DEBUG";
+    private static final String SAY_HOW_LONG = "--logging.level.io.holdfast.raft.storage.BackgroundSnapshots=DEBUG";
     private static final Pattern STOPPED = Pattern.compile("snapshot index=\\d+ stoppedMillis=(\\d+) millis=(\\d+)");
 
     private final BenchOptions options;

@@ -2,6 +2,8 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.ratis.RatisSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

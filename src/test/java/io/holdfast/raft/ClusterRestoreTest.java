@@ -18,6 +18,7 @@ import io.holdfast.lock.LockCommand.Release;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult.Granted;
+import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.testing.counter.CounterAnswer.Notes;
 import io.holdfast.testing.counter.CounterAnswer.Value;

@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

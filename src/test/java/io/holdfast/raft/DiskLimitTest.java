@@ -14,6 +14,8 @@ import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
+import io.holdfast.raft.storage.DiskSpace;
+import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.PeerState;
 import io.holdfast.core.Payload;
+import io.holdfast.raft.config.ClusterProperties;
+import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.membership.FailureDetector;
+import io.holdfast.raft.membership.LeaderHints;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerMessages;
+import io.holdfast.raft.peer.PeerMessenger;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.wire.Codec;
 import java.io.IOException;

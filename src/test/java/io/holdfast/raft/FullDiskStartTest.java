@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import static io.holdfast.raft.StoreTestPrimitive.LARDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.storage.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

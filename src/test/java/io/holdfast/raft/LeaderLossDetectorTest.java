@@ -2,7 +2,9 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.raft.PeerResponse.LeaderLoss;
+import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.group.LeaderLossDetector;
+import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

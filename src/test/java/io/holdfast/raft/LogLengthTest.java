@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
+import io.holdfast.raft.config.ConsensusProperties;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

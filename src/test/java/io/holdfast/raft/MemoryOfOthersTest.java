@@ -3,6 +3,15 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.raft.config.ClusterProperties;
+import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.group.MemoryLimit;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerMessages;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.testing.Eventually;
 import io.holdfast.wire.Codec;
 import java.io.IOException;

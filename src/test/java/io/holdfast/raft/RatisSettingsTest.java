@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.ratis.RatisSettings;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServerConfigKeys;

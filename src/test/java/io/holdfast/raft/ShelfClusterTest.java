@@ -8,6 +8,7 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
+import io.holdfast.raft.storage.StorageRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

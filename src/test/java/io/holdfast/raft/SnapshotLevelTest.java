@@ -12,6 +12,8 @@ import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
+import io.holdfast.raft.storage.ReplicaSnapshots;
+import io.holdfast.raft.storage.SnapshotStorage;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
 import io.holdfast.session.SessionCommand.OpenSession;

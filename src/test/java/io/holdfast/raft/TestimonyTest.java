@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.TermConfirmation;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.ReadIndex;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Path;

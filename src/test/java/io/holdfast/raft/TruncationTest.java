@@ -3,6 +3,11 @@ package io.holdfast.raft;
 import static io.holdfast.raft.StoreTestPrimitive.LARDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.log.AppliedState;
+import io.holdfast.raft.log.ProposalBatch;
+import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.storage.GroupStorage;
+import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.store.DurableIndex;

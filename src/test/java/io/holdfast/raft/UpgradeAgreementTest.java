@@ -4,6 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.FeatureBound;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.raft.config.ClusterProperties;
+import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerMessages;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.testing.Eventually;
 import io.holdfast.wire.Codec;
 import java.io.IOException;

@@ -1,0 +1,220 @@
+package io.holdfast.raft.backup;
+
+import io.holdfast.backup.ArchiveReader;
+import io.holdfast.backup.ArchiveReader.Archive;
+import io.holdfast.backup.DamagedArchiveException;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Primitive;
+import io.holdfast.core.Scope;
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.storage.RestoreMark;
+import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.store.Identity;
+import io.holdfast.store.SnapshotCopy;
+import io.holdfast.store.SnapshotFile;
+import io.holdfast.store.SnapshotHeader;
+import io.holdfast.wire.Codec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeSet;
+import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Forms a cluster from a backup. Every founder reads the same archive, and writes the first snapshot of each group from
+ * it; then they open the groups as after a restart. The node's identity is written last, so a node that is stopped on
+ * the way begins again.
+ */
+public final class ClusterRestore {
+
+    private static final String PROPERTY = "holdfast.restore";
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterRestore.class);
+
+    private final @Nullable Path file;
+    private final DataDirectory data;
+    private final int dataGroups;
+    private final PeerDirectory members;
+    private final List<Primitive<?, ?>> primitives;
+
+    /** A node that joins a cluster gets the state from there, so it restores nothing. */
+    public ClusterRestore(NodeSetup setup, DataDirectory data) {
+        this.members = setup.members();
+        this.file = members.joins() ? null : setup.groups().restore();
+        this.dataGroups = setup.groups().dataGroups();
+        this.primitives = setup.primitives();
+        this.data = data;
+    }
+
+    /**
+     * The identity on disk, or a new one. If this node is to restore an archive, it is verified first, and nothing is
+     * written if it is refused.
+     */
+    public Identity identity(String node) {
+        var known = data.knownIdentity();
+        if (known != null && !known.clusterId().isEmpty()) {
+            requireRestored(known);
+            return data.identity(node, null);
+        }
+        var mark = file == null ? null : new RestoreMark(verify(file).id(), System.currentTimeMillis());
+        try {
+            if (known != null && RestoreMark.of(known.birth()) != null) {
+                data.deleteRestored();
+            }
+        } catch (IOException e) {
+            throw new StorageRefusedException("an interrupted restore cannot be cleaned up: " + e, e);
+        }
+        return data.identity(node, mark);
+    }
+
+    private void requireRestored(Identity known) {
+        if (file == null) {
+            return;
+        }
+        if (!RestoreMark.isRestored(known.founders().values())) {
+            throw new ConfigurationRefusedException(
+                    PROPERTY + " is set, but this node belongs to cluster " + known.clusterId()
+                            + " already; nothing was changed. Remove the property, or form a new cluster of nodes with"
+                            + " empty data directories");
+        }
+        LOG.info("{} has no effect: this cluster has been restored", PROPERTY);
+    }
+
+    private Archive verify(Path archive) {
+        var groups = new TreeSet<String>();
+        try {
+            var verified = ArchiveReader.read(archive, (name, _, content) -> {
+                if (name.endsWith("/" + SnapshotCopy.SNAPSHOT)) {
+                    groups.add(name.substring(0, name.indexOf('/')));
+                    checkLevel(header(name, content));
+                }
+            });
+            var taken = Instant.parse(verified.description().taken());
+            if (taken.isAfter(Instant.now())) {
+                throw new ConfigurationRefusedException(archive + " was saved at " + taken
+                        + ", which is in the future for the clock of this node; nothing was changed. Set the clock: the"
+                        + " tokens of the new cluster begin by it");
+            }
+            int saved = verified.description().dataGroups();
+            if (saved > 0 && dataGroups == 0) {
+                throw new ConfigurationRefusedException("holdfast.data-groups is 0, and " + archive
+                        + " may have queues and caches, which need a data group; nothing was changed. Write"
+                        + " holdfast.data-groups=" + saved + " or another number on all nodes");
+            }
+            if (!groups.equals(new TreeSet<>(LocalGroups.names(saved)))) {
+                throw new DamagedArchiveException("it has the groups " + groups + " instead of all");
+            }
+            return verified;
+        } catch (IOException e) {
+            throw new ConfigurationRefusedException(refusal(archive, e));
+        }
+    }
+
+    private static SnapshotHeader header(String name, InputStream content) throws IOException {
+        var header = SnapshotFile.header(content);
+        if (header == null) {
+            throw new DamagedArchiveException(name + " does not begin as a snapshot does");
+        }
+        return header;
+    }
+
+    private static void checkLevel(SnapshotHeader header) throws IOException {
+        if (header.featureLevel() > FeatureBound.CURRENT) {
+            throw new DamagedArchiveException(
+                    "it has feature level " + header.featureLevel() + ", and this version knows " + FeatureBound.CURRENT
+                            + "; restore it with the version that saved it, or a later one");
+        }
+    }
+
+    private static String refusal(Path archive, IOException e) {
+        return e instanceof DamagedArchiveException
+                ? archive + " cannot be restored: " + e.getMessage() + ". Nothing was changed; use another backup"
+                : archive + " cannot be read (" + e + "). Nothing was changed; set " + PROPERTY
+                        + " to a backup that this user can read, or remove it if the cluster was restored before";
+    }
+
+    /** Whether this founder begins with an archive. */
+    public boolean isFor(Identity founder) {
+        return file != null && RestoreMark.of(founder.birth()) != null;
+    }
+
+    /**
+     * Writes the first snapshot of each group, if this founder begins with an archive. Returns why that was impossible;
+     * null if nothing is left to do.
+     */
+    public @Nullable String install(Identity founder) {
+        var archiveFile = file;
+        if (archiveFile == null || !isFor(founder)) {
+            return null;
+        }
+        var staged = data.restoreDirectory();
+        try {
+            SnapshotCopy.deleteAll(staged);
+            var archive = ArchiveReader.read(archiveFile, (name, _, content) -> unpack(staged, name, content));
+            if (!RestoreMark.isSame(founder.birth(), new RestoreMark(archive.id(), 0))) {
+                throw new DamagedArchiveException("it was replaced after this node had verified it");
+            }
+            int saved = archive.description().dataGroups();
+            if (saved != founder.dataGroups()) {
+                LOG.info("redistributing data-groups={} was={}", founder.dataGroups(), saved);
+                var living = LocalGroups.living(Scope.DATA, primitives);
+                RestoredDataGroups.replace(staged, saved, founder.dataGroups(), living, new Codec(primitives));
+            }
+            var times = new Times(
+                    Instant.parse(archive.description().taken()).toEpochMilli(),
+                    RestoreMark.millisOf(founder.founders().values()));
+            var peers =
+                    founder.founders().keySet().stream().map(members::founder).toList();
+            for (var group : LocalGroups.names(founder.dataGroups())) {
+                var position = install(founder, group, staged.resolve(group), times, peers);
+                LOG.info("restored group={} index={} sequence={}", group, position.index(), position.sequence());
+            }
+            SnapshotCopy.deleteAll(staged);
+            return null;
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("the archive could not be restored", e);
+            return file + " could not be restored (" + e + "); see to the cause, and start this node again";
+        }
+    }
+
+    /** Archives that were altered have been refused before, but a name decides where a file is written. */
+    private static void unpack(Path staged, String name, InputStream content) throws IOException {
+        var target = staged.resolve(name).normalize();
+        if (!target.startsWith(staged)) {
+            throw new DamagedArchiveException("it has a file " + name);
+        }
+        Files.createDirectories(target.getParent());
+        Files.copy(content, target);
+    }
+
+    /** When the backup was taken, and when it is restored. */
+    private record Times(long savedMillis, long restoredMillis) {}
+
+    private SnapshotHeader install(Identity founder, String group, Path staged, Times times, List<RaftPeer> peers)
+            throws IOException {
+        var snapshot = staged.resolve(SnapshotCopy.SNAPSHOT);
+        SnapshotHeader saved;
+        try (var in = Files.newInputStream(snapshot)) {
+            saved = header(snapshot.toString(), in);
+        }
+        var position = RestoredPosition.of(saved, times.savedMillis(), times.restoredMillis());
+        if (group.equals(LocalGroups.COORDINATION)) {
+            var living = LocalGroups.living(Scope.COORDINATION, primitives);
+            RestoredCoordination.rewrite(snapshot, position, living, new Codec(living));
+        } else {
+            SnapshotFile.reposition(snapshot, position);
+        }
+        var id = LocalGroups.idOf(founder.clusterId(), group);
+        data.found(group, id, staged, position, peers);
+        return position;
+    }
+}

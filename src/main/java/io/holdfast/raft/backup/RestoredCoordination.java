@@ -1,0 +1,72 @@
+package io.holdfast.raft.backup;
+
+import io.holdfast.core.Primitive;
+import io.holdfast.core.Request;
+import io.holdfast.core.Stamp;
+import io.holdfast.nodes.NodePrimitive;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.Replica;
+import io.holdfast.session.SessionCommand.ExpireSession;
+import io.holdfast.store.SnapshotFile;
+import io.holdfast.store.SnapshotHeader;
+import io.holdfast.wire.Codec;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The state with which the coordination group of a restored cluster begins: that of the backup, without what belonged
+ * to the old cluster alone.
+ *
+ * <ul>
+ *   <li>All sessions have expired. After the backup a holder may have released its lock and another one taken it, and a
+ *       client that keeps its session alive would hold a lock that it knows nothing of.
+ *   <li>No answers are remembered. A repeated request for a lock is decided anew, and does not get a grant that has
+ *       expired.
+ *   <li>The registry of nodes is empty; each founder registers itself.
+ * </ul>
+ */
+final class RestoredCoordination {
+
+    private RestoredCoordination() {}
+
+    /**
+     * Replaces the snapshot of a backup by the one that the group begins with. Every founder writes the same.
+     *
+     * @param position where the group continues
+     */
+    static void rewrite(
+            Path snapshot, SnapshotHeader position, List<? extends Primitive<?, ?>> primitives, Codec codec) {
+        var replica = new Replica(primitives);
+        replica.restore(new Stamp(position.sequence(), position.millis()));
+        for (var section : SnapshotFile.read(snapshot).sections()) {
+            if (section.number() != NodePrimitive.ROSTER.number() && section.number() != Replica.IDEMPOTENCY_SECTION) {
+                var rows = codec.rowSource(new ByteArrayInputStream(section.bytes()));
+                replica.load(section.number(), section.version(), rows);
+            }
+        }
+        expireSessions(replica);
+        var begin = new SnapshotHeader(
+                position.format(),
+                position.index(),
+                position.term(),
+                replica.last().sequence(),
+                position.featureLevel(),
+                position.millis());
+        SnapshotFile.write(
+                snapshot,
+                begin,
+                sections -> replica.save(
+                        (number, version) -> codec.rowSink(sections.section(number, version), sections::needs)));
+    }
+
+    private static void expireSessions(Replica replica) {
+        for (var session : replica.sessions().list(_ -> true, null, Integer.MAX_VALUE)) {
+            var current = replica.sessions().find(session.session());
+            if (current != null) {
+                var expiry = new ExpireSession(current.session(), current.generation());
+                replica.apply(new LogEntry(replica.last().millis(), List.of(new Request(null, 0, null, expiry))));
+            }
+        }
+    }
+}

@@ -1,0 +1,442 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NotLeaderException;
+import io.holdfast.cluster.OutcomeUnknownException;
+import io.holdfast.cluster.ProposalGate;
+import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.core.Payload;
+import io.holdfast.core.Request;
+import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.log.AppliedState;
+import io.holdfast.raft.log.LeaderClock;
+import io.holdfast.raft.log.LeaderTasks;
+import io.holdfast.raft.log.ProposalBatch;
+import io.holdfast.raft.log.ProposalBatcher;
+import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.ratis.RatisServer;
+import io.holdfast.replica.EntryOutcome;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.RequestOutcome;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.ClientInvocationId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/** This node's replica of one Raft group: its state, and the ways to change, read and watch it. */
+public final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
+
+    /** The index of a snapshot taken here, and the hash of its state. */
+    record Digest(long index, String hex) {}
+
+    private final String name;
+    private final RaftGroupId id;
+    private final ClientId proposer = ClientId.randomId();
+    private final PeerDirectory peerDirectory;
+    private final AppliedState state;
+    private final LeaderTasks leaderTasks;
+    private final ReadIndex readIndex;
+    private final ReadFreshness reads;
+    private final ProposalBatcher proposalBatcher;
+    private final Reconfiguration membershipChanges;
+    private final GroupGates gates;
+    private final MemoryLimit memory;
+    private final DiskLimit disk;
+    private final List<LeaderResponder> responders;
+    private final Runnable onChange;
+    private final ApplyStallDetector applyStallDetector = new ApplyStallDetector();
+    private volatile @Nullable RatisServer ratisServer;
+    private volatile Digest digest = new Digest(-1, "");
+
+    /** What a group shares with the rest of the node. */
+    public record Dependencies(
+            PeerDirectory members,
+            ConsensusProperties tuning,
+            Duration requestTimeout,
+            PeerClients peerClients,
+            io.holdfast.wire.Codec codec,
+            List<LeaderResponder> responders,
+            GroupGates gates,
+            MemoryLimit memory,
+            DiskLimit disk,
+            Supplier<Reconfiguration> membershipChanges) {}
+
+    LocalGroup(String name, RaftGroupId id, AppliedState state, Dependencies dependencies, Runnable onChange) {
+        this.name = name;
+        this.id = id;
+        this.peerDirectory = dependencies.members();
+        this.state = state;
+        this.responders = dependencies.responders();
+        this.onChange = onChange;
+        var timeout = dependencies.tuning().readTimeout();
+        this.readIndex = new ReadIndex(this::division, name, dependencies.peerClients(), timeout.toMillis());
+        this.reads = new ReadFreshness(this, readIndex, timeout);
+        this.leaderTasks = new LeaderTasks(state, new LeaderClock(System::nanoTime), new LeaderTasks.Lead() {
+            @Override
+            public void confirm() {
+                var unused = confirmIndex();
+            }
+
+            @Override
+            public ClusterException refusalReason() {
+                return whyNotLeader();
+            }
+        });
+        this.proposalBatcher = new ProposalBatcher(
+                dependencies.codec(),
+                leaderTasks::clockMillis,
+                this::append,
+                this::whyNotLeader,
+                dependencies.requestTimeout());
+        leaderTasks.attach(proposalBatcher);
+        this.membershipChanges = dependencies.membershipChanges().get();
+        this.gates = dependencies.gates();
+        this.memory = dependencies.memory();
+        this.disk = dependencies.disk();
+    }
+
+    /**
+     * Sets the engine that is about to open the group. Called before, because this node may lead the group as soon as
+     * it is open.
+     */
+    public void attach(RatisServer opening) {
+        ratisServer = opening;
+    }
+
+    /** See {@link RatisServer#open}. */
+    public void open(RatisServer server, Collection<RaftPeer> peers) {
+        attach(server);
+        server.open(id, peers);
+    }
+
+    /** See {@link RatisServer#reopen}. */
+    void reopen(RatisServer server) {
+        attach(server);
+        server.reopen(id);
+    }
+
+    /** The responders that answer some commands without the log while this node leads. */
+    List<LeaderResponder> responders() {
+        return responders;
+    }
+
+    /** Whether this node has a replica of the group, however far behind. */
+    public boolean isOpen() {
+        return division() != null;
+    }
+
+    /** Whether this node is in the group's configuration; a new peer catches up before it is added. */
+    public boolean isMember() {
+        var here = division();
+        return here != null && RaftGroupStatuses.isMember(here);
+    }
+
+    /** Does the periodic work and never blocks. Called by the {@link GroupTicker}. */
+    void tick() {
+        leaderTasks.tick();
+        proposalBatcher.tick();
+        applyStallDetector.tick(division(), state.index());
+    }
+
+    boolean isApplyStalled() {
+        return applyStallDetector.isStalled();
+    }
+
+    private CompletableFuture<RaftClientReply> append(ProposalBatch batch) {
+        return runningEngine().submit(id, proposer, batch.call(), batch);
+    }
+
+    public RaftServer.@Nullable Division division() {
+        var running = ratisServer;
+        return running == null ? null : running.division(id);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public RaftGroupId id() {
+        return id;
+    }
+
+    public AppliedState state() {
+        return state;
+    }
+
+    public LeaderTasks leaderTasks() {
+        return leaderTasks;
+    }
+
+    Digest digest() {
+        return digest;
+    }
+
+    /** Whether this node leads and has applied everything of earlier terms. */
+    public boolean leads() {
+        var here = division();
+        return here != null && here.getInfo().isLeaderReady() && leaderTasks.isLeading();
+    }
+
+    /**
+     * Whether this node leads and accepts proposals. While Ratis transfers leadership it refuses entries, until the
+     * transfer is complete or aborted, although this node still leads.
+     */
+    public boolean takesRequests() {
+        return !leaderTasks.isHandingOver() && leads();
+    }
+
+    /** The leader as far as this node knows; null if none is known. */
+    public @Nullable ClusterNode leader() {
+        var here = division();
+        if (here == null) {
+            return null;
+        }
+        var info = here.getInfo();
+        if (info.isLeader() && !info.isLeaderReady()) {
+            return null;
+        }
+        return peerDirectory.nodeOfPeer(info.getLeaderId());
+    }
+
+    public ClusterException whyNotLeader() {
+        var leader = leader();
+        return leader == null || leader.node().equals(peerDirectory.self().node())
+                ? new NoLeaderException("no leader is known; an election may be in progress")
+                : new NotLeaderException(leader);
+    }
+
+    /** Commits and applies the request, or throws a {@link ClusterException}. */
+    public RequestOutcome submit(Request request) {
+        requireToTakeRequests();
+        requireRoom(request);
+        return await(proposalBatcher.submit(request));
+    }
+
+    /**
+     * Waits until the request may be proposed.
+     *
+     * @return the gate's pass, which is told what becomes of the request; null if the gate does not track it
+     */
+    ProposalGate.@Nullable Pass admit(Request request, Payload note) {
+        requireToTakeRequests();
+        requireRoom(request);
+        return gates.of(name).admit(request, note);
+    }
+
+    /**
+     * @param bytes the request as it is encoded in the log
+     * @param pass the pass that {@link #admit(Request, Payload)} returned
+     */
+    RequestOutcome submit(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
+        CompletableFuture<RequestOutcome> outcome;
+        try {
+            outcome = proposalBatcher.submit(request, bytes, pass);
+        } catch (RuntimeException e) {
+            if (pass != null) {
+                pass.withdrawn();
+            }
+            throw e;
+        }
+        return await(outcome);
+    }
+
+    private void requireRoom(Request request) {
+        memory.require(this, request);
+        disk.require(this, request);
+    }
+
+    private void requireToLead() {
+        if (!leads()) {
+            throw whyNotLeader();
+        }
+    }
+
+    private void requireToTakeRequests() {
+        if (!takesRequests()) {
+            throw whyNotLeader();
+        }
+    }
+
+    private static RequestOutcome await(CompletableFuture<RequestOutcome> outcome) {
+        try {
+            return outcome.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ClusterException known
+                    ? known
+                    : new OutcomeUnknownException("the request failed unexpectedly: " + e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OutcomeUnknownException("interrupted while the request was in flight");
+        }
+    }
+
+    /**
+     * Returns once this node's replica has applied everything that was acknowledged before the call; waits through
+     * elections.
+     */
+    public void awaitFresh() {
+        reads.await();
+    }
+
+    /**
+     * The ReadIndex: the index that a follower must have applied before it answers a read. Only the leader can confirm
+     * it.
+     */
+    public long confirmIndex() {
+        requireToLead();
+        return readIndex.confirm();
+    }
+
+    /**
+     * Returns the term in which this node leads, once a majority has confirmed that term after the call and this
+     * replica has applied everything that was acknowledged before it. As the term is the same before and after, this
+     * node led throughout.
+     *
+     * @param asker the confirmation that the asking member sent along with its request; null if there is none
+     */
+    public long confirmTerm(@Nullable TermConfirmation asker) {
+        requireToLead();
+        long term = term();
+        reads.awaitConfirmed(asker);
+        if (!leads() || term() != term) {
+            throw whyNotLeader();
+        }
+        return term;
+    }
+
+    /** This node's own confirmation of the term that it is in; null if it has no replica. */
+    public @Nullable TermConfirmation ownTermConfirmation() {
+        var here = division();
+        return here == null
+                ? null
+                : new TermConfirmation(here.getId().toString(), here.getInfo().getCurrentTerm());
+    }
+
+    private long term() {
+        var here = division();
+        return here == null ? -1 : here.getInfo().getCurrentTerm();
+    }
+
+    /** Cluster time as this node estimates it. */
+    public long nowMillis() {
+        return leads() ? leaderTasks.clockMillis() : state.reckonedMillis();
+    }
+
+    /** Adds a peer, on the leader; the caller repeats the request until the stage that it needs is reached. */
+    public PeerResponse admit(PeerRequest.Admit asked) {
+        return membershipChanges.admit(runningEngine(), this, asked);
+    }
+
+    /**
+     * Removes peers of another node, on the leader; returns once that is committed, or throws.
+     *
+     * @param isStillDue is checked again when it is this change's turn
+     */
+    public void removePeers(Predicate<String> peers, BooleanSupplier isStillDue) {
+        membershipChanges.removePeers(runningEngine(), this, peers, isStillDue);
+    }
+
+    /** Transfers leadership to a peer; returns once it leads, or throws. */
+    public void handOver(String peer, long timeoutMillis) {
+        long transferStartMillis = leaderTasks.beginTransfer();
+        try {
+            runningEngine().transfer(id, RaftPeerId.valueOf(peer), timeoutMillis);
+        } finally {
+            leaderTasks.endTransfer(transferStartMillis);
+        }
+    }
+
+    /** Starts an election at once, if this node still follows the leader of this term. */
+    void standForElection(long term) {
+        var here = division();
+        var leader = here == null ? null : here.getInfo().getLeaderId();
+        if (here != null && leader != null) {
+            runningEngine().standForElection(here, leader, term);
+        }
+    }
+
+    private RatisServer runningEngine() {
+        var running = ratisServer;
+        if (running == null) {
+            throw new NoLeaderException("this node has not joined the cluster yet");
+        }
+        return running;
+    }
+
+    @Override
+    public void applied(LogEntry entry, EntryOutcome entryOutcome) {
+        leaderTasks.applied(entry, entryOutcome);
+        if (!entryOutcome.events().isEmpty()) {
+            gates.of(name).applied(entryOutcome.events());
+        }
+    }
+
+    @Override
+    public void leading() {
+        gates.of(name).leading(term());
+        leaderTasks.begin();
+        onChange.run();
+    }
+
+    @Override
+    public void steppedDown() {
+        leaderTasks.end();
+        gates.of(name).steppedDown();
+        proposalBatcher.stepDown();
+        onChange.run();
+    }
+
+    @Override
+    public @Nullable ProposalBatch takeBatch(ClientInvocationId invocation) {
+        return invocation.getClientId().equals(proposer) ? proposalBatcher.takeBatch(invocation.getLongId()) : null;
+    }
+
+    @Override
+    public boolean mayAppend(ProposalBatch batch) {
+        return batch.isValidIn(term());
+    }
+
+    @Override
+    public void changed() {
+        onChange.run();
+    }
+
+    @Override
+    public void appendTimeEntry() {
+        if (leads()) {
+            proposalBatcher.appendTimeEntry();
+        }
+    }
+
+    @Override
+    public void snapshotTaken(long index, String hex) {
+        digest = new Digest(index, hex);
+    }
+
+    @Override
+    public void close() {
+        leaderTasks.close();
+        proposalBatcher.close();
+        readIndex.close();
+        state.topicWaiters().wakeAll();
+    }
+}

@@ -1,0 +1,242 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.Primitive;
+import io.holdfast.core.Scope;
+import io.holdfast.raft.log.AppliedState;
+import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.ratis.RatisServer;
+import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.storage.LogBudget;
+import io.holdfast.raft.storage.SharedStorage;
+import io.holdfast.store.DurableIndex;
+import io.holdfast.store.Identity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's replicas of the cluster's groups: the coordination group is the first, the data groups follow by number.
+ * There are none until the node knows its cluster.
+ */
+public final class LocalGroups implements AutoCloseable {
+
+    public static final String COORDINATION = CoordinationGroup.GROUP;
+
+    private static final String DATA = "data-";
+
+    /**
+     * A group that is ready to be opened.
+     *
+     * @param isOnDisk whether its log was found, and is intact as far as can be told without Ratis
+     * @param isNew whether this node has never had a replica of it
+     * @param lastIndex the last log index on disk; -1 if there is none
+     */
+    public record Prepared(LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex) {}
+
+    private final NodeSetup setup;
+    private final DataDirectory data;
+    private final SharedStorage sharedStorage;
+    private final LogBudget budget;
+    private final LocalGroup.Dependencies groupDependencies;
+    private final Runnable onChange;
+    private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
+    private final Map<String, DurableIndex> durableIndexes = new ConcurrentHashMap<>();
+    private final Map<ByteString, BooleanSupplier> returning = new ConcurrentHashMap<>();
+    private volatile List<LocalGroup> all = List.of();
+
+    public LocalGroups(
+            NodeSetup setup,
+            DataDirectory data,
+            SharedStorage sharedStorage,
+            LogBudget budget,
+            LocalGroup.Dependencies groupDependencies,
+            Runnable onChange) {
+        this.setup = setup;
+        this.data = data;
+        this.sharedStorage = sharedStorage;
+        this.budget = budget;
+        this.groupDependencies = groupDependencies;
+        this.onChange = onChange;
+    }
+
+    public static boolean isCoordination(LocalGroup group) {
+        return group.name().equals(COORDINATION);
+    }
+
+    public static String dataGroup(int number) {
+        return DATA + number;
+    }
+
+    /** The number of the data group of this name; -1 for the coordination group. */
+    public static int numberOf(String name) {
+        return name.startsWith(DATA) ? Integer.parseInt(name, DATA.length(), name.length(), 10) : -1;
+    }
+
+    /** The id of the Raft group of this name in the cluster. */
+    public static RaftGroupId idOf(String clusterId, String group) {
+        return RaftGroupId.valueOf(UUID.nameUUIDFromBytes((clusterId + "/" + group).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The names of all groups of a cluster with this many data groups. */
+    public static List<String> names(int dataGroups) {
+        var names = new ArrayList<String>();
+        names.add(COORDINATION);
+        for (int number = 0; number < dataGroups; number++) {
+            names.add(dataGroup(number));
+        }
+        return List.copyOf(names);
+    }
+
+    /** Creates this node's replica of each group; the engine may then open them. */
+    public List<Prepared> prepare(Identity known) {
+        var prepared = new ArrayList<Prepared>();
+        for (var name : names(known.dataGroups())) {
+            prepared.add(prepare(name, idOf(known.clusterId(), name)));
+        }
+        all = prepared.stream().map(Prepared::group).toList();
+        return prepared;
+    }
+
+    private Prepared prepare(String name, RaftGroupId id) {
+        var durableIndex = data.durableIndex(name, id);
+        var diagnosis = data.examine(name, id, durableIndex);
+        durableIndexes.put(name, durableIndex);
+        boolean isOnDisk = diagnosis != null;
+        return new Prepared(
+                make(name, id, durableIndex),
+                isOnDisk,
+                !isOnDisk && data.formerMembership(name) == null,
+                diagnosis == null ? DurableIndex.NONE : Math.max(diagnosis.lastIndex(), diagnosis.snapshotIndex()));
+    }
+
+    /** Undoes {@link #prepare(Identity)}; no group has been opened since. */
+    public void forget() {
+        all.forEach(LocalGroup::close);
+        all = List.of();
+        machines.clear();
+        durableIndexes.values().forEach(DurableIndex::close);
+        durableIndexes.clear();
+    }
+
+    private LocalGroup make(String name, RaftGroupId id, DurableIndex durableIndex) {
+        var scope = name.equals(COORDINATION) ? Scope.COORDINATION : Scope.DATA;
+        var living = living(scope, setup.primitives());
+        var state = new AppliedState(living, sharedStorage.of(living));
+        var group = new LocalGroup(name, id, state, groupDependencies, onChange);
+        machines.put(
+                id,
+                new ReplicaStateMachine(
+                        groupDependencies.codec(),
+                        state,
+                        group,
+                        new ReplicaStateMachine.Disk(
+                                setup.tuning(),
+                                budget,
+                                durableIndex,
+                                cause -> sharedStorage.failed(unwritable(name, cause)))));
+        return group;
+    }
+
+    private static UncheckedIOException unwritable(String group, Throwable cause) {
+        return new UncheckedIOException(
+                "the log of " + group + " cannot be written: " + cause.getMessage()
+                        + "; see to the disk and start the node again",
+                cause instanceof IOException io ? io : new IOException(cause));
+    }
+
+    /**
+     * Deletes the replica of a group that this node is no longer a member of; the group must be closed. From then on
+     * the group is as on an empty disk, except for this peer's term and vote. If this fails it has to be repeated.
+     */
+    public synchronized void deleteReplica(LocalGroup group, long term, long index) {
+        group.close();
+        group.state().feed().close();
+        // A thread of the closed engine may still write its durable index, which must not affect the new replica.
+        durableIndex(group).close();
+        var durableIndex = data.durableIndex(group.name(), group.id());
+        durableIndexes.put(group.name(), durableIndex);
+        data.deleteReplica(group.name(), group.id(), durableIndex, term, index);
+        var replacement = make(group.name(), group.id(), durableIndex);
+        all = all.stream().map(one -> one == group ? replacement : one).toList();
+    }
+
+    /** Opens a group on an empty disk, without members: the leader will send the configuration. */
+    public void open(RatisServer ratisServer, LocalGroup group, PeerResponse.Admission admission) {
+        if (data.formerMembership(group.name()) == null) {
+            group.open(ratisServer, List.of());
+        } else {
+            var durableIndex = durableIndex(group);
+            long enough = data.comeBack(group.name(), group.id(), durableIndex, admission.term(), admission.index());
+            // Once the group counts on this node, a crash must not let it take the replica for one that never counted.
+            durableIndex.storeAtOnceUntil(enough);
+            returning.put(group.id().toByteString(), () -> durableIndex.value() < enough);
+            group.reopen(ratisServer);
+        }
+    }
+
+    /** Whether this node has rejoined the group and does not have as much of the log yet as when it left. */
+    public boolean isHeldBack(ByteString id) {
+        var enough = returning.get(id);
+        return enough != null && enough.getAsBoolean();
+    }
+
+    /** Whether this node left the group earlier. */
+    public boolean isFormerMember(String name) {
+        return data.formerMembership(name) != null;
+    }
+
+    private DurableIndex durableIndex(LocalGroup group) {
+        return Objects.requireNonNull(durableIndexes.get(group.name()));
+    }
+
+    /** Those of the primitives that live in groups of this scope. */
+    public static List<Primitive<?, ?>> living(Scope scope, List<Primitive<?, ?>> primitives) {
+        return primitives.stream()
+                .filter(primitive -> primitive.scope() == scope)
+                .toList();
+    }
+
+    public ReplicaStateMachine machine(LocalGroup group) {
+        return (ReplicaStateMachine) machine(group.id());
+    }
+
+    /** The state machine of a group; the engine requests it when it opens the group. */
+    public StateMachine machine(RaftGroupId id) {
+        var machine = machines.get(id);
+        if (machine == null) {
+            throw new IllegalStateException("the engine has group " + id + ", which this node does not know of");
+        }
+        return machine;
+    }
+
+    public List<LocalGroup> all() {
+        return all;
+    }
+
+    public @Nullable LocalGroup named(String name) {
+        for (var group : all) {
+            if (group.name().equals(name)) {
+                return group;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void close() {
+        all.forEach(LocalGroup::close);
+    }
+}

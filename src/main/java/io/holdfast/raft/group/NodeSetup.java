@@ -1,0 +1,22 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.core.Primitive;
+import io.holdfast.raft.config.ClusterProperties;
+import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.config.GroupProperties;
+import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerTls;
+import java.util.List;
+
+/** The node's configuration, and the primitives and leader responders that run in its groups. */
+public record NodeSetup(
+        NodeProperties node,
+        ClusterProperties cluster,
+        ConsensusProperties tuning,
+        GroupProperties groups,
+        PeerDirectory members,
+        PeerTls tls,
+        List<Primitive<?, ?>> primitives,
+        List<LeaderResponder> responders) {}

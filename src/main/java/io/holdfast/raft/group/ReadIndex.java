@@ -1,0 +1,187 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes reads of a local replica linearizable, with Raft's ReadIndex technique (a read barrier). The leader records its
+ * commit index and asks the other members for their term. If a majority of the configuration (of both, during a change)
+ * is still in the leader's term, no newer leader had committed anything before the read: that would have taken a
+ * majority in a higher term, terms are persisted and only grow, and majorities intersect. A follower asks the leader
+ * for such a confirmed index and waits until it has applied it.
+ *
+ * <p>Ratis' own linearizable reads are not used: a leader that was paused and deposed answers them from its old state.
+ *
+ * <p>Rounds run one after the other, and each serves all reads that are waiting; a read joins only a round that starts
+ * after it arrived.
+ */
+public final class ReadIndex implements AutoCloseable {
+
+    public static final long UNCONFIRMED = -1;
+
+    private final LinkedBlockingQueue<CompletableFuture<Long>> arrivals = new LinkedBlockingQueue<>();
+    private final Supplier<RaftServer.@Nullable Division> division;
+    private final String groupName;
+    private final PeerClients peerClients;
+    private final long timeoutMillis;
+    private final Thread thread;
+    private volatile boolean closed;
+
+    public ReadIndex(
+            Supplier<RaftServer.@Nullable Division> division,
+            String groupName,
+            PeerClients peerClients,
+            long timeoutMillis) {
+        this.division = division;
+        this.groupName = groupName;
+        this.peerClients = peerClients;
+        this.timeoutMillis = timeoutMillis;
+        this.thread = Thread.ofPlatform().daemon().name("read-barrier").start(this::run);
+    }
+
+    /**
+     * Returns the index that this node's replica must have applied to serve a read that began before the call.
+     *
+     * @throws NoLeaderException no majority confirmed one in time
+     */
+    long confirm() {
+        var arrival = new CompletableFuture<Long>();
+        arrivals.add(arrival);
+        try {
+            return arrival.get(2 * timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ClusterException known ? known : unconfirmed();
+        } catch (TimeoutException e) {
+            throw unconfirmed();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NoLeaderException("interrupted");
+        }
+    }
+
+    private static NoLeaderException unconfirmed() {
+        return new NoLeaderException("no majority of the cluster confirmed in time that the answer is current");
+    }
+
+    private void run() {
+        var served = new ArrayList<CompletableFuture<Long>>();
+        while (!closed) {
+            try {
+                served.add(arrivals.take());
+                arrivals.drainTo(served);
+                long index = round();
+                served.forEach(arrival -> arrival.complete(index));
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException e) {
+                served.forEach(arrival -> arrival.completeExceptionally(e));
+            }
+            served.clear();
+        }
+    }
+
+    private long round() throws InterruptedException {
+        var here = division.get();
+        if (here == null) {
+            throw new NoLeaderException("this node has not joined the cluster yet");
+        }
+        return here.getInfo().isLeaderReady() ? askMajority(here) : askLeader(here);
+    }
+
+    private long askLeader(RaftServer.Division here) throws InterruptedException {
+        RaftPeerId leader = here.getInfo().getLeaderId();
+        var peer = leader == null || leader.equals(here.getId())
+                ? null
+                : here.getRaftConf().getPeer(leader);
+        if (peer == null) {
+            throw new NoLeaderException("no leader is known");
+        }
+        var answer = await(peerClients.ask(peer.getAddress(), new PeerRequest.ConfirmIndex(groupName), timeoutMillis));
+        return switch (answer) {
+            case PeerResponse.Confirmed confirmed -> confirmed.index();
+            case PeerResponse.Declined declined -> throw new NoLeaderException(declined.reason());
+            case null, default -> throw unconfirmed();
+        };
+    }
+
+    private @Nullable PeerResponse await(CompletableFuture<PeerResponse> answer) throws InterruptedException {
+        try {
+            return answer.get(timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return null;
+        }
+    }
+
+    /**
+     * The confirmed index for a request from another member, if that member and this node, which leads, form a
+     * majority; {@link #UNCONFIRMED} if not. The member read its term after its read began, so the term counts like an
+     * answer to this node.
+     */
+    public long confirmedBy(TermConfirmation asker) {
+        var here = division.get();
+        if (here == null || !here.getInfo().isLeaderReady()) {
+            return UNCONFIRMED;
+        }
+        var termQuorum = termQuorum(here);
+        long committed = here.getRaftLog().getLastCommittedIndex();
+        termQuorum.count(new PeerResponse.Term(asker.peer(), asker.term()));
+        return termQuorum.areEnough() ? committed : UNCONFIRMED;
+    }
+
+    /** Records the term, which has to happen before the commit index is recorded. */
+    private static TermQuorum termQuorum(RaftServer.Division here) {
+        var configuration = here.getRaftConf();
+        return new TermQuorum(
+                here.getInfo().getCurrentTerm(),
+                List.of(idsOf(configuration.getCurrentPeers()), idsOf(configuration.getPreviousPeers())),
+                here.getId().toString());
+    }
+
+    private long askMajority(RaftServer.Division here) throws InterruptedException {
+        var termQuorum = termQuorum(here);
+        long committed = here.getRaftLog().getLastCommittedIndex();
+        for (var peer : others(here.getId(), here.getRaftConf().getAllPeers())) {
+            var unused = peerClients
+                    .ask(peer.getAddress(), new PeerRequest.TermOf(groupName), timeoutMillis)
+                    .thenAccept(termQuorum::count);
+        }
+        if (!termQuorum.await(timeoutMillis)) {
+            throw unconfirmed();
+        }
+        return committed;
+    }
+
+    private static List<String> idsOf(@Nullable Collection<RaftPeer> peers) {
+        return peers == null
+                ? List.of()
+                : peers.stream().map(peer -> peer.getId().toString()).toList();
+    }
+
+    private static List<RaftPeer> others(RaftPeerId self, Collection<RaftPeer> peers) {
+        return peers.stream().filter(peer -> !peer.getId().equals(self)).toList();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+        arrivals.forEach(arrival -> arrival.completeExceptionally(new NoLeaderException("this node is stopping")));
+    }
+}

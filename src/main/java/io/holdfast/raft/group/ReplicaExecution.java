@@ -1,0 +1,105 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.cluster.DataGroupReply;
+import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.RemoteQueryResult;
+import io.holdfast.core.Request;
+import io.holdfast.core.Result;
+import org.jspecify.annotations.Nullable;
+
+/** Executes requests and queries on the leader of a data group, for this node or another. */
+public final class ReplicaExecution implements LeaderResponder.LeaderContext {
+
+    private final LocalGroup group;
+
+    public ReplicaExecution(LocalGroup group) {
+        this.group = group;
+    }
+
+    /**
+     * Answers the request without the log if its result is certain and changes nothing; otherwise commits and applies
+     * it.
+     *
+     * @param bytes the request as it is encoded in the log
+     * @param note for the group's gate; empty if there is none
+     * @param repeated whether an earlier attempt may be in flight: a result predicted without it may be wrong
+     */
+    public DataGroupReply execute(Request request, byte[] bytes, Payload note, boolean repeated) {
+        var predicted = repeated ? null : answerWithoutLog(request);
+        if (predicted != null) {
+            return new DataGroupReply(predicted, 0, false, null);
+        }
+        var responderResult = answerFromResponders(request);
+        if (responderResult != null) {
+            return new DataGroupReply(responderResult, 0, false, null);
+        }
+        var pass = group.admit(request, note);
+        var outcome = group.submit(request, bytes, pass);
+        var attachment = group.state().read(replica -> replica.attachment(request.command(), outcome.result()));
+        return new DataGroupReply(
+                outcome.result(),
+                outcome.sequence(),
+                outcome.replayed(),
+                attachment,
+                pass == null ? Payload.NONE : pass.note());
+    }
+
+    /**
+     * The result of the first responder that answers the request; null if none does, or if the request was answered
+     * before, in which case the state repeats the answer.
+     */
+    private @Nullable Result answerFromResponders(Request request) {
+        if (group.responders().isEmpty() || group.state().read(replica -> replica.isAnswered(request))) {
+            return null;
+        }
+        for (var responder : group.responders()) {
+            var result = responder.answer(this, request);
+            if (result != null) {
+                return result;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public long term() {
+        var here = group.division();
+        return here == null ? 0 : here.getInfo().getCurrentTerm();
+    }
+
+    @Override
+    public RemoteQueryResult ask(RemoteQuery<?> remoteQuery) {
+        return answerLocal(remoteQuery);
+    }
+
+    /** Checks twice: a majority is asked for confirmation only if there is a result to predict at all. */
+    private @Nullable Result answerWithoutLog(Request request) {
+        if (!group.leads()) {
+            throw group.whyNotLeader();
+        }
+        if (predictResult(request) == null) {
+            return null;
+        }
+        group.awaitFresh();
+        return predictResult(request);
+    }
+
+    private @Nullable Result predictResult(Request request) {
+        long now = group.nowMillis();
+        return group.state().read(replica -> replica.answerWithoutLog(request, now));
+    }
+
+    /** Answers from this node's replica once it is up to date (a linearizable read). */
+    public RemoteQueryResult query(RemoteQuery<?> remoteQuery) {
+        group.awaitFresh();
+        return answerLocal(remoteQuery);
+    }
+
+    /** Answers from this node's replica as it is, which may be stale. */
+    public RemoteQueryResult answerLocal(RemoteQuery<?> remoteQuery) {
+        long now = group.nowMillis();
+        return group.state().read(replica -> replica.query(remoteQuery, now));
+    }
+}

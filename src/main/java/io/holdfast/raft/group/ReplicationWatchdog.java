@@ -1,0 +1,118 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.raft.ratis.PeerContacts;
+import io.holdfast.raft.storage.SnapshotStorage;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects, on a group's leader, followers that are reachable and lag but make no progress, and frees them. Ratis can
+ * leave a follower in this state for ever. It may have all entries while the leader does not know, because a response
+ * was lost; then an empty entry helps, since it is answered again. Or its next index was computed from a stale match
+ * index, or its log appender ended with an error, so that it hears nothing from the leader although its node is
+ * reachable; then only another leader helps, so leadership is transferred to a healthy follower.
+ */
+public final class ReplicationWatchdog {
+
+    static final long NUDGE_MILLIS = 2_000;
+    static final long STUCK_MILLIS = 10_000;
+    public static final long CONTACT_MILLIS_MAX = 2_000;
+    private static final long REST_MILLIS = 60_000;
+    private static final long HANDOVER_MILLIS = 3_000;
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationWatchdog.class);
+
+    /** The match index of a follower, and since when it has not changed. */
+    private record Progress(long matchIndex, long sinceMillis) {}
+
+    private final Map<String, Progress> progress = new HashMap<>();
+    /** The followers for which an entry was appended since their last progress. */
+    private final Set<String> nudged = new HashSet<>();
+
+    private long restUntilMillis;
+
+    /**
+     * Checks all followers; called about every second with a monotonic time.
+     *
+     * @param isAlive whether the node of this peer is alive according to pings, independently of the group
+     */
+    public void tick(LocalGroup group, Predicate<String> isAlive, long nowMillis) {
+        var here = group.division();
+        if (here == null || !group.leads() || isSendingSnapshot(here)) {
+            progress.clear();
+            nudged.clear();
+            return;
+        }
+        long committed = here.getRaftLog().getLastCommittedIndex();
+        var contacts = PeerContacts.ofMembers(here);
+        for (var contact : contacts) {
+            long standing = standingMillis(contact, committed, isAlive, nowMillis);
+            if (standing >= NUDGE_MILLIS && nudged.add(contact.peer())) {
+                LOG.debug(
+                        "peer={} state=STANDING group={} match={} commit={}: appending an entry to learn its position",
+                        contact.peer(),
+                        group.name(),
+                        contact.matchIndex(),
+                        committed);
+                group.appendTimeEntry();
+            }
+            if (standing >= STUCK_MILLIS && nowMillis >= restUntilMillis) {
+                restUntilMillis = nowMillis + REST_MILLIS;
+                LOG.warn(
+                        "peer={} state=STUCK group={} match={} commit={}: handing leadership over to free it",
+                        contact.peer(),
+                        group.name(),
+                        contact.matchIndex(),
+                        committed);
+                contacts.stream()
+                        .filter(other -> !other.peer().equals(contact.peer())
+                                && other.millis() < CONTACT_MILLIS_MAX
+                                && other.matchIndex() >= committed)
+                        .max(Comparator.comparingLong(PeerContacts.Contact::matchIndex))
+                        .ifPresent(healthy -> handOver(group, healthy.peer()));
+            }
+        }
+    }
+
+    /**
+     * Whether a snapshot is being sent. Its receiver makes no progress until it is complete, which takes minutes if the
+     * stores are large.
+     */
+    private static boolean isSendingSnapshot(RaftServer.Division here) {
+        return here.getStateMachine().getStateMachineStorage() instanceof SnapshotStorage storage
+                && storage.isSending();
+    }
+
+    /**
+     * How long the follower has been reachable but cut off or lagging, without progress; 0 if it is not in that state.
+     */
+    long standingMillis(PeerContacts.Contact contact, long committed, Predicate<String> isAlive, long nowMillis) {
+        boolean isCutOff = contact.millis() > CONTACT_MILLIS_MAX;
+        if (isCutOff ? !isAlive.test(contact.peer()) : contact.matchIndex() >= committed) {
+            progress.remove(contact.peer());
+            nudged.remove(contact.peer());
+            return 0;
+        }
+        var before = progress.get(contact.peer());
+        if (before == null || before.matchIndex() != contact.matchIndex()) {
+            progress.put(contact.peer(), new Progress(contact.matchIndex(), nowMillis));
+            nudged.remove(contact.peer());
+            return 0;
+        }
+        return nowMillis - before.sinceMillis();
+    }
+
+    private static void handOver(LocalGroup group, String to) {
+        try {
+            group.handOver(to, HANDOVER_MILLIS);
+        } catch (RuntimeException e) {
+            LOG.warn("leadership of group={} could not be handed to {}", group.name(), to, e);
+        }
+    }
+}

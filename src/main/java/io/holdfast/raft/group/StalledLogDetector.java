@@ -1,0 +1,86 @@
+package io.holdfast.raft.group;
+
+import io.holdfast.raft.ratis.PeerContacts;
+import io.holdfast.raft.storage.SharedStorage;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a leader hand over whose disk hangs or is slow. Ratis commits only what the leader itself has forced to disk, so
+ * everybody would wait for that disk, although a majority without it is there.
+ */
+public final class StalledLogDetector {
+
+    /** The disk has held up commits for 2 of the last 8 seconds. */
+    static final int STALLS_MAX = 8;
+
+    static final int LOOKS = Integer.SIZE;
+
+    private static final long HANDOVER_MILLIS = 3_000;
+    private static final Logger LOG = LoggerFactory.getLogger(StalledLogDetector.class);
+
+    private final SharedStorage sharedStorage;
+    private final Function<LocalGroup, Optional<String>> successor;
+    private long flushIndex;
+    private boolean wasWaiting;
+
+    /** A bit for each of the last looks, set if the disk had stalled since the one before. */
+    private int stalls;
+
+    /** @param successor chooses the next leader of a group */
+    public StalledLogDetector(SharedStorage sharedStorage, Function<LocalGroup, Optional<String>> successor) {
+        this.sharedStorage = sharedStorage;
+        this.successor = successor;
+    }
+
+    /** Checks the group's log; called four times a second. */
+    public void tick(LocalGroup group) {
+        var here = group.division();
+        if (here == null || !group.leads()) {
+            stalls = 0;
+            return;
+        }
+        var log = here.getRaftLog();
+        long flushed = log.getFlushIndex();
+        if (isStalled(flushed, flushed < log.getNextIndex() - 1 && isMajorityAhead(here, flushed))) {
+            stalls = 0;
+            sharedStorage.stalled();
+            Thread.ofVirtual().name("stalled-log").start(() -> handOver(group));
+        }
+    }
+
+    /** Whether the disks of others go on, and these are a majority without this node, which cannot even vote now. */
+    private static boolean isMajorityAhead(RaftServer.Division here, long flushed) {
+        long ahead = PeerContacts.ofMembers(here).stream()
+                .filter(contact ->
+                        contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX && contact.matchIndex() > flushed)
+                .count();
+        return ahead * 2 > here.getRaftConf().getCurrentPeers().size();
+    }
+
+    /**
+     * Whether the disk has taken no entry from one look to the next too often.
+     *
+     * @param isWaiting whether a commit waits for this disk alone
+     */
+    boolean isStalled(long flushed, boolean isWaiting) {
+        stalls = (stalls << 1) | (wasWaiting && isWaiting && flushed == flushIndex ? 1 : 0);
+        flushIndex = flushed;
+        wasWaiting = isWaiting;
+        return Integer.bitCount(stalls) >= STALLS_MAX;
+    }
+
+    private void handOver(LocalGroup group) {
+        successor.apply(group).ifPresent(next -> {
+            LOG.warn("the disk holds up commits: handing leadership of group={} to {}", group.name(), next);
+            try {
+                group.handOver(next, HANDOVER_MILLIS);
+            } catch (RuntimeException e) {
+                LOG.warn("leadership of group={} could not be handed to {}", group.name(), next, e);
+            }
+        });
+    }
+}

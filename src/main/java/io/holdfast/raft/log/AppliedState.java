@@ -1,0 +1,233 @@
+package io.holdfast.raft.log;
+
+import io.holdfast.cluster.EventFeed;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.TopicWaiters;
+import io.holdfast.core.Primitive;
+import io.holdfast.core.Stamp;
+import io.holdfast.raft.storage.GroupStorage;
+import io.holdfast.replica.EntryOutcome;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.Replica;
+import io.holdfast.store.RocksStorage;
+import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a replica and the index that it has applied, shared by the one thread that applies entries and the many
+ * that read. Readers hold the lock only while they read.
+ */
+public final class AppliedState {
+
+    private final List<? extends Primitive<?, ?>> primitives;
+    private final GroupStorage stores;
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    private final Condition advanced = lock.writeLock().newCondition();
+    private final TopicWaiters pending = new TopicWaiters();
+    private final EventFeed feed = new EventFeed();
+    private Replica replica;
+    /** The time of the last entry; cluster time is read so often that it must not take the lock. */
+    private volatile Stamped stamped;
+
+    /** The state was released, and a snapshot that replaces it is being loaded. */
+    private boolean isAway;
+
+    private int awaiting;
+    private volatile long index = -1;
+
+    /** A cluster time, and this node's monotonic time when it was recorded. */
+    private record Stamped(long millis, long nanos) {
+
+        private static Stamped of(Replica replica) {
+            return new Stamped(replica.last().millis(), System.nanoTime());
+        }
+    }
+
+    /** A state that is kept on the heap. */
+    public AppliedState(List<? extends Primitive<?, ?>> primitives) {
+        this(primitives, GroupStorage.onHeap());
+    }
+
+    /** @param stores the key-value stores in which the replicas keep large data */
+    public AppliedState(List<? extends Primitive<?, ?>> primitives, GroupStorage stores) {
+        this.primitives = primitives;
+        this.stores = stores;
+        this.replica = new Replica(primitives);
+        this.stamped = Stamped.of(replica);
+    }
+
+    GroupStorage stores() {
+        return stores;
+    }
+
+    public Replica newReplica(@Nullable RocksStorage opened) {
+        return new Replica(primitives, GroupStorage.of(opened));
+    }
+
+    /** Starts with an empty replica whose stores are open; nothing has been applied. */
+    void begin(Replica empty) {
+        lock.writeLock().lock();
+        try {
+            replica = empty;
+            isAway = false;
+            stamped = Stamped.of(replica);
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /**
+     * Releases the state before the snapshot that replaces it is loaded, because the heap may not have room for both.
+     * Reads fail until then.
+     */
+    public void release() {
+        lock.writeLock().lock();
+        try {
+            replica = new Replica(primitives);
+            isAway = true;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /** Applies one committed entry. */
+    public EntryOutcome apply(long entryIndex, LogEntry entry) {
+        lock.writeLock().lock();
+        try {
+            var entryOutcome = replica.apply(entry);
+            stamped = Stamped.of(replica);
+            arriveAt(entryIndex);
+            return entryOutcome;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /** Advances the index past an entry that does not change the state, such as a new configuration. */
+    void pass(long entryIndex) {
+        lock.writeLock().lock();
+        try {
+            arriveAt(entryIndex);
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /** Replaces the state with one loaded from a snapshot. */
+    public void replace(Replica loaded, long snapshotIndex) {
+        lock.writeLock().lock();
+        try {
+            replica = loaded;
+            isAway = false;
+            stamped = Stamped.of(replica);
+            arriveAt(snapshotIndex);
+        } finally {
+            lock.writeLock().unlock();
+        }
+        feed.skipTo(snapshotIndex);
+        pending.wakeAll();
+    }
+
+    private void arriveAt(long newIndex) {
+        index = newIndex;
+        if (awaiting > 0) {
+            advanced.signalAll();
+        }
+    }
+
+    public long index() {
+        return index;
+    }
+
+    public TopicWaiters topicWaiters() {
+        return pending;
+    }
+
+    public EventFeed feed() {
+        return feed;
+    }
+
+    public <A extends @Nullable Object> A read(Function<Replica, A> question) {
+        lock.readLock().lock();
+        try {
+            if (isAway) {
+                throw new NoLeaderException("this node is loading the state of the group");
+            }
+            return question.apply(replica);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** Like {@link #read}, but returns null instead of waiting if the state is being changed. */
+    <A> @Nullable A glance(Function<Replica, A> question) {
+        if (!lock.readLock().tryLock()) {
+            return null;
+        }
+        try {
+            return isAway ? null : question.apply(replica);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    public Stamp last() {
+        return lookInto(Replica::last);
+    }
+
+    /** An estimate of how much heap the state takes. */
+    public long heapBytes() {
+        return lookInto(Replica::heapBytes);
+    }
+
+    /** Like {@link #read}, but works while the state is being replaced too, on the empty replica. */
+    private <A> A lookInto(Function<Replica, A> question) {
+        lock.readLock().lock();
+        try {
+            return question.apply(replica);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /**
+     * Cluster time as estimated from this replica: the last entry's time plus what has passed since it was applied
+     * here.
+     */
+    public long reckonedMillis() {
+        var known = stamped;
+        return known.millis() + (System.nanoTime() - known.nanos()) / 1_000_000;
+    }
+
+    /** The state without the lock, for the applying thread only, which is the only one that changes it. */
+    Replica onApplyThread() {
+        return replica;
+    }
+
+    /** Returns once the entry at this index has been applied here; throws {@link NoLeaderException} at the deadline. */
+    public void awaitApplied(long wanted, long deadlineNanos) {
+        if (index >= wanted) {
+            return;
+        }
+        lock.writeLock().lock();
+        awaiting++;
+        try {
+            while (index < wanted) {
+                long left = deadlineNanos - System.nanoTime();
+                if (left <= 0) {
+                    throw new NoLeaderException("this node has applied " + index + " and not yet " + wanted);
+                }
+                advanced.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NoLeaderException("interrupted");
+        } finally {
+            awaiting--;
+            lock.writeLock().unlock();
+        }
+    }
+}

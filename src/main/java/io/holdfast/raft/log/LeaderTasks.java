@@ -1,0 +1,223 @@
+package io.holdfast.raft.log;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.SessionLeases;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.replica.EntryOutcome;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.Replica;
+import io.holdfast.replica.RequestOutcome;
+import io.holdfast.session.SessionCommand.ExpireSession;
+import io.holdfast.session.SessionEvent;
+import io.holdfast.session.SessionLimits;
+import io.holdfast.session.SessionResult;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The periodic tasks of a leader: advances cluster time when a deadline is due, and expires silent sessions. */
+public final class LeaderTasks implements SessionLeases, AutoCloseable {
+
+    private static final int EXPIRED_AT_ONCE_MAX = 256;
+
+    /** What the tasks need of the group. */
+    public interface Lead {
+
+        /** Returns once it is confirmed that this node still leads, or throws a cluster exception. */
+        void confirm();
+
+        /** The reason why this node cannot decide now. */
+        ClusterException refusalReason();
+    }
+
+    /** Proposes entries. */
+    interface Log {
+
+        /** Appends an entry that only advances cluster time; the future completes once it is applied, or lost. */
+        CompletableFuture<?> appendTimeEntry();
+
+        CompletableFuture<RequestOutcome> submit(Request request);
+    }
+
+    private final LeaderClock clock;
+    private final SessionTimers timers = new SessionTimers();
+    private final AppliedState state;
+    private final Lead lead;
+
+    /**
+     * Counts how often this node started and stopped leading, so that a method can tell whether leadership changed
+     * while it ran; odd while this node leads.
+     */
+    private final AtomicLong turns = new AtomicLong();
+
+    private final AtomicInteger handovers = new AtomicInteger();
+
+    private CompletableFuture<?> ticking = CompletableFuture.completedFuture(null);
+    private volatile boolean closed;
+    private volatile @Nullable Log log;
+
+    public LeaderTasks(AppliedState state, LeaderClock clock, Lead lead) {
+        this.state = state;
+        this.clock = clock;
+        this.lead = lead;
+    }
+
+    public void attach(Log through) {
+        log = through;
+    }
+
+    public long clockMillis() {
+        return clock.tick();
+    }
+
+    public boolean isLeading() {
+        return leads(turns.get());
+    }
+
+    private static boolean leads(long turn) {
+        return (turn & 1) == 1;
+    }
+
+    /** On the applying thread: the first entry of this node's term has been applied. */
+    public synchronized void begin() {
+        end();
+        clock.start(state.last().millis());
+        timers.restart(state.onApplyThread().sessions().list("", null, SessionLimits.SESSIONS_MAX), clock.tick());
+        turns.incrementAndGet();
+    }
+
+    public synchronized void end() {
+        if (isLeading()) {
+            turns.incrementAndGet();
+        }
+        timers.stop();
+    }
+
+    /** On the applying thread, after each entry: a request of a session counts as a sign of life. */
+    public void applied(LogEntry entry, EntryOutcome entryOutcome) {
+        if (!isLeading()) {
+            return;
+        }
+        long now = clock.tick();
+        for (var event : entryOutcome.events()) {
+            switch (event) {
+                case SessionEvent.Opened opened -> opened(opened, now);
+                case SessionEvent.Ended ended -> timers.ended(ended.session());
+                default -> {}
+            }
+        }
+        for (var request : entry.requests()) {
+            var session = request.command().session();
+            if (session != null) {
+                note(session, now);
+            }
+        }
+    }
+
+    private void opened(SessionEvent.Opened opened, long now) {
+        var view = state.onApplyThread().sessions().find(opened.session());
+        if (view != null) {
+            timers.opened(opened.session(), opened.ttlMillis(), view.generation(), now);
+        }
+    }
+
+    /** On the applying thread: updates the timer with the session's current generation. */
+    private void note(SessionId session, long now) {
+        var view = state.onApplyThread().sessions().find(session);
+        if (view == null) {
+            timers.ended(session);
+        } else {
+            timers.touched(session, view.generation(), now);
+        }
+    }
+
+    /** Does what is due now, and never blocks. Called by one thread, every {@value LeaderClock#LOOK_MILLIS} ms. */
+    public void tick() {
+        long now = clock.tick();
+        var through = log;
+        if (through != null && isLeading() && !closed) {
+            tick(through, now);
+            if (!isHandingOver()) {
+                expire(through, now);
+            }
+        }
+    }
+
+    /**
+     * Called before a leadership transfer: until {@link #endTransfer} the group accepts no proposals, and no session expires.
+     * Returns the current time.
+     */
+    public long beginTransfer() {
+        handovers.incrementAndGet();
+        return clock.tick();
+    }
+
+    /**
+     * Called after a leadership transfer. If it failed, sessions could not send keep-alives meanwhile, so that time
+     * does not count. They do not get their whole timeout again, or a dead session would live on while every transfer
+     * fails.
+     */
+    public void endTransfer(long transferStartMillis) {
+        if (isLeading()) {
+            timers.prolong(transferStartMillis, clock.tick());
+        }
+        handovers.decrementAndGet();
+    }
+
+    public boolean isHandingOver() {
+        return handovers.get() > 0;
+    }
+
+    private void tick(Log through, long now) {
+        if (!ticking.isDone()) {
+            return;
+        }
+        // Null while an entry is being applied, which advances the time itself; the next check is soon.
+        var deadline = state.glance(Replica::nextDeadline);
+        if (deadline != null && deadline.isPresent() && deadline.getAsLong() <= now) {
+            ticking = through.appendTimeEntry();
+        }
+    }
+
+    private void expire(Log through, long now) {
+        for (var expired : timers.takeExpired(now, EXPIRED_AT_ONCE_MAX)) {
+            var session = expired.session();
+            var expiry = new Request(null, 0, null, new ExpireSession(session, expired.generation()));
+            var unused = through.submit(expiry).whenComplete((outcome, failure) -> {
+                if (failure != null) {
+                    timers.proposeAgain(session);
+                } else if (outcome.result() instanceof SessionResult.Spared) {
+                    note(session, clock.tick());
+                }
+            });
+        }
+    }
+
+    @Override
+    public OptionalLong keepAlive(SessionId session) {
+        lead.confirm();
+        long turn = turns.get();
+        if (!leads(turn)) {
+            throw lead.refusalReason();
+        }
+        var renewed = timers.renew(session, clock.tick());
+        if (turns.get() != turn) {
+            // The timers were cleared, or are being filled: a session's absence from them means nothing.
+            throw lead.refusalReason();
+        }
+        return renewed;
+    }
+
+    @Override
+    public OptionalLong remainingMillis(SessionId session) {
+        return isLeading() ? timers.remaining(session, clock.tick()) : OptionalLong.empty();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,128 @@
+package io.holdfast.raft.log;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.ProposalGate;
+import io.holdfast.core.Request;
+import io.holdfast.replica.EntryOutcome;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.RequestOutcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that share one log entry, on the node that proposed it. */
+public final class ProposalBatch implements Message {
+
+    /**
+     * A request in flight, and the future that completes with its outcome.
+     *
+     * @param pass the permission that the group's gate gave it; null if it needed none
+     */
+    record Proposal(
+            Request request,
+            byte[] bytes,
+            CompletableFuture<RequestOutcome> outcome,
+            long arrivedNanos,
+            ProposalGate.@Nullable Pass pass) {
+
+        /** Fails the request; it is certain not to be in the log. */
+        void withdraw(ClusterException why) {
+            if (pass != null) {
+                pass.withdrawn();
+            }
+            outcome.completeExceptionally(why);
+        }
+    }
+
+    private final long call;
+    private final List<Proposal> proposals;
+    private final LogEntry entry;
+    private final ByteString content;
+    private boolean appended;
+    private boolean withdrawn;
+
+    /** @param call the proposer's number for this batch */
+    ProposalBatch(long call, List<Proposal> proposals, long millis, ByteString content) {
+        this.call = call;
+        this.proposals = proposals;
+        this.entry =
+                new LogEntry(millis, proposals.stream().map(Proposal::request).toList());
+        this.content = content;
+    }
+
+    @Override
+    public ByteString getContent() {
+        return content;
+    }
+
+    public long call() {
+        return call;
+    }
+
+    /** The entry that the bytes decode to, so that the proposer need not decode it. */
+    LogEntry entry() {
+        return entry;
+    }
+
+    /** From now on the entry may be in the log; false if its requests were told that it never will be. */
+    synchronized boolean markAppended() {
+        appended = !withdrawn;
+        return appended;
+    }
+
+    /** The entry was refused after all, before it was appended. */
+    synchronized void markRefused() {
+        appended = false;
+    }
+
+    /** Whether the gate's passes for all its requests are valid for an entry of this term. */
+    public boolean isValidIn(long term) {
+        for (var proposal : proposals) {
+            if (proposal.pass() != null && !proposal.pass().isValidIn(term)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Keeps the entry out of the log for ever, unless it may be there already; returns whether it did. */
+    synchronized boolean withdraw() {
+        withdrawn = !appended;
+        return withdrawn;
+    }
+
+    /** Its requests that arrived before this time. */
+    List<Proposal> olderThan(long nanos) {
+        return proposals.stream()
+                .filter(proposal -> proposal.arrivedNanos() - nanos < 0)
+                .toList();
+    }
+
+    void complete(EntryOutcome entryOutcome) {
+        for (int i = 0; i < proposals.size(); i++) {
+            var proposal = proposals.get(i);
+            var outcome = entryOutcome.outcomes().get(i);
+            if (proposal.pass() != null) {
+                proposal.pass().applied(outcome.replayed());
+            }
+            proposal.outcome().complete(outcome);
+        }
+    }
+
+    /** @param mayHappen whether the entry may be in the log */
+    void fail(boolean mayHappen, Supplier<ClusterException> failure) {
+        for (var proposal : proposals) {
+            if (mayHappen) {
+                if (proposal.pass() != null) {
+                    proposal.pass().lost();
+                }
+                proposal.outcome().completeExceptionally(failure.get());
+            } else {
+                proposal.withdraw(failure.get());
+            }
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package io.holdfast.raft.log;
+
+import io.holdfast.wire.Codec;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of requests that wait for a log entry, and the rule for when the next entry is due (group commit):
+ * if none is in flight, at once or after a short {@link BatchLinger}; otherwise only when enough requests wait to be
+ * worth one. An entry costs every node about the same whatever its size, so requests had better share one.
+ */
+final class ProposalQueue {
+
+    static final int REQUESTS_MAX = 8_192;
+
+    static final long BYTES_MAX = bytesMax(Runtime.getRuntime().maxMemory());
+
+    /** Extra room for the nodes' own small requests, such as those for leases, when clients have filled the queue. */
+    static final int OWN_MAX = 512;
+
+    static final int OWN_BYTES_MAX = 1_024;
+    static final int ENTRY_REQUESTS_MAX = 256;
+    static final int ENTRY_BYTES_MAX = 256 * 1_024;
+    static final int IN_FLIGHT_MAX = 4;
+    static final int WORTH_REQUESTS = 64;
+    static final int WORTH_BYTES = 32 * 1_024;
+
+    /** If the oldest request has waited for this long, a new one would wait as long, so it is rejected at once. */
+    static final long WAIT_NANOS_MAX = 2_000_000_000L;
+
+    /** @param arrivedNanos when the first of its requests arrived, if it has any */
+    private record Started(int requests, long arrivedNanos, long startedNanos) {}
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition due = lock.newCondition();
+    private final ArrayDeque<ProposalBatch.Proposal> waiting = new ArrayDeque<>();
+    private final BatchLinger linger = new BatchLinger();
+    private long bytes;
+    private boolean lingering;
+    private boolean closed;
+    /** Entries end in the order in which they began. */
+    private final ArrayDeque<Started> inFlight = new ArrayDeque<>();
+
+    /**
+     * The limit for one group; four groups together take an eighth of a small heap. The largest request always fits, or
+     * its client would be told to retry for ever.
+     */
+    static long bytesMax(long heapBytes) {
+        return Math.clamp(heapBytes / 32, Codec.ENTRY_BYTES_MAX, 32L << 20);
+    }
+
+    /** Adds a request; false if too many are waiting, or have waited for too long. */
+    boolean offer(ProposalBatch.Proposal proposal) {
+        lock.lock();
+        try {
+            if (!hasRoom(proposal)) {
+                return false;
+            }
+            waiting.addLast(proposal);
+            bytes += proposal.bytes().length;
+            signalIfDue();
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean hasRoom(ProposalBatch.Proposal proposal) {
+        int length = proposal.bytes().length;
+        boolean isOwn = proposal.request().key() == null && length <= OWN_BYTES_MAX;
+        return isOwn
+                ? waiting.size() < REQUESTS_MAX + OWN_MAX
+                : waiting.size() < REQUESTS_MAX && bytes + length <= BYTES_MAX && !isBehind(proposal.arrivedNanos());
+    }
+
+    /**
+     * Waits until an entry is due, and starts it with as many of the waiting requests as it holds.
+     *
+     * @return null once the queue is closed
+     */
+    @Nullable
+    List<ProposalBatch.Proposal> start() {
+        lock.lock();
+        try {
+            do {
+                while (!isDue() && !closed) {
+                    due.awaitUninterruptibly();
+                }
+                linger();
+            } while (!isDue() && !closed);
+            if (closed) {
+                return null;
+            }
+            var entry = takeEntry();
+            inFlight.addLast(new Started(entry.size(), entry.getFirst().arrivedNanos(), System.nanoTime()));
+            return entry;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void linger() {
+        long left = lingerNanos();
+        if (left == 0) {
+            return;
+        }
+        int before = waiting.size();
+        lingering = true;
+        try {
+            for (; left > 0; left = lingerNanos()) {
+                var unused = due.awaitNanos(left);
+            }
+        } catch (InterruptedException _) {
+            // Not passed on: Ratis closes the group if the thread that appends is interrupted.
+        }
+        lingering = false;
+        if (waiting.size() <= before) {
+            linger.waitedInVain();
+        }
+    }
+
+    private long lingerNanos() {
+        return closed || isWorthAnEntry() ? 0 : linger.leftNanos(waiting.size(), System.nanoTime());
+    }
+
+    /** Starts no further entries with requests. */
+    void close() {
+        lock.lock();
+        try {
+            closed = true;
+            due.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Starts an entry without requests; false if the maximum is in flight. */
+    boolean startEmpty() {
+        lock.lock();
+        try {
+            if (inFlight.size() == IN_FLIGHT_MAX) {
+                return false;
+            }
+            inFlight.addLast(new Started(0, 0, System.nanoTime()));
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Called when an entry that was started is no longer in flight. */
+    void ended() {
+        lock.lock();
+        try {
+            var entry = inFlight.pollFirst();
+            if (entry != null) {
+                linger.entryEnded(entry.requests() + waiting.size(), entry.startedNanos(), System.nanoTime());
+            }
+            signalIfDue();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Removes and returns the requests that arrived before this time. */
+    List<ProposalBatch.Proposal> takeOlderThan(long nanos) {
+        lock.lock();
+        try {
+            var old = new ArrayList<ProposalBatch.Proposal>();
+            while (!waiting.isEmpty() && waiting.getFirst().arrivedNanos() - nanos < 0) {
+                old.add(take());
+            }
+            return old;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Removes a request; false if it is no longer waiting, because it was taken for an entry or timed out. */
+    boolean remove(ProposalBatch.Proposal proposal) {
+        lock.lock();
+        try {
+            if (!waiting.remove(proposal)) {
+                return false;
+            }
+            bytes -= proposal.bytes().length;
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    int size() {
+        lock.lock();
+        try {
+            return waiting.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isBehind(long nowNanos) {
+        for (var entry : inFlight) {
+            if (entry.requests() > 0) {
+                return nowNanos - entry.arrivedNanos() > WAIT_NANOS_MAX;
+            }
+        }
+        return !waiting.isEmpty() && nowNanos - waiting.getFirst().arrivedNanos() > WAIT_NANOS_MAX;
+    }
+
+    private boolean isDue() {
+        return !waiting.isEmpty() && (inFlight.isEmpty() || (inFlight.size() < IN_FLIGHT_MAX && isWorthAnEntry()));
+    }
+
+    private boolean isWorthAnEntry() {
+        return waiting.size() >= WORTH_REQUESTS || bytes >= WORTH_BYTES;
+    }
+
+    private void signalIfDue() {
+        if (isDue() && (!lingering || lingerNanos() == 0)) {
+            due.signal();
+        }
+    }
+
+    private List<ProposalBatch.Proposal> takeEntry() {
+        var entry = new ArrayList<ProposalBatch.Proposal>(Math.min(waiting.size(), ENTRY_REQUESTS_MAX));
+        long size = 0;
+        while (!waiting.isEmpty() && entry.size() < ENTRY_REQUESTS_MAX) {
+            size += waiting.getFirst().bytes().length;
+            if (size > ENTRY_BYTES_MAX && !entry.isEmpty()) {
+                break;
+            }
+            entry.add(take());
+        }
+        return entry;
+    }
+
+    private ProposalBatch.Proposal take() {
+        var first = waiting.removeFirst();
+        bytes -= first.bytes().length;
+        return first;
+    }
+}

@@ -1,0 +1,227 @@
+package io.holdfast.raft.membership;
+
+import static io.holdfast.nodes.NodePrimitive.ROSTER;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.NodeStatus;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.raft.group.LeaderLossDetector;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.group.RaftGroupStatuses;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.store.Identity;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's view of its cluster, and its part in keeping it up: the roster, failure detection, and adding, removing
+ * and replacing nodes.
+ */
+public final class ClusterMembership {
+
+    private static final String REMOVED =
+            "was removed from the cluster; to have it join again, stop it, delete its data" + " directory and start it";
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
+
+    private final MembershipMaintenance.Node node;
+    private final PeerDirectory peerDirectory;
+    private final Supplier<List<LocalGroup>> groups;
+    private final NodeRegistry nodeRegistry;
+    private final UpgradeAgreement features;
+    private final LeaderBalancer leaderBalancer;
+    private final FailureDetector failureDetector;
+    private final MembershipMaintenance maintenance;
+    private final NodeRemoval nodeRemoval;
+    private final NodeStatuses views;
+    private final LeaderHints leaderHints;
+    private final ReplicaAssigner replicaAssigner;
+    private final ReplicaMigration replicaMigration;
+    private final AcknowledgedPositions acknowledgedPositions;
+    private final LeaderLossDetector leaderLossDetector;
+    private final int voters;
+
+    /**
+     * The commit index at the last check that found a leader, to be applied here; {@code Long.MAX_VALUE} if the last
+     * check found none.
+     */
+    private long committed = Long.MAX_VALUE;
+
+    /** @param groups this node's replicas, the coordination group's first; empty until the node knows its cluster */
+    public ClusterMembership(
+            NodeSetup setup,
+            PeerClients peerClients,
+            ClusterBootstrap clusterBootstrap,
+            MembershipMaintenance.Node node,
+            Supplier<List<LocalGroup>> groups) {
+        this.peerDirectory = setup.members();
+        this.node = node;
+        this.acknowledgedPositions = new AcknowledgedPositions(peerDirectory, peerClients, groups);
+        this.leaderLossDetector = new LeaderLossDetector(groups, peerClients);
+        peerClients.onDisconnect(leaderLossDetector::disconnected);
+        this.features = new UpgradeAgreement(
+                peerDirectory, peerClients, Objects.requireNonNull(setup.node().dataDir()));
+        this.groups = groups;
+        this.voters = setup.cluster().voters();
+        int dataGroups = setup.groups().dataGroups();
+        int dataReplicas = setup.groups().dataReplicas();
+        this.nodeRegistry = new NodeRegistry(
+                peerDirectory, this::coordination, setup.primitives().contains(ROSTER), dataReplicas);
+        this.leaderHints = new LeaderHints(peerDirectory);
+        this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, peerClients, nodeRegistry);
+        this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
+        this.nodeRemoval = new NodeRemoval(peerDirectory, nodeRegistry, leaderBalancer, leaderHints, failureDetector);
+        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry);
+        this.replicaAssigner = new ReplicaAssigner(
+                peerDirectory,
+                nodeRegistry,
+                failureDetector,
+                leaderHints,
+                new ReplicaAssigner.Numbers(voters, dataGroups, dataReplicas));
+        this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, voters);
+        this.maintenance = new MembershipMaintenance(
+                node,
+                setup.cluster(),
+                new MembershipMaintenance.Dependencies(
+                        peerDirectory, nodeRegistry, clusterBootstrap, peerClients, failureDetector),
+                groups);
+    }
+
+    private @Nullable LocalGroup coordination() {
+        var all = groups.get();
+        return all.isEmpty() ? null : all.getFirst();
+    }
+
+    public NodeRegistry nodeRegistry() {
+        return nodeRegistry;
+    }
+
+    public UpgradeAgreement features() {
+        return features;
+    }
+
+    public AcknowledgedPositions acknowledgedPositions() {
+        return acknowledgedPositions;
+    }
+
+    public LeaderLossDetector leaderLossDetector() {
+        return leaderLossDetector;
+    }
+
+    public LeaderBalancer leaderBalancer() {
+        return leaderBalancer;
+    }
+
+    public LeaderHints leaderHints() {
+        return leaderHints;
+    }
+
+    /** The data groups that this node leads, as it reports them to others. */
+    public List<PeerResponse.Led> led() {
+        return LeaderHints.own(groups.get());
+    }
+
+    /**
+     * Completes the status of a group, whether this node has a replica of it or not. The coordination group is not
+     * ready while it is undecided which features the cluster may use: until then, names may be refused that were
+     * accepted before.
+     */
+    public RaftGroupView placed(RaftGroupView seen) {
+        return LocalGroups.numberOf(seen.group()) < 0
+                ? seen.readyIf(!features.isUndecided())
+                : RemoteGroupViews.of(seen, peerDirectory, nodeRegistry, leaderHints);
+    }
+
+    public MembershipChanges membershipChanges() {
+        return new MembershipChanges(nodeRegistry, leaderBalancer, features, voters);
+    }
+
+    /** Refreshes the roster and the agreed features; called several times a second. */
+    public void tick() {
+        nodeRegistry.tick();
+        features.tick(knowsAllNodes()
+                && (!nodeRegistry.hasRoster() || !nodeRegistry.rows().isEmpty()));
+    }
+
+    /** Whether this node has applied what was committed at its last check. Until then its roster may lack a node. */
+    private boolean knowsAllNodes() {
+        var group = coordination();
+        var here = group == null ? null : group.division();
+        if (group == null || here == null || group.leader() == null) {
+            committed = Long.MAX_VALUE;
+            return false;
+        }
+        boolean isUpToDate = group.state().index() >= committed;
+        committed = RaftGroupStatuses.committedAnywhere(here);
+        return isUpToDate;
+    }
+
+    /**
+     * Does the periodic work of membership: removals, replica assignment and migration, failure detection. Called about
+     * every second with a monotonic time.
+     */
+    public void maintain(long nowMillis) {
+        var all = groups.get();
+        if (!all.isEmpty()) {
+            nodeRemoval.tick(all);
+            replicaMigration.tick(all);
+            replicaAssigner.tick(all);
+        }
+        maintenance.tick(nowMillis);
+        acknowledgedPositions.tick(node.identity().get().peer(), nowMillis);
+    }
+
+    /** Whether the peer is the current one of its node, and the node is alive. */
+    public boolean isAlive(String peer) {
+        var other = peerDirectory.node(PeerDirectory.nodeOf(peer));
+        return other != null
+                && other.peer().equals(peer)
+                && !other.node().equals(peerDirectory.self().node())
+                && failureDetector.state(other.node()) == PeerState.ALIVE;
+    }
+
+    /**
+     * The leader of the coordination group according to other nodes; null if none named one, or this node was removed.
+     */
+    public @Nullable ClusterNode hintedLeader() {
+        return node.identity().get().removed() ? null : failureDetector.leader();
+    }
+
+    /** @param group the coordination group; null if this node has no replica of it */
+    public List<NodeStatus> nodes(@Nullable LocalGroup group) {
+        return views.of(group);
+    }
+
+    /** Why this node has no replica of the coordination group. */
+    public String absence() {
+        if (node.identity().get().removed()) {
+            return "this node " + REMOVED;
+        }
+        return nodeRegistry.rows().isEmpty()
+                ? "this node has not joined the cluster yet"
+                : "this node waits for a place in the cluster and has no copy of its state";
+    }
+
+    public void logRemoved(Identity identity) {
+        LOG.warn("node={} peer={} {}", identity.node(), identity.peer(), REMOVED);
+    }
+
+    /**
+     * Whether this node is being removed from the cluster, or was; if it has not heard so itself, it asks other nodes.
+     */
+    public boolean isBeingRemoved() {
+        return node.identity().get().removed()
+                || nodeRegistry.isLeaving(node.identity().get().node())
+                || maintenance.askOtherNodes();
+    }
+}

@@ -1,0 +1,154 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Pings every other node about once a second, whatever groups it is in, and says which are alive, suspect or failed.
+ * Used for the status, and to choose live nodes for replicas and as replacements ({@link MembershipMaintenance}). Elections
+ * do not depend on it, and a group's leader relies on the group's own traffic.
+ */
+public final class FailureDetector {
+
+    static final long SUSPECT_MILLIS = 2_500;
+    static final long FAILED_MILLIS = 5_000;
+
+    private static final long PATIENCE_MILLIS = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
+
+    /**
+     * When a node was first known and when it last answered.
+     *
+     * @param heard when it last answered; {@link #NEVER} if it has not
+     */
+    private record Mark(long since, long heard) {
+
+        static final long NEVER = Long.MIN_VALUE;
+
+        boolean isHeard() {
+            return heard != NEVER;
+        }
+    }
+
+    private final PeerDirectory peerDirectory;
+    private final PeerClients peerClients;
+    private final Map<String, Mark> marks = new ConcurrentHashMap<>();
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+    private final Map<String, PeerState> loggedStates = new ConcurrentHashMap<>();
+    private final LeaderHints leaderHints;
+    private volatile long now;
+    private volatile String leader = "";
+
+    public FailureDetector(PeerDirectory peerDirectory, PeerClients peerClients, LeaderHints leaderHints) {
+        this.peerDirectory = peerDirectory;
+        this.leaderHints = leaderHints;
+        this.peerClients = peerClients;
+    }
+
+    /**
+     * Pings all other nodes, and logs which have failed or come back; called about every second with a monotonic time.
+     */
+    public void tick(long nowMillis) {
+        now = nowMillis;
+        leaderHints.tick(nowMillis);
+        var others = peerDirectory.others();
+        for (var other : others) {
+            marks.putIfAbsent(other.node(), new Mark(nowMillis, Mark.NEVER));
+            logState(other.node(), nowMillis);
+            if (inFlight.add(other.node())) {
+                ask(other);
+            }
+        }
+        var names = others.stream().map(ClusterNode::node).collect(Collectors.toSet());
+        marks.keySet().retainAll(names);
+        loggedStates.keySet().retainAll(names);
+    }
+
+    private void ask(ClusterNode other) {
+        var unused = peerClients
+                .ask(other.address(), new PeerRequest.Ping(), PATIENCE_MILLIS)
+                .whenComplete((answer, _) -> {
+                    inFlight.remove(other.node());
+                    if (answer instanceof PeerResponse.Pong pong && pong.node().equals(other.node())) {
+                        heard(pong);
+                    } else if (answer != null) {
+                        strange(other, answer);
+                    }
+                });
+    }
+
+    /**
+     * Called when the answer is not from the expected node. Its host name may resolve to another address by now, so the
+     * connection is renewed; not if the answering node is registered at this address, in place of one that is gone.
+     */
+    private void strange(ClusterNode asked, PeerResponse answer) {
+        var answering = answer instanceof PeerResponse.Pong pong ? peerDirectory.node(pong.node()) : null;
+        if (answering == null || !answering.address().equals(asked.address())) {
+            LOG.debug("node={} is not at {}: {}", asked.node(), asked.address(), answer);
+            peerClients.renew(asked.address());
+        }
+    }
+
+    private void heard(PeerResponse.Pong pong) {
+        marks.computeIfPresent(pong.node(), (_, mark) -> new Mark(mark.since(), now));
+        leaderHints.heard(pong, now);
+        if (!pong.leader().isEmpty()) {
+            leader = pong.leader();
+        }
+    }
+
+    private void logState(String node, long nowMillis) {
+        var state = state(node, nowMillis);
+        if (state == PeerState.SUSPECT || state == PeerState.UNKNOWN) {
+            return;
+        }
+        var before = loggedStates.put(node, state);
+        if (state == PeerState.FAILED && before != PeerState.FAILED) {
+            LOG.warn("node={} state=FAILED lastContactMillis={}", node, lastContactMillis(node));
+        } else if (state == PeerState.ALIVE && before == PeerState.FAILED) {
+            LOG.info("node={} state=ALIVE was=FAILED", node);
+        }
+    }
+
+    public PeerState state(String node) {
+        return state(node, now);
+    }
+
+    private PeerState state(String node, long nowMillis) {
+        var mark = marks.get(node);
+        if (mark == null) {
+            return PeerState.UNKNOWN;
+        }
+        long silent = nowMillis - (mark.isHeard() ? mark.heard() : mark.since());
+        if (silent >= FAILED_MILLIS) {
+            return PeerState.FAILED;
+        }
+        if (!mark.isHeard()) {
+            return PeerState.UNKNOWN;
+        }
+        return silent < SUSPECT_MILLIS ? PeerState.ALIVE : PeerState.SUSPECT;
+    }
+
+    /** Milliseconds since the node last answered; -1 if it never has. */
+    long lastContactMillis(String node) {
+        var mark = marks.get(node);
+        return mark == null || !mark.isHeard() ? -1 : now - mark.heard();
+    }
+
+    /** The leader of the coordination group according to the last answer that named one; null if none did. */
+    @Nullable
+    ClusterNode leader() {
+        return peerDirectory.node(leader);
+    }
+}

@@ -1,0 +1,196 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.placement.Placement;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.group.ReplicationWatchdog;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.ratis.PeerContacts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the leaders of the data groups evenly spread over the nodes. The leader of a group transfers leadership to the
+ * preferred node once that node has been in contact and up to date for a while, and no connected member lags. The
+ * coordination group's leader stays where it is: which node leads it makes no difference, and every client would notice
+ * a change.
+ */
+public final class LeaderBalancer {
+
+    static final long STEADY_MILLIS = 5_000;
+    static final long REST_MILLIS = 10_000;
+
+    private static final long CONTACT_MILLIS_MAX = 1_000;
+
+    /** A member that has been silent for this long is away, and does not hold up a transfer. */
+    private static final long AWAY_MILLIS = 5_000;
+
+    private static final long LAG_MAX = 100;
+    private static final long ASK_MILLIS = 1_000;
+    private static final long TRANSFER_MILLIS = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
+
+    private final PeerDirectory peerDirectory;
+    private final int dataGroups;
+    private final PeerClients peerClients;
+    private final NodeRegistry nodeRegistry;
+    private final Map<String, Long> steadySince = new HashMap<>();
+    private final Map<String, Long> restUntil = new HashMap<>();
+    private final AtomicBoolean busy = new AtomicBoolean();
+
+    LeaderBalancer(PeerDirectory peerDirectory, int dataGroups, PeerClients peerClients, NodeRegistry nodeRegistry) {
+        this.peerDirectory = peerDirectory;
+        this.dataGroups = dataGroups;
+        this.peerClients = peerClients;
+        this.nodeRegistry = nodeRegistry;
+    }
+
+    /**
+     * The preferred leader of the group among these nodes; null for the coordination group, and if there are no nodes.
+     */
+    public @Nullable String best(String group, List<String> nodes) {
+        int number = LocalGroups.numberOf(group);
+        if (number < 0 || nodes.isEmpty()) {
+            return null;
+        }
+        var assignments = assignments();
+        var leader = assignments.isEmpty()
+                ? null
+                : Placement.among(assignments).leaders().get(number);
+        return leader != null && nodes.contains(leader)
+                ? leader
+                : Placement.of(dataGroups, nodes, nodes.size()).leaders().get(number);
+    }
+
+    /**
+     * The nodes that each data group is assigned to; empty if a group is not assigned yet, or one of the nodes is
+     * leaving.
+     */
+    private List<List<String>> assignments() {
+        var assignments = new ArrayList<List<String>>();
+        for (int number = 0; number < dataGroups; number++) {
+            var nodes = nodeRegistry.assignedNodes(LocalGroups.dataGroup(number));
+            if (nodes == null || nodes.stream().anyMatch(nodeRegistry::isLeaving)) {
+                return List.of();
+            }
+            assignments.add(nodes);
+        }
+        return assignments;
+    }
+
+    /** The nodes with a vote in the group, without those that are leaving the group or the cluster. */
+    private List<String> nodes(LocalGroup group, RaftServer.Division here) {
+        var assignedNodes = nodeRegistry.assignedNodes(group.name());
+        return NodeRegistry.peers(here).stream()
+                .map(PeerDirectory::nodeOf)
+                .filter(node ->
+                        !nodeRegistry.isLeaving(node) && (assignedNodes == null || assignedNodes.contains(node)))
+                .toList();
+    }
+
+    /** Starts a transfer if one is due; called for each group about every second with a monotonic time. */
+    public void tick(LocalGroup group, long nowMillis) {
+        var candidate = candidate(group);
+        if (candidate == null) {
+            steadySince.remove(group.name());
+            return;
+        }
+        long since = steadySince.computeIfAbsent(group.name(), _ -> nowMillis);
+        boolean isRested = nowMillis >= restUntil.getOrDefault(group.name(), Long.MIN_VALUE);
+        if (nowMillis - since >= STEADY_MILLIS && isRested && busy.compareAndSet(false, true)) {
+            restUntil.put(group.name(), nowMillis + REST_MILLIS);
+            steadySince.remove(group.name());
+            Thread.ofVirtual().name("leader-spread").start(() -> handOver(group, candidate));
+        }
+    }
+
+    /** The peer that should lead instead of this node, if it is ready and no member lags; else null. */
+    private @Nullable String candidate(LocalGroup group) {
+        var here = group.division();
+        if (here == null || !group.leads()) {
+            return null;
+        }
+        var wanted = best(group.name(), nodes(group, here));
+        return wanted == null || wanted.equals(peerDirectory.self().node()) ? null : candidate(here, wanted);
+    }
+
+    private static @Nullable String candidate(RaftServer.Division here, String wanted) {
+        long committed = here.getRaftLog().getLastCommittedIndex();
+        String candidate = null;
+        for (var contact : PeerContacts.of(here)) {
+            boolean isAlive = contact.millis() <= CONTACT_MILLIS_MAX;
+            boolean isAway = contact.millis() >= AWAY_MILLIS;
+            if (!isAway && (!isAlive || committed - contact.matchIndex() > LAG_MAX)) {
+                return null;
+            }
+            if (isAlive && PeerDirectory.nodeOf(contact.peer()).equals(wanted)) {
+                candidate = contact.peer();
+            }
+        }
+        return candidate;
+    }
+
+    private void handOver(LocalGroup group, String peer) {
+        try {
+            var clusterNode = peerDirectory.node(PeerDirectory.nodeOf(peer));
+            if (clusterNode == null || !isWilling(group, clusterNode)) {
+                return;
+            }
+            group.handOver(peer, TRANSFER_MILLIS);
+            LOG.info("leadership group={} handed to {}, the preferred leader", group.name(), peer);
+        } catch (RuntimeException e) {
+            LOG.warn("leadership group={} could not be handed to {}: {}", group.name(), peer, e.getMessage());
+        } finally {
+            busy.set(false);
+        }
+    }
+
+    private boolean isWilling(LocalGroup group, ClusterNode clusterNode) {
+        return peerClients
+                .ask(clusterNode.address(), new PeerRequest.AskReadiness(group.name()), ASK_MILLIS)
+                .handle((answer, _) -> answer instanceof PeerResponse.ReadyToLead)
+                .join();
+    }
+
+    /**
+     * The peer that should take over when this node leaves: the one with the most entries; among those that have all,
+     * the preferred leader.
+     */
+    public Optional<String> successor(LocalGroup group) {
+        var here = group.division();
+        if (here == null) {
+            return Optional.empty();
+        }
+        long last = here.getRaftLog().getLastCommittedIndex();
+        var nodes = others(group, here);
+        var next = best(group.name(), nodes);
+        var readiest = Comparator.<PeerContacts.Contact>comparingLong(contact -> Math.min(contact.matchIndex(), last))
+                .thenComparing(contact -> PeerDirectory.nodeOf(contact.peer()).equals(next))
+                .thenComparingLong(PeerContacts.Contact::matchIndex);
+        return PeerContacts.of(here).stream()
+                .filter(contact -> contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX
+                        && nodes.contains(PeerDirectory.nodeOf(contact.peer())))
+                .max(readiest)
+                .map(PeerContacts.Contact::peer);
+    }
+
+    private List<String> others(LocalGroup group, RaftServer.Division here) {
+        return nodes(group, here).stream()
+                .filter(node -> !node.equals(peerDirectory.self().node()))
+                .toList();
+    }
+}

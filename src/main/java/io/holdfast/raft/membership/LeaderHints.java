@@ -1,0 +1,81 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerResponse.Led;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leaders and members of the data groups that this node has no replica of, as those leaders report them in their
+ * answers to pings. The information is about a second old: it says where to send a request, and decides nothing.
+ */
+public final class LeaderHints {
+
+    /** A hint that is not repeated for this long is dropped. */
+    private static final long LASTING_MILLIS = 5_000;
+
+    /** @param node the leader */
+    private record Hint(String node, Led led, long heardMillis) {}
+
+    private final PeerDirectory peerDirectory;
+    private final Map<String, Hint> byGroup = new ConcurrentHashMap<>();
+
+    public LeaderHints(PeerDirectory peerDirectory) {
+        this.peerDirectory = peerDirectory;
+    }
+
+    /** Records what a node reports. If two nodes claim to lead a group, the one with the later term is right. */
+    void heard(PeerResponse.Pong pong, long nowMillis) {
+        var said = pong.led().stream().map(Led::group).toList();
+        byGroup.values()
+                .removeIf(known -> known.node().equals(pong.node())
+                        && !said.contains(known.led().group()));
+        for (var led : pong.led()) {
+            byGroup.merge(
+                    led.group(),
+                    new Hint(pong.node(), led, nowMillis),
+                    (known, heard) -> known.led().term() > led.term() ? known : heard);
+        }
+    }
+
+    /** Drops old hints; called about every second with a monotonic time. */
+    void tick(long nowMillis) {
+        byGroup.values().removeIf(hint -> nowMillis - hint.heardMillis() > LASTING_MILLIS);
+    }
+
+    /** The node that is said to lead the group; null if none is. */
+    public @Nullable ClusterNode leader(String group) {
+        var hint = byGroup.get(group);
+        return hint == null ? null : peerDirectory.node(hint.node());
+    }
+
+    /** What the leader of the group reported; null if there is no hint. */
+    @Nullable
+    Led of(String group) {
+        var hint = byGroup.get(group);
+        return hint == null ? null : hint.led();
+    }
+
+    /** What this node reports of itself: the data groups that it leads. */
+    static List<Led> own(Collection<LocalGroup> groups) {
+        return groups.stream()
+                .filter(group -> !LocalGroups.isCoordination(group) && group.leads())
+                .map(LeaderHints::led)
+                .toList();
+    }
+
+    private static Led led(LocalGroup group) {
+        var here = group.division();
+        return here == null
+                ? new Led(group.name(), 0, List.of())
+                : new Led(group.name(), here.getInfo().getCurrentTerm(), NodeRegistry.peers(here));
+    }
+}

@@ -1,0 +1,258 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.nodes.NodeCommand.Enlist;
+import io.holdfast.nodes.NodeRecord.Status;
+import io.holdfast.nodes.NodeResult;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.group.Reconfiguration;
+import io.holdfast.raft.group.ReplicationWatchdog;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerRequest.Part;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerResponse.Stage;
+import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.raft.ratis.PeerContacts;
+import io.holdfast.raft.ratis.RatisServer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds and removes the peers of a group, on its leader. When a node comes back without its disk, its old peer is
+ * removed before its new one is added, and the new one catches up before it counts: a node that lost its state never
+ * votes under the id of a peer that had one. One peer is added or removed at a time, so that any two successive
+ * majorities have a voter in common.
+ *
+ * <p>The coordination group decides which nodes are members, as its places are limited; the data groups admit any
+ * member of it that they are assigned to. A data group may be assigned to the same peer again: the peer has kept its
+ * term and vote ({@code FormerMembership}), and is told which configuration without it is committed, so that it does
+ * not vote before it has everything that was acknowledged until then.
+ */
+public final class MembershipChanges implements Reconfiguration {
+
+    /** An older peer that was in contact this recently counts as alive: two nodes of one name are refused. */
+    private static final long ALIVE_MILLIS = 3_000;
+
+    /** How long the asking node waits for the answer. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
+
+    private static final long HANDOVER_MILLIS = 3_000;
+
+    private final NodeRegistry nodeRegistry;
+    private final LeaderBalancer leaderBalancer;
+    private final UpgradeAgreement features;
+    private final int voters;
+
+    /** @param voters how many voters the coordination group may have */
+    MembershipChanges(NodeRegistry nodeRegistry, LeaderBalancer leaderBalancer, UpgradeAgreement features, int voters) {
+        this.nodeRegistry = nodeRegistry;
+        this.leaderBalancer = leaderBalancer;
+        this.features = features;
+        this.voters = voters;
+    }
+
+    /** Makes one change at a time; the caller repeats the request until the stage that it needs is reached. */
+    @Override
+    public PeerResponse admit(RatisServer ratisServer, LocalGroup group, PeerRequest.Admit asked) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        synchronized (this) {
+            // The asking node has timed out and asked again since: it may be a member by now, although this request
+            // says that it has no data.
+            return System.nanoTime() - deadline > 0
+                    ? new PeerResponse.Declined("other changes took too long")
+                    : admitInTurn(ratisServer, group, asked);
+        }
+    }
+
+    private PeerResponse admitInTurn(RatisServer ratisServer, LocalGroup group, PeerRequest.Admit asked) {
+        var newcomer = asked.newcomer();
+        var here = group.division();
+        if (here == null || !group.leads()) {
+            return new PeerResponse.Declined("this node does not lead");
+        }
+        if (!PeerDirectory.nodeOf(newcomer.peer()).equals(newcomer.node())) {
+            return new PeerResponse.Declined(newcomer.peer() + " is no peer of " + newcomer.node());
+        }
+        var current = List.copyOf(here.getRaftConf().getCurrentPeers());
+        boolean isIn = current.stream().anyMatch(peer -> peer.getId().toString().equals(newcomer.peer()));
+        if (!isIn && !features.mayJoin(newcomer.address())) {
+            return new PeerResponse.Declined(newcomer.node()
+                    + " has not said that it reads all that the log may have; start it with the version of the others");
+        }
+        var older = current.stream()
+                .map(peer -> peer.getId().toString())
+                .filter(peer -> PeerDirectory.nodeOf(peer).equals(newcomer.node()) && !peer.equals(newcomer.peer()))
+                .toList();
+        if (!older.isEmpty()) {
+            return replace(ratisServer, group, here, older);
+        }
+        if (isIn) {
+            // A peer without data of a data group that it once left joins as a new one, even if the group still lists
+            // it as a member.
+            return asked.part() != Part.NOTHING || nodeRegistry.assignedNodes(group.name()) == null
+                    ? new PeerResponse.Admission(Stage.ADDED)
+                    : replace(ratisServer, group, here, List.of(newcomer.peer()));
+        }
+        return LocalGroups.isCoordination(group)
+                ? admitToPlace(ratisServer, group, current, asked)
+                : admitToData(ratisServer, group, here, asked);
+    }
+
+    private PeerResponse admitToPlace(
+            RatisServer ratisServer, LocalGroup group, List<RaftPeer> current, PeerRequest.Admit asked) {
+        if (nodeRegistry.hasRoster()) {
+            var refusal = enlist(asked.newcomer());
+            if (refusal != null) {
+                return refusal;
+            }
+        }
+        if (current.size() >= voters) {
+            return new PeerResponse.Admission(Stage.FULL);
+        }
+        return asked.isReady()
+                ? add(ratisServer, group, current, asked.newcomer())
+                : new PeerResponse.Admission(Stage.REMOVED);
+    }
+
+    private PeerResponse.@Nullable Declined enlist(Enlist newcomer) {
+        var leaving = nodeRegistry.rows().stream()
+                .filter(row -> row.standing() == Status.RETIRING)
+                .findFirst();
+        if (leaving.isPresent()) {
+            return new PeerResponse.Declined(leaving.get().node() + " is being removed; one change at a time");
+        }
+        var known = nodeRegistry.row(newcomer.node());
+        if (known != null && !known.isLeaving() && known.place().equals(newcomer)) {
+            return null;
+        }
+        return nodeRegistry.submit(newcomer) instanceof NodeResult.Refused refused
+                ? new PeerResponse.Declined("the roster refuses " + newcomer.peer() + ": " + refused.reason())
+                : null;
+    }
+
+    private PeerResponse admitToData(
+            RatisServer ratisServer, LocalGroup group, RaftServer.Division here, PeerRequest.Admit asked) {
+        var newcomer = asked.newcomer();
+        if (nodeRegistry.isLeaving(newcomer.node())) {
+            return new PeerResponse.Declined(newcomer.node() + " is being removed");
+        }
+        if (!nodeRegistry.currentVoters().contains(newcomer.peer())) {
+            return new PeerResponse.Declined(newcomer.peer() + " has no place in the coordination group yet");
+        }
+        if (!nodeRegistry.isAssigned(group.name(), newcomer.node())) {
+            return nodeRegistry.assignedNodes(group.name()) == null
+                    ? new PeerResponse.Declined("no nodes are assigned yet to " + group.name())
+                    : outside(Stage.ELSEWHERE, group, here, newcomer);
+        }
+        if (!asked.isReady()) {
+            return outside(Stage.REMOVED, group, here, newcomer);
+        }
+        if (asked.term() > here.getInfo().getCurrentTerm()) {
+            return hurry(group, asked);
+        }
+        var away = missing(group, here);
+        return away == null
+                ? add(ratisServer, group, List.copyOf(here.getRaftConf().getCurrentPeers()), newcomer)
+                : new PeerResponse.Declined(
+                        group.name() + " waits for " + away + ", or more would be needed than are there");
+    }
+
+    /**
+     * A member that is to stay and is not in contact; null if all are, or the group is not assigned to particular
+     * nodes.
+     */
+    private @Nullable String missing(LocalGroup group, RaftServer.Division here) {
+        var assignedNodes = nodeRegistry.assignedNodes(group.name());
+        var heard = PeerContacts.of(here).stream()
+                .filter(contact -> contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX)
+                .map(PeerContacts.Contact::peer)
+                .toList();
+        return assignedNodes == null
+                ? null
+                : NodeRegistry.peers(here).stream()
+                        .filter(peer -> !peer.equals(here.getId().toString()) && !heard.contains(peer))
+                        .map(PeerDirectory::nodeOf)
+                        .filter(node -> assignedNodes.contains(node) && !nodeRegistry.isLeaving(node))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /**
+     * Confirms that the peer is not in the group, if that is certain: this node leads, and the configuration that says
+     * so is committed.
+     */
+    private static PeerResponse outside(Stage stage, LocalGroup group, RaftServer.Division here, Enlist newcomer) {
+        var configuration = here.getRaftConf();
+        boolean isIn = configuration.getAllPeers().stream()
+                .anyMatch(peer -> peer.getId().toString().equals(newcomer.peer()));
+        long index = configuration.getLogEntryIndex();
+        if (isIn || index > here.getRaftLog().getLastCommittedIndex()) {
+            return new PeerResponse.Declined("the members of " + group.name() + " are about to change");
+        }
+        // Confirmed after the check, so that what is committed was committed in this term or in an earlier one.
+        return new PeerResponse.Admission(stage, group.confirmTerm(null), index);
+    }
+
+    /** The peer has seen a later term and would reject this leader: transfers leadership so that a new term begins. */
+    private PeerResponse hurry(LocalGroup group, PeerRequest.Admit asked) {
+        leaderBalancer.successor(group).ifPresent(next -> group.handOver(next, HANDOVER_MILLIS));
+        return new PeerResponse.Declined(asked.newcomer().peer() + " has heard of term " + asked.term());
+    }
+
+    private static PeerResponse replace(
+            RatisServer ratisServer, LocalGroup group, RaftServer.Division here, List<String> older) {
+        for (var contact : PeerContacts.of(here)) {
+            if (older.contains(contact.peer()) && contact.millis() < ALIVE_MILLIS) {
+                return new PeerResponse.Declined(contact.peer() + " was heard of " + contact.millis()
+                        + " ms ago; a second node of the same name is refused while the first is alive");
+            }
+        }
+        LOG.info("membership group={} removing={} reason=lost-its-disk", group.name(), older);
+        remove(ratisServer, group, here, older::contains);
+        return new PeerResponse.Admission(Stage.REMOVED);
+    }
+
+    private static PeerResponse add(
+            RatisServer ratisServer, LocalGroup group, List<RaftPeer> current, Enlist newcomer) {
+        var peers = new ArrayList<>(current);
+        peers.add(PeerDirectory.peer(newcomer.peer(), newcomer.address()));
+        LOG.info("membership group={} adding={} node={}", group.name(), newcomer.peer(), newcomer.node());
+        ratisServer.reconfigure(group.id(), peers);
+        LOG.info("membership group={} added={} voters={}", group.name(), newcomer.peer(), peers.size());
+        return new PeerResponse.Admission(Stage.ADDED);
+    }
+
+    /**
+     * Removes peers of another node, on the leader. The leader's own peer is never removed: it transfers leadership
+     * first.
+     */
+    @Override
+    public synchronized void removePeers(
+            RatisServer ratisServer, LocalGroup group, Predicate<String> peers, BooleanSupplier isStillDue) {
+        var here = group.division();
+        if (here != null && group.leads() && isStillDue.getAsBoolean()) {
+            remove(ratisServer, group, here, peers);
+        }
+    }
+
+    private static void remove(
+            RatisServer ratisServer, LocalGroup group, RaftServer.Division here, Predicate<String> peers) {
+        var remaining = here.getRaftConf().getCurrentPeers().stream()
+                .filter(peer -> !peers.test(peer.getId().toString()))
+                .toList();
+        ratisServer.reconfigure(group.id(), remaining);
+        LOG.info("membership group={} voters={}", group.name(), remaining.size());
+    }
+}

@@ -1,0 +1,105 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.MembershipState;
+import io.holdfast.cluster.NodeStatus;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.ratis.PeerContacts;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the status of each node of the cluster, as seen by this node. */
+final class NodeStatuses {
+
+    private final PeerDirectory peerDirectory;
+    private final NodeRegistry nodeRegistry;
+    private final FailureDetector failureDetector;
+    private final int voters;
+
+    NodeStatuses(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, FailureDetector failureDetector, int voters) {
+        this.peerDirectory = peerDirectory;
+        this.nodeRegistry = nodeRegistry;
+        this.failureDetector = failureDetector;
+        this.voters = voters;
+    }
+
+    /** @param group the coordination group; null if this node has no replica of it */
+    List<NodeStatus> of(@Nullable LocalGroup group) {
+        Map<String, PeerContacts.Contact> contacts = new TreeMap<>();
+        var here = group == null ? null : group.division();
+        if (here != null) {
+            PeerContacts.of(here).forEach(contact -> contacts.put(contact.peer(), contact));
+        }
+        var found = new ArrayList<NodeStatus>();
+        for (var clusterNode : all()) {
+            var contact = contacts.get(clusterNode.peer());
+            long own = isSelf(clusterNode) && here != null ? here.getRaftLog().getFlushIndex() : -1;
+            found.add(new NodeStatus(
+                    clusterNode,
+                    membershipState(clusterNode, contact != null, here != null),
+                    isSelf(clusterNode) ? PeerState.ALIVE : failureDetector.state(clusterNode.node()),
+                    contact == null ? own : contact.matchIndex(),
+                    isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node())));
+        }
+        return found;
+    }
+
+    private List<ClusterNode> all() {
+        var byName = new TreeMap<String, ClusterNode>();
+        for (var clusterNode : peerDirectory.others()) {
+            byName.put(clusterNode.node(), withCurrentPeer(clusterNode));
+        }
+        byName.put(peerDirectory.self().node(), withCurrentPeer(peerDirectory.self()));
+        for (var row : nodeRegistry.rows()) {
+            byName.put(row.node(), clusterNode(row));
+        }
+        return List.copyOf(byName.values());
+    }
+
+    /** A node that is not in the roster yet gets the peer id that the coordination group has for it. */
+    private ClusterNode withCurrentPeer(ClusterNode clusterNode) {
+        for (var peer : nodeRegistry.currentVoters()) {
+            if (PeerDirectory.nodeOf(peer).equals(clusterNode.node())) {
+                return new ClusterNode(
+                        clusterNode.node(), peer, clusterNode.address(), clusterNode.client(), clusterNode.forward());
+            }
+        }
+        return clusterNode;
+    }
+
+    private static ClusterNode clusterNode(NodeRecord row) {
+        var place = row.place();
+        return new ClusterNode(
+                row.node(), row.peer(), place.address(), URI.create(place.client()), URI.create(place.forward()));
+    }
+
+    private boolean isSelf(ClusterNode clusterNode) {
+        return clusterNode.node().equals(peerDirectory.self().node());
+    }
+
+    private MembershipState membershipState(ClusterNode clusterNode, boolean isInContact, boolean hasCopy) {
+        var row = nodeRegistry.row(clusterNode.node());
+        if (row != null && row.isLeaving()) {
+            return row.standing() == NodeRecord.Status.REMOVED ? MembershipState.REMOVED : MembershipState.DRAINING;
+        }
+        var currentVoters = nodeRegistry.currentVoters();
+        if (!hasCopy || currentVoters.isEmpty()) {
+            return MembershipState.UNKNOWN;
+        }
+        if (currentVoters.contains(clusterNode.peer())) {
+            return MembershipState.VOTER;
+        }
+        if (currentVoters.size() >= voters) {
+            return MembershipState.SPARE;
+        }
+        return isInContact ? MembershipState.CATCHING_UP : MembershipState.JOINING;
+    }
+}

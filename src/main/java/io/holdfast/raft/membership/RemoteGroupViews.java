@@ -1,0 +1,69 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.PeerState;
+import io.holdfast.cluster.PeerView;
+import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.cluster.RaftRole;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerResponse;
+import java.util.List;
+import java.util.Objects;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
+
+/** The status of a data group on a node that has no replica of it, or not yet: what the group's leader reports. */
+final class RemoteGroupViews {
+
+    private RemoteGroupViews() {}
+
+    /**
+     * Returns the local status unchanged if this node is a member, or if all nodes have all groups. Otherwise this node
+     * serves the group as long as it knows the leader, even while its own replica is being added or removed.
+     */
+    static RaftGroupView of(
+            RaftGroupView seen, PeerDirectory peerDirectory, NodeRegistry nodeRegistry, LeaderHints leaderHints) {
+        var self = peerDirectory.self().node();
+        var assignedNodes = nodeRegistry.assignedNodes(seen.group());
+        boolean isMember =
+                seen.peers().stream().anyMatch(peer -> peer.member().node().equals(self));
+        boolean isServing = seen.role() != RaftRole.STARTING && seen.role() != RaftRole.CLOSED && isMember;
+        boolean isUndecided = seen.role() == RaftRole.STARTING && !nodeRegistry.isAssigned(seen.group(), self);
+        // The leader is being asked why the group has closed: it may have moved away without this node knowing.
+        boolean hasClosed = seen.role() == RaftRole.CLOSED;
+        if (isServing || (assignedNodes == null && !isUndecided && !hasClosed)) {
+            return seen;
+        }
+        var leader = leaderHints.leader(seen.group());
+        var known = leader == null ? seen.leader() : leader;
+        boolean isKnownElsewhere = assignedNodes != null || isUndecided;
+        return new RaftGroupView(
+                seen.group(),
+                seen.peer(),
+                isKnownElsewhere && !nodeRegistry.isAssigned(seen.group(), self) ? RaftRole.ABSENT : RaftRole.STARTING,
+                known != null && isKnownElsewhere,
+                Math.max(seen.term(), term(leaderHints.of(seen.group()))),
+                known,
+                seen.commitIndex(),
+                seen.appliedIndex(),
+                seen.snapshotIndex(),
+                seen.sequence(),
+                seen.stateDigest(),
+                seen.digestIndex(),
+                peers(peerDirectory, leaderHints.of(seen.group())));
+    }
+
+    private static long term(PeerResponse.@Nullable Led led) {
+        return led == null ? 0 : led.term();
+    }
+
+    private static List<PeerView> peers(PeerDirectory peerDirectory, PeerResponse.@Nullable Led led) {
+        return led == null
+                ? List.of()
+                : led.peers().stream()
+                        .map(peer -> peerDirectory.nodeOfPeer(RaftPeerId.valueOf(peer)))
+                        .filter(Objects::nonNull)
+                        .map(clusterNode -> new PeerView(clusterNode, PeerState.UNKNOWN, -1, -1))
+                        .toList();
+    }
+}

@@ -1,0 +1,190 @@
+package io.holdfast.raft.membership;
+
+import static io.holdfast.nodes.NodePrimitive.ROSTER;
+
+import io.holdfast.cluster.PeerState;
+import io.holdfast.nodes.NodeCommand.Allot;
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.nodes.ReplicaAssignment;
+import io.holdfast.placement.Placement;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerResponse.Led;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Assigns the data groups to nodes, on the leader of the coordination group, when there are more nodes than replicas of
+ * a group. It writes one assignment at a time to the roster, the next one when the group before has moved. The leader
+ * of each data group carries out its assignment ({@link ReplicaMigration}); a new leader of the coordination group
+ * continues from the roster.
+ */
+final class ReplicaAssigner {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
+
+    private final PeerDirectory peerDirectory;
+    private final NodeRegistry nodeRegistry;
+    private final FailureDetector failureDetector;
+    private final LeaderHints leaderHints;
+    private final Numbers numbers;
+    private final AtomicBoolean busy = new AtomicBoolean();
+
+    /** The configured numbers of voters of the coordination group, of data groups, and of replicas of each. */
+    record Numbers(int voters, int dataGroups, int dataReplicas) {}
+
+    ReplicaAssigner(
+            PeerDirectory peerDirectory,
+            NodeRegistry nodeRegistry,
+            FailureDetector failureDetector,
+            LeaderHints leaderHints,
+            Numbers numbers) {
+        this.peerDirectory = peerDirectory;
+        this.nodeRegistry = nodeRegistry;
+        this.failureDetector = failureDetector;
+        this.leaderHints = leaderHints;
+        this.numbers = numbers;
+    }
+
+    /** Assigns the next group if one is due; called about every second. */
+    void tick(List<LocalGroup> groups) {
+        if (numbers.dataGroups() == 0 || groups.isEmpty() || !groups.getFirst().leads() || !isNeeded()) {
+            return;
+        }
+        if (busy.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("apportioning").start(() -> {
+                try {
+                    assign(groups);
+                } catch (RuntimeException e) {
+                    LOG.info("no data group could be assigned yet: {}", e.getMessage());
+                } finally {
+                    busy.set(false);
+                }
+            });
+        }
+    }
+
+    private boolean isNeeded() {
+        return nodeRegistry.hasSurplusNodes() || nodeRegistry.assignedNodes(LocalGroups.dataGroup(0)) != null;
+    }
+
+    private void assign(List<LocalGroup> groups) {
+        var coordination = groups.getFirst();
+        coordination.awaitFresh();
+        var rows = coordination.state().read(replica -> replica.machine(ROSTER).list());
+        var replicaAssignments =
+                coordination.state().read(replica -> replica.machine(ROSTER).allotments());
+        var nodes = nodes(rows, replicaAssignments);
+        boolean isComplete =
+                nodes.size() >= nodeRegistry.copies() && knowsAll(rows, nodeRegistry.currentVoters(), this::isAlive);
+        var step =
+                isComplete && !nodes.isEmpty() ? next(replicaAssignments, nodes, number -> led(groups, number)) : null;
+        if (step != null) {
+            LOG.info("group={} is assigned to {}", LocalGroups.dataGroup(step.group()), step.nodes());
+            nodeRegistry.submit(step);
+        }
+    }
+
+    /**
+     * Whether the roster lists all voters that are alive. Nodes register themselves, and until all have, there seem to
+     * be fewer than there are.
+     */
+    static boolean knowsAll(List<NodeRecord> rows, List<String> currentVoters, Predicate<String> isAlive) {
+        var known = rows.stream().map(NodeRecord::peer).toList();
+        return currentVoters.stream()
+                .allMatch(peer -> known.contains(peer) || !isAlive.test(PeerDirectory.nodeOf(peer)));
+    }
+
+    /**
+     * The nodes that can hold data: the voters of the coordination group, and those that lost their vote with their
+     * disk and are about to regain it.
+     */
+    private Collection<String> nodes(List<NodeRecord> rows, List<ReplicaAssignment> replicaAssignments) {
+        var currentVoters = nodeRegistry.currentVoters();
+        boolean hasPlaces = currentVoters.size() < numbers.voters();
+        var nodes = new TreeSet<String>();
+        for (var row : rows) {
+            boolean isNamed = replicaAssignments.stream()
+                    .anyMatch(replicaAssignment -> replicaAssignment.nodes().contains(row.node()));
+            if (!row.isLeaving() && (currentVoters.contains(row.peer()) || (hasPlaces && isNamed))) {
+                nodes.add(row.node());
+            }
+        }
+        return nodes;
+    }
+
+    private @Nullable Led led(List<LocalGroup> groups, int number) {
+        var name = LocalGroups.dataGroup(number);
+        return LeaderHints.own(groups).stream()
+                .filter(led -> led.group().equals(name))
+                .findFirst()
+                .orElse(leaderHints.of(name));
+    }
+
+    /** The next assignment that changes; null while a group is moving, or if all groups are where they belong. */
+    private @Nullable Allot next(
+            List<ReplicaAssignment> replicaAssignments,
+            Collection<String> nodes,
+            Function<Integer, @Nullable Led> led) {
+        var assignedNodes = new TreeMap<Integer, List<String>>();
+        replicaAssignments.forEach(
+                replicaAssignment -> assignedNodes.put(replicaAssignment.group(), replicaAssignment.nodes()));
+        var before = new ArrayList<List<String>>();
+        for (int number = 0; number < numbers.dataGroups(); number++) {
+            var known = led.apply(number);
+            var wanted = assignedNodes.get(number);
+            if (known == null && wanted == null) {
+                return null;
+            }
+            var there = known == null
+                    ? List.<String>of()
+                    : known.peers().stream().map(PeerDirectory::nodeOf).toList();
+            // A group without a leader cannot move, and the others need not wait for it.
+            if (known != null && wanted != null && isMoving(there, wanted)) {
+                return null;
+            }
+            before.add(wanted == null ? there : wanted);
+        }
+        var after = Placement.moved(before, nodes, numbers.dataReplicas()).nodes();
+        for (int number = 0; number < after.size(); number++) {
+            var step = new Allot(number, after.get(number));
+            if (!Objects.equals(step.nodes(), assignedNodes.get(number))) {
+                return step;
+            }
+        }
+        return null;
+    }
+
+    private boolean isMoving(List<String> there, List<String> wanted) {
+        return isMoving(there, wanted, nodeRegistry::isLeaving, this::isAlive);
+    }
+
+    /**
+     * Whether the group is still moving, and the nodes that its move depends on are alive. A node that is leaving the
+     * cluster gets no group any more, so nothing waits for it: the group will be assigned to another.
+     */
+    static boolean isMoving(
+            List<String> there, List<String> wanted, Predicate<String> isLeaving, Predicate<String> isAlive) {
+        var staying = isAlive.and(isLeaving.negate());
+        boolean isWaitedFor = wanted.stream().anyMatch(node -> !there.contains(node) && staying.test(node));
+        boolean isLeft = there.stream().anyMatch(node -> !wanted.contains(node) && !isLeaving.test(node))
+                && wanted.stream().allMatch(staying);
+        return isWaitedFor || isLeft;
+    }
+
+    private boolean isAlive(String node) {
+        return node.equals(peerDirectory.self().node()) || failureDetector.state(node) == PeerState.ALIVE;
+    }
+}

@@ -1,0 +1,229 @@
+package io.holdfast.raft.peer;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.nodes.NodeCommand.Enlist;
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.raft.config.ClusterProperties;
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.config.NodeProperties;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes known from configuration or the roster, with their addresses, and the relation between node names and Raft
+ * peer ids. A founder's peer id is its node name; a node that joins later, or lost its disk, gets {@code
+ * node.incarnation}, a peer id that no Raft configuration has contained before.
+ */
+public final class PeerDirectory {
+
+    private static final char INCARNATION_MARK = '.';
+
+    private final ClusterNode self;
+    private final Map<String, ClusterNode> configured;
+    private final List<String> joinAddresses;
+    private volatile Map<String, ClusterNode> byNode;
+
+    private PeerDirectory(ClusterNode self, Map<String, ClusterNode> configured, List<String> joinAddresses) {
+        this.self = self;
+        this.configured = configured;
+        this.joinAddresses = joinAddresses;
+        this.byNode = configured;
+    }
+
+    /** Reads the properties; throws an exception that says what to write instead if they are invalid. */
+    public static PeerDirectory of(NodeProperties node, ClusterProperties cluster, int httpPort) {
+        var byNode = new LinkedHashMap<String, ClusterNode>();
+        for (var text : cluster.members()) {
+            var clusterNode = parse(text.strip());
+            if (byNode.put(clusterNode.node(), clusterNode) != null) {
+                throw new ConfigurationRefusedException(
+                        "holdfast.cluster.members names " + clusterNode.node() + " twice; write each node once");
+            }
+        }
+        if (byNode.isEmpty()) {
+            int port = node.peerPort() == 0 ? 7080 : node.peerPort();
+            var client = URI.create("http://127.0.0.1:" + httpPort);
+            byNode.put(node.id(), new ClusterNode(node.id(), node.id(), "127.0.0.1:" + port, client));
+        }
+        var self = byNode.get(node.id());
+        if (self == null) {
+            throw new ConfigurationRefusedException("holdfast.cluster.members has no entry for this node, " + node.id()
+                    + "; write one such as " + node.id() + "/127.0.0.1:7080/http://127.0.0.1:8080");
+        }
+        for (var address : cluster.join()) {
+            checkJoinAddress(address);
+        }
+        if (!cluster.join().isEmpty() && (cluster.members().size() != 1)) {
+            throw new ConfigurationRefusedException("with holdfast.cluster.join, holdfast.cluster.members names this"
+                    + " node alone; write its own entry, such as " + node.id()
+                    + "/10.0.0.4:7080/http://10.0.0.4:8080");
+        }
+        return new PeerDirectory(self, Map.copyOf(byNode), cluster.join());
+    }
+
+    private static void checkJoinAddress(String address) {
+        try {
+            portOf(address);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationRefusedException("holdfast.cluster.join has '" + address
+                    + "'; write PEER_HOST:PEER_PORT of nodes of the cluster, for example 10.0.0.1:7080,10.0.0.2:7080");
+        }
+    }
+
+    /** Updates the directory from the roster, which overrides configuration, except for this node itself. */
+    public void learn(List<NodeRecord> rows) {
+        var known = new TreeMap<>(configured);
+        for (var row : rows) {
+            if (row.node().equals(self.node())) {
+                continue;
+            }
+            if (row.standing() == NodeRecord.Status.REMOVED) {
+                known.remove(row.node());
+            } else {
+                var place = row.place();
+                known.put(
+                        row.node(),
+                        new ClusterNode(
+                                row.node(),
+                                row.peer(),
+                                place.address(),
+                                URI.create(place.client()),
+                                URI.create(place.forward())));
+            }
+        }
+        byNode = known;
+    }
+
+    /** Whether this node is configured to join an existing cluster, so that it never forms one. */
+    public boolean joins() {
+        return !joinAddresses.isEmpty();
+    }
+
+    /** The addresses at which other members may answer: those of the known nodes, and those configured for joining. */
+    public List<String> contactAddresses() {
+        var contactAddresses = new LinkedHashSet<String>();
+        others().forEach(other -> contactAddresses.add(other.address()));
+        contactAddresses.addAll(joinAddresses);
+        return List.copyOf(contactAddresses);
+    }
+
+    private static ClusterNode parse(String text) {
+        var parts = text.split("/", 3);
+        try {
+            if (parts.length == 3 && !parts[0].isEmpty()) {
+                portOf(parts[1]);
+                var urls = parts[2].split("\\|", 2);
+                return new ClusterNode(parts[0], parts[0], parts[1], url(urls[0]), url(urls[urls.length - 1]));
+            }
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            throw refused(text);
+        }
+        throw refused(text);
+    }
+
+    private static URI url(String text) throws URISyntaxException {
+        var url = new URI(text.replaceFirst("/+$", ""));
+        if (url.getHost() == null || url.getScheme() == null) {
+            throw new IllegalArgumentException("not a URL: " + text);
+        }
+        return url;
+    }
+
+    private static ConfigurationRefusedException refused(String text) {
+        return new ConfigurationRefusedException("holdfast.cluster.members has '" + text
+                + "'; write ID/PEER_HOST:PEER_PORT/CLIENT_URL, for example n1/10.0.0.1:7080/http://10.0.0.1:8080");
+    }
+
+    public static int portOf(String address) {
+        int colon = address.lastIndexOf(':');
+        int port = colon <= 0 ? -1 : Integer.parseInt(address, colon + 1, address.length(), 10);
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("no port in " + address);
+        }
+        return port;
+    }
+
+    public ClusterNode self() {
+        return self;
+    }
+
+    /** All peer addresses in the configuration, including this node's own. */
+    List<String> configuredAddresses() {
+        var configuredAddresses = new ArrayList<>(joinAddresses);
+        configured.values().forEach(clusterNode -> configuredAddresses.add(clusterNode.address()));
+        return List.copyOf(configuredAddresses);
+    }
+
+    public List<ClusterNode> others() {
+        return byNode.values().stream()
+                .filter(clusterNode -> !clusterNode.node().equals(self.node()))
+                .sorted(Comparator.comparing(ClusterNode::node))
+                .toList();
+    }
+
+    public @Nullable ClusterNode node(String node) {
+        return byNode.get(node);
+    }
+
+    /** The node that a Raft peer belongs to. */
+    public static String nodeOf(String peer) {
+        int mark = peer.indexOf(INCARNATION_MARK);
+        return mark < 0 ? peer : peer.substring(0, mark);
+    }
+
+    public static String incarnation(String node, String suffix) {
+        return node + INCARNATION_MARK + suffix;
+    }
+
+    /** The node of a Raft peer, under that peer id; null if the node is unknown. */
+    public @Nullable ClusterNode nodeOfPeer(@Nullable RaftPeerId peer) {
+        if (peer == null) {
+            return null;
+        }
+        var clusterNode = byNode.get(nodeOf(peer.toString()));
+        return clusterNode == null
+                ? null
+                : new ClusterNode(
+                        clusterNode.node(),
+                        peer.toString(),
+                        clusterNode.address(),
+                        clusterNode.client(),
+                        clusterNode.forward());
+    }
+
+    /** The Raft peer of a founder. */
+    public RaftPeer founder(String node) {
+        var clusterNode = byNode.get(node);
+        if (clusterNode == null) {
+            throw new IllegalArgumentException("holdfast.cluster.members does not name " + node);
+        }
+        return peer(node, clusterNode.address());
+    }
+
+    public static RaftPeer peer(String peer, String address) {
+        return RaftPeer.newBuilder()
+                .setId(RaftPeerId.valueOf(peer))
+                .setAddress(address)
+                .build();
+    }
+
+    /** This node's own entry for the roster. */
+    public Enlist place(String peer) {
+        return new Enlist(
+                self.node(),
+                peer,
+                self.address(),
+                self.client().toString(),
+                self.forward().toString());
+    }
+}

@@ -1,0 +1,76 @@
+package io.holdfast.raft.peer;
+
+import io.holdfast.wire.Codec;
+import io.holdfast.wire.UnreadableEntryException;
+import java.util.Arrays;
+import java.util.List;
+
+/** Encodes requests and responses between nodes: the number of the type, then the record. */
+public final class PeerMessages {
+
+    private static final List<Class<? extends Record>> TYPES = List.of(
+            PeerRequest.Introduce.class,
+            PeerRequest.TermOf.class,
+            PeerRequest.ConfirmIndex.class,
+            PeerRequest.Admit.class,
+            PeerResponse.Introduction.class,
+            PeerResponse.Term.class,
+            PeerResponse.Confirmed.class,
+            PeerResponse.Admission.class,
+            PeerResponse.Declined.class,
+            PeerRequest.Propose.class,
+            PeerRequest.Inquire.class,
+            PeerRequest.AskReadiness.class,
+            PeerResponse.Executed.class,
+            PeerResponse.Answered.class,
+            PeerResponse.ReadyToLead.class,
+            PeerResponse.Failed.class,
+            PeerRequest.ComponentMessage.class,
+            PeerResponse.Carried.class,
+            PeerRequest.Ping.class,
+            PeerResponse.Pong.class,
+            PeerRequest.Announce.class,
+            PeerResponse.Noted.class,
+            PeerRequest.AskCapacity.class,
+            PeerResponse.Capacity.class,
+            PeerRequest.Features.class,
+            PeerResponse.Features.class,
+            PeerRequest.AskFigures.class,
+            PeerResponse.Figures.class,
+            PeerRequest.CopySnapshot.class,
+            PeerResponse.SnapshotCopied.class,
+            PeerRequest.ReadSnapshot.class,
+            PeerResponse.SnapshotBytes.class,
+            PeerRequest.DropSnapshot.class,
+            PeerRequest.ReportPositions.class,
+            PeerRequest.AskPositions.class,
+            PeerResponse.Positions.class,
+            PeerRequest.AskLeaderLoss.class,
+            PeerResponse.LeaderLoss.class);
+
+    private final Codec codec;
+
+    public PeerMessages(Codec codec) {
+        this.codec = codec;
+    }
+
+    byte[] encode(Record message) {
+        var body = codec.encodeRecord(message);
+        var bytes = new byte[body.length + 1];
+        bytes[0] = (byte) TYPES.indexOf(message.getClass());
+        System.arraycopy(body, 0, bytes, 1, body.length);
+        return bytes;
+    }
+
+    Record decode(byte[] bytes) {
+        return codec.decodeRecord(typeOf(bytes), Arrays.copyOfRange(bytes, 1, bytes.length));
+    }
+
+    /** The type of an encoded message, from its first byte. */
+    static Class<? extends Record> typeOf(byte[] bytes) {
+        if (bytes.length == 0 || bytes[0] < 0 || bytes[0] >= TYPES.size()) {
+            throw new UnreadableEntryException("unknown message between nodes");
+        }
+        return TYPES.get(bytes[0]);
+    }
+}

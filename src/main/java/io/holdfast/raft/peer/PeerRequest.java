@@ -1,0 +1,125 @@
+package io.holdfast.raft.peer;
+
+import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQuery;
+import io.holdfast.nodes.NodeCommand.Enlist;
+import java.util.List;
+
+/** A request between nodes, sent beside Ratis' own traffic over the same port. */
+public sealed interface PeerRequest {
+
+    /**
+     * Asks a node for its identity and what it knows of the cluster; sent before the asking node belongs to a group.
+     */
+    record Introduce(String cluster, String node, String birth) implements PeerRequest {}
+
+    /**
+     * Asks for the member's current term. A majority of answers equal to the leader's term makes a read linearizable.
+     */
+    record TermOf(String group) implements PeerRequest {}
+
+    /**
+     * Asks the leader for the ReadIndex: the index that the asking member must have applied to serve a read that
+     * started before this request.
+     */
+    record ConfirmIndex(String group) implements PeerRequest {}
+
+    /**
+     * Asks the leader to add this peer to the group, in place of any older peer of the same node.
+     *
+     * @param newcomer the peer, its node and its address
+     * @param part what the peer has of the group
+     * @param term the latest term that the peer has seen; it rejects the leader of an earlier one
+     */
+    record Admit(String group, Enlist newcomer, Part part, long term) implements PeerRequest {
+
+        public boolean isReady() {
+            return part == Part.OPEN;
+        }
+    }
+
+    /** What a peer has of a group that it asks to join. The order is part of the wire format. */
+    enum Part {
+        /**
+         * Nothing: the request only removes the older peers of its node, so that a node that lost its state is never
+         * asked for a vote under the id of a peer that had one.
+         */
+        NOTHING,
+        /** The peer has opened the group, and can receive entries and snapshots. */
+        OPEN,
+        /** The group has closed there, and the peer only asks whether it is a member. */
+        CLOSED
+    }
+
+    /**
+     * Asks the leader of the group to execute a client's request.
+     *
+     * @param request as it is encoded in the log
+     * @param repeated whether it may have taken effect already, so that its result must come from the log
+     * @param note for the group's gate; empty if there is none
+     */
+    record Propose(String group, Payload request, boolean repeated, Payload note) implements PeerRequest {}
+
+    /** Asks the leader of the group to answer a query. */
+    record Inquire(String group, RemoteQuery<?> inquiry) implements PeerRequest {}
+
+    /**
+     * Carries a message of another component over the same connection; its content is opaque here.
+     *
+     * @param node the recipient: the address may belong to another node by now
+     */
+    record ComponentMessage(String node, Payload question) implements PeerRequest {}
+
+    /** A ping, sent to every node about once a second. */
+    record Ping() implements PeerRequest {}
+
+    /**
+     * Asks how much more data the node can hold; sent to every node about once a second. Nodes of older versions do not
+     * answer.
+     */
+    record AskCapacity() implements PeerRequest {}
+
+    /** Asks the leader of the coordination group to register this member in the roster. */
+    record Announce(Enlist member) implements PeerRequest {}
+
+    /** Asks which records the node can read. Nodes of the first version do not know this request. */
+    record Features() implements PeerRequest {}
+
+    /** Asks for the figures of the node's process. Nodes of earlier versions do not know this request. */
+    record AskFigures() implements PeerRequest {}
+
+    /**
+     * Asks the node to copy a snapshot of its replica of the group, for a backup. Everything that was acknowledged
+     * before this request is in it. Nodes of earlier versions do not know this request, nor the next two.
+     */
+    record CopySnapshot(String group) implements PeerRequest {}
+
+    /**
+     * Asks for a part of a copied snapshot.
+     *
+     * @param copy the copy's id
+     * @param from the position in the file
+     */
+    record ReadSnapshot(String copy, String file, long from) implements PeerRequest {}
+
+    /** Tells the node to delete a copied snapshot; it does so by itself when nobody reads the copy any more. */
+    record DropSnapshot(String copy) implements PeerRequest {}
+
+    /**
+     * Tells the node how much of each group's log this peer has acknowledged. Nodes of earlier versions do not know this
+     * request, nor the next.
+     */
+    record ReportPositions(String peer, List<PeerResponse.Position> positions) implements PeerRequest {}
+
+    /** Asks what the node knows of the positions of this peer, which is about to start. */
+    record AskPositions(String peer) implements PeerRequest {}
+
+    /**
+     * Asks whether the process of this peer, the leader of the group, has ended. Nodes of earlier versions do not know
+     * this request.
+     */
+    record AskLeaderLoss(String group, String leader) implements PeerRequest {}
+
+    /** Asks whether the node is ready to lead the group. */
+    record AskReadiness(String group) implements PeerRequest {}
+}

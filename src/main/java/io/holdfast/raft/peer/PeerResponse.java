@@ -1,0 +1,174 @@
+package io.holdfast.raft.peer;
+
+import io.holdfast.cluster.NodeFigures;
+import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQueryResult;
+import io.holdfast.core.Result;
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.raft.storage.DiskSpace;
+import io.holdfast.store.StoreFile;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The response to a {@link PeerRequest}. */
+public sealed interface PeerResponse {
+
+    /**
+     * The identity of a node and what it knows of its cluster.
+     *
+     * @param clusterId empty while the node has not joined
+     * @param dataGroups how many the cluster has; while the node has not joined, how many it is configured to form it
+     *     with
+     * @param founders the births of the nodes that formed the cluster, by node; empty while there is none
+     * @param roster the nodes of the cluster, as far as this one knows
+     */
+    record Introduction(
+            String cluster,
+            String node,
+            String birth,
+            String clusterId,
+            int dataGroups,
+            Map<String, String> founders,
+            List<NodeRecord> roster)
+            implements PeerResponse {}
+
+    /** The current term of a member. The peer id tells the asking node whether the answer counts. */
+    record Term(String peer, long term) implements PeerResponse {}
+
+    record Confirmed(long index) implements PeerResponse {}
+
+    /**
+     * The stage that adding a peer has reached.
+     *
+     * @param term the term in which the answering leader was confirmed; 0 if it was not
+     * @param index the index of the committed configuration that the answer refers to; -1 if it refers to none
+     */
+    record Admission(Stage stage, long term, long index) implements PeerResponse {
+
+        public Admission(Stage stage) {
+            this(stage, 0, -1);
+        }
+    }
+
+    enum Stage {
+        /** No older peer of the node is left: open the group and ask again. */
+        REMOVED,
+        /** The peer is a member. */
+        ADDED,
+        /** All places are taken: remain a spare node, and ask again. */
+        FULL,
+        /** The group is assigned to other nodes, and the peer is not a member: close the group. */
+        ELSEWHERE
+    }
+
+    /**
+     * The answer to a ping.
+     *
+     * @param leader the leader of the coordination group as far as the node knows; empty if none is known
+     * @param led the data groups that the node leads itself
+     */
+    record Pong(String node, String leader, List<Led> led) implements PeerResponse {}
+
+    /**
+     * A group that the answering node leads.
+     *
+     * @param peers its members
+     */
+    record Led(String group, long term, List<String> peers) {}
+
+    /**
+     * How much the answering node can hold.
+     *
+     * @param stateBytes the approximate size of its groups' state on the heap
+     * @param stateBytesMax how much of the heap the state may take
+     * @param disk the room on its disk
+     */
+    record Capacity(String node, long stateBytes, long stateBytesMax, DiskSpace.Room disk) implements PeerResponse {}
+
+    /** The request was carried out. */
+    record Noted() implements PeerResponse {}
+
+    /**
+     * The outcome of a client's request.
+     *
+     * @param sequence the log position at which it was applied
+     * @param attachment the query result attached to the outcome; null if there is none
+     * @param note from the group's gate; empty if there is none
+     */
+    record Executed(
+            Result result,
+            long sequence,
+            boolean replayed,
+            @Nullable RemoteQueryResult attachment,
+            Payload note) implements PeerResponse {}
+
+    record Answered(RemoteQueryResult answer) implements PeerResponse {}
+
+    /** The answer of the component that the message was for. */
+    record Carried(Payload answer) implements PeerResponse {}
+
+    /**
+     * The feature levels of a node, see {@link io.holdfast.core.FeatureBound}.
+     *
+     * @param level the highest level of records that the node can read
+     * @param agreed the highest level that all nodes can read, as far as this one knows; 0 while it is finding out
+     */
+    record Features(String node, int level, int agreed) implements PeerResponse {}
+
+    record Figures(String node, NodeFigures figures) implements PeerResponse {}
+
+    /**
+     * A snapshot was copied.
+     *
+     * @param copy the copy's id
+     */
+    record SnapshotCopied(String copy, List<StoreFile> files) implements PeerResponse {}
+
+    /** A part of a copied snapshot; empty at the end of the file. */
+    record SnapshotBytes(Payload bytes) implements PeerResponse {}
+
+    /** What the node knows of another one's positions; nothing for a group that it knows nothing of. */
+    record Positions(List<Position> positions) implements PeerResponse {}
+
+    /** The highest committed log index of a group that a peer has acknowledged. */
+    record Position(String group, long index) {}
+
+    /**
+     * Whether a group's leader is gone.
+     *
+     * @param peer the answering peer; empty if it does not say that the leader is gone
+     * @param term the term of the last entry in its log
+     * @param index the index of this entry
+     */
+    record LeaderLoss(String peer, boolean isLost, long term, long index) implements PeerResponse {}
+
+    /** The node is ready to lead the group. */
+    record ReadyToLead() implements PeerResponse {}
+
+    /**
+     * The request failed because of the state of the cluster.
+     *
+     * @param leader the leader as far as this node knows; empty if none is known, or it does not matter
+     */
+    record Failed(Condition condition, String reason, String leader) implements PeerResponse {}
+
+    /** The kind of a failure, and what it says about the request. */
+    enum Condition {
+        /** Nothing was changed: another node leads. */
+        NOT_LEADER,
+        /** Nothing was changed: there is no leader. */
+        NO_LEADER,
+        /** Nothing was changed: too many requests are in flight. */
+        OVERLOADED,
+        /** The request may take effect, or not. */
+        OUTCOME_UNKNOWN,
+        /** Nothing was changed: a node has no memory for more state. */
+        NO_MEMORY,
+        /** Nothing was changed: a node has no disk space for more. */
+        NO_DISK
+    }
+
+    /** A refusal and its reason: the node does not lead, does not have the group, or refuses the change for now. */
+    record Declined(String reason) implements PeerResponse {}
+}

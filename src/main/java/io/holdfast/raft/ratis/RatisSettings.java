@@ -1,0 +1,174 @@
+package io.holdfast.raft.ratis;
+
+import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.peer.PeerFrame;
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.peer.PeerTls;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
+
+/** Ratis' settings, each with the reason why it differs from the default. */
+public final class RatisSettings {
+
+    /** An entry is at most 4 MiB; the appender must hold a whole one, and the log must write it at once. */
+    private static final SizeInBytes APPENDER_BUFFER = SizeInBytes.valueOf("5MB");
+
+    private static final SizeInBytes WRITE_BUFFER = SizeInBytes.valueOf("6MB");
+
+    /** Closed segments of the log that a group keeps in memory besides the open one, in case a follower needs them. */
+    private static final int SEGMENTS_CACHED = 2;
+
+    /**
+     * How long a leader waits between attempts to reach a follower: short delays at first, then a constant one without
+     * end.
+     */
+    private static final String FOLLOWER_RETRIES = "1ms,10, 100ms,20, 250ms," + Integer.MAX_VALUE;
+
+    /** How long a leader that stepped down for lack of answers waits before it stands for election again. */
+    private static final long STAND_AGAIN_MILLIS = 1_000;
+
+    /** A single-node cluster keeps its leader through pauses shorter than this. */
+    private static final long PAUSE_ALONE_MILLIS = 10_000;
+
+    private static final ServerCallExecutorSupplier PER_CALL = new ServerCallExecutorSupplier() {
+        @Override
+        public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+            return PeerService.executor(call);
+        }
+    };
+
+    private RatisSettings() {}
+
+    /**
+     * Settings that are not in {@link ConsensusProperties}.
+     *
+     * @param segmentBytes the size of a log segment
+     * @param isAlone whether this node makes up its cluster
+     */
+    public record Place(Path storage, String bindHost, int bindPort, long segmentBytes, boolean isAlone) {}
+
+    public static RaftProperties properties(ConsensusProperties tuning, Place place) {
+        var settings = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(settings, List.of(place.storage().toFile()));
+        RaftConfigKeys.Rpc.setType(settings, new GrpcTransport());
+        GrpcConfigKeys.Server.setHost(settings, place.bindHost());
+        GrpcConfigKeys.Server.setPort(settings, place.bindPort());
+        timing(settings, tuning, place.isAlone());
+        log(settings, place.segmentBytes());
+        snapshots(settings);
+        requireDurability(settings);
+        return settings;
+    }
+
+    private static void timing(RaftProperties settings, ConsensusProperties tuning, boolean isAlone) {
+        RaftServerConfigKeys.Rpc.setTimeoutMin(
+                settings, millis(tuning.electionTimeoutMin().toMillis()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(
+                settings, millis(tuning.electionTimeoutMax().toMillis()));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(settings, millis(3_000));
+        // Ten seconds by default: after a network partition heals, the cluster would wait that long for its leader to
+        // stand again. It is also the pause after which a leader steps down, which in a single-node cluster would only
+        // interrupt its clients.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                settings, millis(isAlone ? PAUSE_ALONE_MILLIS : STAND_AGAIN_MILLIS));
+        RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
+        // IdempotencyTable recognises repeated requests; Ratis' cache need only outlive its own retries, of which there
+        // are none.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(5_000));
+    }
+
+    private static void log(RaftProperties settings, long segmentBytes) {
+        RaftServerConfigKeys.Log.setSegmentSizeMax(settings, bytes(segmentBytes));
+        RaftServerConfigKeys.Log.setPreallocatedSize(settings, bytes(Math.min(4L << 20, segmentBytes)));
+        RaftServerConfigKeys.Log.setWriteBufferSize(settings, WRITE_BUFFER);
+        // Six by default, for each group.
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(settings, SEGMENTS_CACHED);
+        // 200 MB by default. The logs of four groups take an eighth of the heap at most, or little more than the open
+        // segments.
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
+                settings, bytes(Runtime.getRuntime().maxMemory() / 32));
+        RaftServerConfigKeys.Log.setCorruptionPolicy(settings, CorruptionPolicy.EXCEPTION);
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(settings, APPENDER_BUFFER);
+        GrpcConfigKeys.setMessageSizeMax(settings, bytes(PeerFrame.MESSAGE_BYTES_MAX));
+        // Up to five seconds by default, and half as much again: a follower that came back would hear of no leader for
+        // that long.
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(settings, FOLLOWER_RETRIES);
+        // One millisecond by default, which would be added to every entry.
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(settings, millis(0));
+        // On by default: an extra entry after each commit that only announces it, synced to disk by every member.
+        // QuietLogAppender announces commits without one.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(settings, false);
+        // On by default: while entries wait to be written, other entries that begin at the same index are taken for the
+        // same and acknowledged without being written, even if they are more, or from a later leader.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false);
+        // BackgroundSnapshots decides when and how far to purge: Ratis would keep a number of entries, however large
+        // they are.
+        RaftServerConfigKeys.Log.setPurgeGap(settings, 1);
+        // The durable index is written after the log has been synced, see ReplicaStateMachine.flush.
+        RaftServerConfigKeys.Log.StateMachineData.setSync(settings, false);
+    }
+
+    private static void snapshots(RaftProperties settings) {
+        // BackgroundSnapshots takes them in time; Ratis only requests the one with which a group closes, and only if
+        // this is on.
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(settings, true);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, Long.MAX_VALUE);
+        // The data of a group that this node leaves is deleted at once.
+        RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(settings, false);
+        // 16 MB by default, which is the limit for a whole message; and several chunks are on the heap at a time.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(settings, SizeInBytes.valueOf("2MB"));
+        // Ratis waits eight times as long for the answer to a chunk, and during that time ignores a follower that died
+        // meanwhile.
+        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(settings, millis(1_500));
+    }
+
+    /** Fails on any property that would let Ratis acknowledge entries before they are on disk. */
+    private static void requireDurability(RaftProperties settings) {
+        if (RaftServerConfigKeys.Log.useMemory(settings)
+                || RaftServerConfigKeys.Log.unsafeFlushEnabled(settings)
+                || RaftServerConfigKeys.Log.asyncFlushEnabled(settings)) {
+            throw new IllegalStateException("the log must be forced to disk before an entry is acknowledged");
+        }
+    }
+
+    /**
+     * Ratis' parameters. They add the {@link PeerService} to Ratis' own gRPC server, which accepts only Raft requests
+     * that are addressed to this peer.
+     */
+    public static Parameters parameters(
+            PeerService service, PeerTls tls, ConsensusRequestInterceptor consensusRequestInterceptor) {
+        var parameters = new Parameters();
+        tls.on(parameters);
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (builder, types) -> types.contains(GrpcServices.Type.SERVER)
+                        ? builder.addService(service.definition())
+                                .intercept(consensusRequestInterceptor)
+                                .callExecutor(PER_CALL)
+                        : builder);
+        return parameters;
+    }
+
+    private static TimeDuration millis(long value) {
+        return TimeDuration.valueOf(value, TimeUnit.MILLISECONDS);
+    }
+
+    private static SizeInBytes bytes(long value) {
+        return SizeInBytes.valueOf(value);
+    }
+}

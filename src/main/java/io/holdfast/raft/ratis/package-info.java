@@ -1,0 +1,7 @@
+/**
+ * The server of Apache Ratis: its {@link RatisSettings}, and the workarounds that docs/ratis.md explains.
+ */
+@NullMarked
+package io.holdfast.raft.ratis;
+
+import org.jspecify.annotations.NullMarked;

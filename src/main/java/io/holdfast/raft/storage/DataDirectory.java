@@ -1,0 +1,261 @@
+package io.holdfast.raft.storage;
+
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.store.DataAccess;
+import io.holdfast.store.DurableIndex;
+import io.holdfast.store.FormerMembership;
+import io.holdfast.store.Identity;
+import io.holdfast.store.InitialSnapshot;
+import io.holdfast.store.LogRepair;
+import io.holdfast.store.OutdatedFiles;
+import io.holdfast.store.RecoveryAdvice;
+import io.holdfast.store.SnapshotCleanup;
+import io.holdfast.store.SnapshotCopy;
+import io.holdfast.store.SnapshotHeader;
+import io.holdfast.store.UnsafeStorageException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The data directory of a node: its identity, the Raft logs and snapshots, and one durable index for each group. */
+public final class DataDirectory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
+    private static final String DURABLE = "durable-";
+
+    private final Path root;
+
+    public DataDirectory(Path root) {
+        this.root = root;
+    }
+
+    /** The identity on disk; null if there is none, or none that can be read. */
+    public @Nullable Identity knownIdentity() {
+        try {
+            return Identity.load(root);
+        } catch (UnsafeStorageException e) {
+            LOG.debug("the cause is reported when the identity is needed", e);
+            return null;
+        }
+    }
+
+    /**
+     * The identity on disk, or a new one, which is on disk when this returns.
+     *
+     * @param mark what the node restores; null if it restores nothing. Unless it is the same as before, the node, which
+     *     belongs to no cluster yet, gets a new identity
+     */
+    public Identity identity(String node, @Nullable RestoreMark mark) {
+        try {
+            Files.createDirectories(root);
+            outdated().complete();
+            Files.createDirectories(raft());
+            DataAccess.check(root);
+            var known = Identity.load(root);
+            if (known == null || (known.clusterId().isEmpty() && !RestoreMark.isSame(known.birth(), mark))) {
+                known = mark == null ? Identity.generate(node) : mark.addTo(Identity.generate(node));
+                known.store(root);
+            }
+            if (!known.node().equals(node)) {
+                throw new ConfigurationRefusedException(root + " belongs to node " + known.node() + ", and this is "
+                        + node + "; set holdfast.node.data-dir to a directory of this node's own");
+            }
+            return known;
+        } catch (AccessDeniedException e) {
+            throw new UncheckedIOException(e);
+        } catch (IOException | UncheckedIOException e) {
+            throw new StorageRefusedException(
+                    root + " cannot be used: " + e.getMessage()
+                            + "; set holdfast.node.data-dir to a directory that can be written",
+                    e);
+        } catch (UnsafeStorageException e) {
+            throw new StorageRefusedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** What this node had on its disk when it found out that the disk was outdated. */
+    public OutdatedFiles outdated() {
+        return new OutdatedFiles(root);
+    }
+
+    /** The directory in which an archive is unpacked. */
+    public Path restoreDirectory() {
+        return root.resolve("restore-unpacked");
+    }
+
+    /** The directory for what a backup reads. */
+    public Path backupDirectory() {
+        return root.resolve("snapshot-copies");
+    }
+
+    /** Deletes what an interrupted restore has left of the groups, which nobody has opened yet. */
+    public void deleteRestored() throws IOException {
+        SnapshotCopy.deleteAll(restoreDirectory());
+        SnapshotCopy.deleteAll(raft());
+        Files.createDirectories(raft());
+        try (var files = Files.newDirectoryStream(root, DURABLE + "*")) {
+            for (var file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /**
+     * Creates a group that begins with a snapshot.
+     *
+     * @param copy the files of the snapshot, which are moved
+     */
+    public void found(String name, RaftGroupId group, Path copy, SnapshotHeader position, Collection<RaftPeer> peers)
+            throws IOException {
+        var configuration = LogEntryProto.newBuilder()
+                .setTerm(position.term())
+                .setIndex(position.index())
+                .setConfigurationEntry(
+                        RaftConfigurationProto.newBuilder().addAllPeers(ProtoUtils.toRaftPeerProtos(peers)))
+                .build();
+        InitialSnapshot.install(copy, directory(group), position, configuration.toByteArray());
+        try (var durableIndex = DurableIndex.open(root.resolve(DURABLE + name))) {
+            durableIndex.raise(position.index());
+            durableIndex.store();
+        }
+    }
+
+    public void store(Identity identity) {
+        identity.store(root);
+    }
+
+    public Path raft() {
+        return root.resolve("raft");
+    }
+
+    /** The group's durable index; its file exists if and only if the group's log does. */
+    public DurableIndex durableIndex(String name, RaftGroupId group) {
+        var file = root.resolve(DURABLE + name);
+        if (hasLog(group) && !Files.exists(file)) {
+            throw new StorageRefusedException(
+                    file + " is missing, so it is unknown what this node has acknowledged; "
+                            + RecoveryAdvice.about(root),
+                    null);
+        }
+        try {
+            return DurableIndex.open(file);
+        } catch (UnsafeStorageException | UncheckedIOException e) {
+            throw new StorageRefusedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private Path absenceFile(String name) {
+        return root.resolve("absent-" + name);
+    }
+
+    /**
+     * What this peer has to remember of its earlier membership in the group; null if it is a member now, or never was.
+     */
+    public @Nullable FormerMembership formerMembership(String name) {
+        try {
+            return FormerMembership.load(absenceFile(name));
+        } catch (UnsafeStorageException | UncheckedIOException e) {
+            throw new StorageRefusedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Deletes the data of a group that this node is no longer a member of, except for its term and vote. If it is
+     * interrupted, it is repeated when the node starts.
+     *
+     * @param term the term of the leader that confirmed the removal
+     * @param index the index of the configuration without this peer
+     */
+    public void deleteReplica(String name, RaftGroupId group, DurableIndex durableIndex, long term, long index) {
+        var known = formerMembership(name);
+        var formerMembership = known == null
+                ? FormerMembership.of(directory(group), term, index)
+                : known.until(term, index).withVoteOf(directory(group));
+        deleteReplica(name, group, durableIndex, formerMembership);
+    }
+
+    private void deleteReplica(
+            String name, RaftGroupId group, DurableIndex durableIndex, FormerMembership formerMembership) {
+        formerMembership.store(absenceFile(name));
+        FormerMembership.deleteGroup(directory(group));
+        durableIndex.lower(DurableIndex.NONE);
+    }
+
+    /**
+     * Prepares the directory of a group that this node left, so that the engine can open it again; a leader has
+     * confirmed that this peer is no member. Data left by an interrupted deletion is removed first.
+     *
+     * @return the log index that this node has to reach before it may vote
+     */
+    public long comeBack(String name, RaftGroupId group, DurableIndex durableIndex, long term, long index) {
+        var known = formerMembership(name);
+        if (known == null) {
+            throw new IllegalStateException("the group " + name + " was never left");
+        }
+        var formerMembership = known.until(term, index).withVoteOf(directory(group));
+        deleteReplica(name, group, durableIndex, formerMembership);
+        var returning = formerMembership.returning();
+        returning.store(absenceFile(name));
+        returning.begin(directory(group));
+        return returning.index();
+    }
+
+    /**
+     * Cleans up the directory of a group that this node left. A node that rejoined but has not reached the required
+     * index has never had a vote, and starts again from nothing, because its log may list it as a member from long ago.
+     */
+    private void settleAbsence(String name, RaftGroupId group, DurableIndex durableIndex) {
+        var formerMembership = formerMembership(name);
+        if (formerMembership == null) {
+            return;
+        }
+        if (formerMembership.isReturning() && durableIndex.value() >= formerMembership.index()) {
+            FormerMembership.end(absenceFile(name));
+        } else {
+            deleteReplica(name, group, durableIndex, formerMembership.withVoteOf(directory(group)));
+        }
+    }
+
+    private boolean hasLog(RaftGroupId group) {
+        return Files.isDirectory(directory(group).resolve("current"));
+    }
+
+    private Path directory(RaftGroupId group) {
+        return raft().resolve(group.getUuid().toString());
+    }
+
+    /**
+     * Examines the group's log, which is then intact as far as can be told without Ratis; damage after the last
+     * acknowledged entry is cut off. Returns null if there is no log.
+     */
+    public LogRepair.@Nullable Diagnosis examine(String name, RaftGroupId group, DurableIndex durableIndex) {
+        settleAbsence(name, group, durableIndex);
+        if (!hasLog(group) && durableIndex.value() <= 0) {
+            return null;
+        }
+        try {
+            SnapshotCleanup.undoReplacement(directory(group));
+            var diagnosis = LogRepair.examine(directory(group), durableIndex.value(), root);
+            LOG.debug("log of group {}: {}", group, diagnosis);
+            SnapshotCleanup.remove(directory(group));
+            return diagnosis;
+        } catch (IOException e) {
+            throw new StorageRefusedException(
+                    directory(group) + " cannot be cleaned up: " + e + "; make it a directory this user can write", e);
+        } catch (UnsafeStorageException | UncheckedIOException e) {
+            throw new StorageRefusedException(String.valueOf(e.getMessage()), e);
+        }
+    }
+}

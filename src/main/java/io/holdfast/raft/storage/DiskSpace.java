@@ -1,0 +1,85 @@
+package io.holdfast.raft.storage;
+
+import io.holdfast.raft.config.ConsensusProperties;
+import java.util.function.LongSupplier;
+
+/**
+ * How much space is left on the volume of the data directory. The reserve is used up in steps, because a node has to
+ * write in order to free anything: removals are log entries, and shortening a log takes a snapshot.
+ */
+public final class DiskSpace {
+
+    /** What there is room for. The order is part of the wire format between nodes. */
+    public enum Room {
+        AMPLE,
+        /** No room for messages and cache entries. */
+        LOW,
+        /** No room for anything that adds data. */
+        SCARCE,
+        /** No room for the log: the node shuts down while enough is left to do so in good order. */
+        NONE
+    }
+
+    /** The default reserve, if the volume is several times as large. */
+    private static final long USUAL_RESERVE = 512L << 20;
+
+    private static final int OF_VOLUME = 6;
+
+    private static final int SCARCE_PART = 2;
+    private static final int NONE_PART = 8;
+
+    private final long reserve;
+    private final LongSupplier usable;
+    private volatile Room room = Room.AMPLE;
+    private volatile long left = Long.MAX_VALUE;
+
+    /**
+     * @param reserve the number of bytes to keep free
+     * @param usable the number of bytes that are free now
+     */
+    public DiskSpace(long reserve, LongSupplier usable) {
+        this.reserve = reserve;
+        this.usable = usable;
+    }
+
+    /** @param volumeBytes the size of the volume; 0 if unknown */
+    public static DiskSpace of(ConsensusProperties tuning, long volumeBytes, LongSupplier usable) {
+        var configured = tuning.diskReserve();
+        long usual = volumeBytes <= 0 ? 0 : Math.min(USUAL_RESERVE, volumeBytes / OF_VOLUME);
+        return new DiskSpace(configured == null ? usual : configured.toBytes(), usable);
+    }
+
+    /** Measures the free space. */
+    public Room measure() {
+        left = usable.getAsLong();
+        var now = room(left);
+        // Hysteresis: a little more space has to be free before the level improves, or it would change with each file.
+        if (now.compareTo(room) >= 0 || room(left - reserve / NONE_PART).compareTo(room) < 0) {
+            room = now;
+        }
+        return room;
+    }
+
+    private Room room(long bytes) {
+        if (bytes < reserve / NONE_PART) {
+            return Room.NONE;
+        }
+        if (bytes < reserve / SCARCE_PART) {
+            return Room.SCARCE;
+        }
+        return bytes < reserve ? Room.LOW : Room.AMPLE;
+    }
+
+    /** What there was room for at the last measurement. */
+    public Room room() {
+        return room;
+    }
+
+    public long leftBytes() {
+        return left;
+    }
+
+    public long reserveBytes() {
+        return reserve;
+    }
+}

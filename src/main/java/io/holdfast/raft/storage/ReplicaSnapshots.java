@@ -1,0 +1,133 @@
+package io.holdfast.raft.storage;
+
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.RowSink;
+import io.holdfast.core.Stamp;
+import io.holdfast.replica.Replica;
+import io.holdfast.store.SnapshotFile;
+import io.holdfast.store.SnapshotHeader;
+import io.holdfast.store.StoreFile;
+import io.holdfast.wire.Codec;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.MD5FileUtil;
+
+/** Writes a replica's state to snapshot files and reads it back, in the directory where Ratis looks for them. */
+public final class ReplicaSnapshots {
+
+    private static final int FORMAT = 1;
+
+    private final Codec codec;
+    private final SnapshotStorage storage;
+
+    public ReplicaSnapshots(Codec codec, SnapshotStorage storage) {
+        this.codec = codec;
+        this.storage = storage;
+    }
+
+    /** The heap state of a replica at one point of the log, in immutable rows. */
+    public record Capture(SnapshotHeader header, List<Section> sections) {
+
+        record Section(int number, int version, List<Record> rows) {}
+    }
+
+    /** Writes a snapshot of a replica that has all of its state on the heap; returns the hash of the state. */
+    public String write(Replica replica, TermIndex at) throws IOException {
+        var file = fileOf(at);
+        var digest = SnapshotFile.write(
+                file,
+                header(replica, at),
+                sections -> replica.save((number, version) -> rows(sections, number, version)));
+        publish(file, at);
+        return digest;
+    }
+
+    /** Captures the heap state of a replica. It is not encoded yet, because applying entries is blocked meanwhile. */
+    public Capture capture(Replica replica, TermIndex at) {
+        var sections = new ArrayList<Capture.Section>();
+        replica.save((number, version) -> {
+            var rows = new ArrayList<Record>();
+            sections.add(new Capture.Section(number, version, rows));
+            return rows::add;
+        });
+        return new Capture(header(replica, at), sections);
+    }
+
+    private RowSink rows(SnapshotFile.SectionWriter sections, int number, int version) {
+        return codec.rowSink(sections.section(number, version), sections::needs);
+    }
+
+    private void write(Capture capture, SnapshotFile.SectionWriter sections) {
+        for (var section : capture.sections()) {
+            section.rows().forEach(rows(sections, section.number(), section.version())::put);
+        }
+    }
+
+    /**
+     * Writes the main file of a snapshot whose store files are on disk already; the snapshot is valid as soon as this
+     * file exists. Returns the hash of the state.
+     */
+    public String write(Capture capture, TermIndex at, List<StoreFile> stores) throws IOException {
+        var file = fileOf(at);
+        var digest = SnapshotFile.write(file, capture.header(), stores, sections -> write(capture, sections));
+        publish(file, at);
+        return digest;
+    }
+
+    public Path fileOf(TermIndex at) {
+        return storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
+    }
+
+    /**
+     * The header starts at the lowest feature level, which rises with the rows that are written: a node of the first
+     * version can read a snapshot without new kinds of names.
+     */
+    private static SnapshotHeader header(Replica replica, TermIndex at) {
+        var last = replica.last();
+        return new SnapshotHeader(
+                FORMAT, at.getIndex(), at.getTerm(), last.sequence(), FeatureBound.FIRST, last.millis());
+    }
+
+    private void publish(Path file, TermIndex at) {
+        var md5 = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+        storage.updateLatestSnapshot(info(file, md5, at));
+    }
+
+    private static SingleFileSnapshotInfo info(Path file, MD5Hash md5, TermIndex at) {
+        return new SingleFileSnapshotInfo(new FileInfo(file, md5), at.getTerm(), at.getIndex());
+    }
+
+    /**
+     * Syncs the newest snapshot and its directory to disk. Ratis does not do so for one received from another node, and
+     * then purges the log that it replaces.
+     */
+    public void force() {
+        var latest = storage.getLatestSnapshot();
+        if (latest != null) {
+            SnapshotFile.force(latest.getFile().getPath());
+        }
+    }
+
+    /** Reads a snapshot into a new replica. */
+    public TermIndex read(Path file, Replica replica) throws IOException {
+        var contents = SnapshotFile.read(file);
+        var header = contents.header();
+        if (header.featureLevel() > FeatureBound.CURRENT) {
+            throw new IOException(file + " has feature level " + header.featureLevel() + ", this version knows "
+                    + FeatureBound.CURRENT + "; run the version that wrote it, or a later one");
+        }
+        replica.restore(new Stamp(header.sequence(), header.millis()));
+        for (var section : contents.sections()) {
+            replica.load(
+                    section.number(), section.version(), codec.rowSource(new ByteArrayInputStream(section.bytes())));
+        }
+        return TermIndex.valueOf(header.term(), header.index());
+    }
+}

@@ -1,0 +1,64 @@
+package io.holdfast.raft.storage;
+
+import io.holdfast.core.Primitive;
+import io.holdfast.store.StoreDirectory;
+import io.holdfast.store.StoreMemory;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the on-disk stores of all groups of this node share: memory, and the record of the first disk failure. */
+public final class SharedStorage {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedStorage.class);
+
+    private static final Duration STALL_MEMORY = Duration.ofMinutes(5);
+
+    private final Path dataDir;
+    private final SnapshotTrigger.Tolerance tolerance;
+    private final StoreMemory memory = new StoreMemory();
+    private final AtomicReference<@Nullable UncheckedIOException> failure = new AtomicReference<>();
+
+    private volatile long stalledNanos;
+    private volatile boolean hasStalled;
+
+    public SharedStorage(Path dataDir, SnapshotTrigger.Tolerance tolerance) {
+        this.dataDir = dataDir;
+        this.tolerance = tolerance;
+    }
+
+    /** Creates the storage of a group with these primitives. */
+    public GroupStorage of(List<? extends Primitive<?, ?>> primitives) {
+        return GroupStorage.keepsLittle(primitives)
+                ? GroupStorage.onHeap()
+                : GroupStorage.onDisk(group -> new StoreDirectory(group, dataDir, memory, this::failed), tolerance);
+    }
+
+    /** Notes that the disk has taken no entries for a while. */
+    public void stalled() {
+        stalledNanos = System.nanoTime();
+        hasStalled = true;
+    }
+
+    /** Whether that was lately, so that this node had better not lead. */
+    public boolean hasStalled() {
+        return hasStalled && System.nanoTime() - stalledNanos < STALL_MEMORY.toNanos();
+    }
+
+    /** Reports that the disk cannot be written; the first failure is logged and kept. */
+    public void failed(UncheckedIOException e) {
+        if (failure.compareAndSet(null, e)) {
+            LOG.error("{}", e.getMessage(), e);
+        }
+    }
+
+    /** The first disk failure of a store or a log, after which the node must end; null as long as there was none. */
+    public @Nullable UncheckedIOException failure() {
+        return failure.get();
+    }
+}

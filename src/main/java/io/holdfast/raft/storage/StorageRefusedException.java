@@ -1,0 +1,24 @@
+package io.holdfast.raft.storage;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ExitCodeGenerator;
+
+/**
+ * The data directory is unusable or damaged in a way that the operator has to decide about; the message names the file
+ * and the remedy.
+ */
+public final class StorageRefusedException extends RuntimeException implements ExitCodeGenerator {
+
+    public static final int EXIT_CODE = 74;
+
+    private static final long serialVersionUID = 1L;
+
+    public StorageRefusedException(String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
+
+    @Override
+    public int getExitCode() {
+        return EXIT_CODE;
+    }
+}

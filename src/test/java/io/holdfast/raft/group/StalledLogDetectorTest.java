@@ -1,0 +1,57 @@
+package io.holdfast.raft.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.raft.storage.SharedStorage;
+import io.holdfast.raft.storage.SnapshotTrigger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StalledLogDetectorTest {
+
+    private final StalledLogDetector detector = new StalledLogDetector(
+            new SharedStorage(Path.of("unused"), new SnapshotTrigger.Tolerance(Duration.ZERO, 0, 0)),
+            _ -> Optional.empty());
+
+    @Test
+    void aDiskThatHangsIsStalledAfterTwoSeconds() {
+        for (int look = 0; look < StalledLogDetector.STALLS_MAX; look++) {
+            assertThat(detector.isStalled(5, true)).isFalse();
+        }
+        assertThat(detector.isStalled(5, true)).isTrue();
+    }
+
+    @Test
+    void soIsOneThatTakesHalfASecondForEachWriteAfterFour() {
+        int look = 0;
+        for (; look < 2 * StalledLogDetector.STALLS_MAX - 1; look++) {
+            assertThat(detector.isStalled(look / 2, true)).isFalse();
+        }
+        assertThat(detector.isStalled(look / 2, true)).isTrue();
+    }
+
+    @Test
+    void aBusyDiskThatGoesOnIsNotStalled() {
+        for (int look = 0; look < 100; look++) {
+            assertThat(detector.isStalled(look, true)).isFalse();
+        }
+    }
+
+    @Test
+    void rareStallsAreForgotten() {
+        for (int look = 0; look < 1_000; look++) {
+            assertThat(detector.isStalled(look / StalledLogDetector.LOOKS, look % StalledLogDetector.LOOKS < 4))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void anIdleLogIsNotStalled() {
+        for (int look = 0; look < 100; look++) {
+            assertThat(detector.isStalled(5, false)).isFalse();
+        }
+        assertThat(detector.isStalled(5, true)).isFalse();
+    }
+}

@@ -1,0 +1,39 @@
+package io.holdfast.raft.log;
+
+import static io.holdfast.lock.LockPrimitive.LOCKS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.Replica;
+import io.holdfast.session.SessionCommand.OpenSession;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AppliedStateTest {
+
+    private final AppliedState state = new AppliedState(List.of(LOCKS));
+
+    /**
+     * The old state is freed before a snapshot is loaded, as both may not fit into memory, and reads must not take the
+     * gap for the state.
+     */
+    @Test
+    void aReleasedStateTakesNoMemoryAndCannotBeRead() {
+        var opening = new OpenSession(new SessionId(1, 1), "worker", 30_000, Collections.emptyMap());
+        state.apply(1, new LogEntry(5, List.of(new Request(null, 0, null, opening))));
+        assertThat(state.heapBytes()).isPositive();
+
+        state.release();
+
+        assertThat(state.heapBytes()).isZero();
+        assertThatThrownBy(() -> state.read(Replica::last)).isInstanceOf(NoLeaderException.class);
+        assertThat((Object) state.glance(Replica::last)).isNull();
+        state.replace(state.newReplica(null), 7);
+        assertThat((Object) state.read(Replica::last)).isNotNull();
+    }
+}

@@ -1,0 +1,220 @@
+package io.holdfast.raft.log;
+
+import static io.holdfast.lock.LockPrimitive.LOCKS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.Command;
+import io.holdfast.core.IdempotencyKey;
+import io.holdfast.core.Owner;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.lock.LockCommand.Acquire;
+import io.holdfast.lock.LockMode;
+import io.holdfast.lock.LockName;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.RequestOutcome;
+import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.session.SessionResult;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Single rounds, without the thread and with a manual clock. */
+class LeaderTasksTest {
+
+    private static final SessionId ALICE = new SessionId(1, 1);
+    private static final LockName PRINTER = new LockName("printer");
+    private static final int TTL = 2_000;
+
+    private final AppliedState state = new AppliedState(List.of(LOCKS));
+    private final HeldLog log = new HeldLog();
+    private long nanos;
+    private long index;
+    private Runnable whileConfirming = () -> {};
+    private final LeaderTasks leaderTasks =
+            new LeaderTasks(state, new LeaderClock(() -> nanos), new LeaderTasks.Lead() {
+                @Override
+                public void confirm() {
+                    whileConfirming.run();
+                }
+
+                @Override
+                public ClusterException refusalReason() {
+                    return new NoLeaderException("deposed");
+                }
+            });
+
+    @BeforeEach
+    void lead() {
+        leaderTasks.attach(log);
+        leaderTasks.begin();
+        apply(keyed("open", new OpenSession(ALICE, "alice", TTL, Map.of())));
+    }
+
+    @AfterEach
+    void close() {
+        leaderTasks.close();
+    }
+
+    @Test
+    void aRepetitionIsNoSignOfLifeForAnExpiringSession() {
+        apply(keyed("take", acquire()));
+        fallSilent();
+
+        apply(keyed("take", acquire()));
+
+        assertThat(leaderTasks.keepAlive(ALICE)).isEmpty();
+        assertThat(applyExpiry()).isEqualTo(new SessionResult.Expired(ALICE));
+    }
+
+    @Test
+    void aKeyThatWasUsedForAnotherRequestIsNoSignOfLife() {
+        apply(keyed("take", acquire()));
+        fallSilent();
+
+        apply(new Request(new IdempotencyKey("", "take"), 77, null, acquire()));
+
+        assertThat(leaderTasks.keepAlive(ALICE)).isEmpty();
+        assertThat(applyExpiry()).isEqualTo(new SessionResult.Expired(ALICE));
+    }
+
+    @Test
+    void aNewRequestSparesAnExpiringSession() {
+        fallSilent();
+
+        apply(keyed("take", acquire()));
+
+        assertThat(leaderTasks.keepAlive(ALICE)).hasValue(TTL);
+        assertThat(applyExpiry()).isEqualTo(new SessionResult.Spared(ALICE));
+        assertThat(leaderTasks.keepAlive(ALICE)).hasValue(TTL);
+    }
+
+    /** The state has the entry already when the leader decides, but the timers learn of it only afterwards. */
+    @Test
+    void aRequestThatIsBeingAppliedSparesTheSession() {
+        var entry = new LogEntry(0, List.of(keyed("take", acquire())));
+        var entryOutcome = state.apply(++index, entry);
+        fallSilent();
+
+        leaderTasks.applied(entry, entryOutcome);
+
+        assertThat(leaderTasks.keepAlive(ALICE)).hasValue(TTL);
+        assertThat(applyExpiry()).isEqualTo(new SessionResult.Spared(ALICE));
+    }
+
+    @Test
+    void aKeepaliveThatMeetsTheLossOfLeadershipIsNotToldThatTheSessionIsGone() {
+        whileConfirming = leaderTasks::end;
+
+        assertThatThrownBy(() -> leaderTasks.keepAlive(ALICE)).isInstanceOf(NoLeaderException.class);
+    }
+
+    @Test
+    void aKeepaliveBeforeTheTimersRunAgainIsNotToldThatTheSessionIsGone() {
+        leaderTasks.end();
+
+        assertThatThrownBy(() -> leaderTasks.keepAlive(ALICE)).isInstanceOf(NoLeaderException.class);
+
+        leaderTasks.begin();
+        assertThat(leaderTasks.keepAlive(ALICE)).hasValue(TTL);
+    }
+
+    @Test
+    void oneTimeEntryIsInFlightAtATime() {
+        apply(keyed("lease", new Acquire(PRINTER, new Owner(ALICE, ""), LockMode.X, 0, 500)));
+        pass(1_000);
+        leaderTasks.tick();
+        leaderTasks.tick();
+        assertThat(log.ticks).hasSize(1);
+
+        log.ticks.remove().complete(null);
+        leaderTasks.tick();
+
+        assertThat(log.ticks).hasSize(1);
+    }
+
+    /** Its keep-alives were not accepted meanwhile. */
+    @Test
+    void noSessionExpiresDuringALeadershipTransferNorRightAfterItFailed() {
+        pass(TTL / 2);
+        long transferStartMillis = leaderTasks.beginTransfer();
+        pass(2 * TTL);
+        leaderTasks.tick();
+        assertThat(log.expiries).isEmpty();
+
+        leaderTasks.endTransfer(transferStartMillis);
+        leaderTasks.tick();
+        assertThat(log.expiries).isEmpty();
+        assertThat(leaderTasks.remainingMillis(ALICE)).hasValue(TTL / 2);
+
+        pass(TTL / 2);
+        leaderTasks.tick();
+        assertThat(log.expiries).hasSize(1);
+    }
+
+    private void fallSilent() {
+        pass(TTL);
+        leaderTasks.tick();
+        assertThat(log.expiries).hasSize(1);
+    }
+
+    private void pass(long millis) {
+        for (long passed = 0; passed < millis; passed += LeaderClock.LOOK_MILLIS) {
+            nanos += LeaderClock.LOOK_MILLIS * 1_000_000;
+            var unused = leaderTasks.clockMillis();
+        }
+    }
+
+    private Object applyExpiry() {
+        var proposed = log.expiries.remove();
+        var outcome = apply(proposed.request());
+        proposed.outcome().complete(outcome);
+        return outcome.result();
+    }
+
+    private RequestOutcome apply(Request request) {
+        var entry = new LogEntry(0, List.of(request));
+        var entryOutcome = state.apply(++index, entry);
+        leaderTasks.applied(entry, entryOutcome);
+        return entryOutcome.outcomes().getFirst();
+    }
+
+    private static Acquire acquire() {
+        return new Acquire(PRINTER, new Owner(ALICE, ""), LockMode.X, 0, 0);
+    }
+
+    private static Request keyed(String key, Command command) {
+        return new Request(new IdempotencyKey("", key), 1, null, command);
+    }
+
+    /** Accepts everything and appends nothing. */
+    private static final class HeldLog implements LeaderTasks.Log {
+
+        private record Proposed(Request request, CompletableFuture<RequestOutcome> outcome) {}
+
+        private final Queue<CompletableFuture<?>> ticks = new ArrayDeque<>();
+        private final Queue<Proposed> expiries = new ArrayDeque<>();
+
+        @Override
+        public CompletableFuture<?> appendTimeEntry() {
+            var tick = new CompletableFuture<Void>();
+            ticks.add(tick);
+            return tick;
+        }
+
+        @Override
+        public CompletableFuture<RequestOutcome> submit(Request request) {
+            var proposed = new Proposed(request, new CompletableFuture<>());
+            expiries.add(proposed);
+            return proposed.outcome();
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package io.holdfast.raft.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.IdempotencyKey;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.session.SessionCommand.EndSession;
+import io.holdfast.wire.Codec;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(value = 30, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ProposalQueueTest {
+
+    private static final int SMALL = 100;
+
+    private final ProposalQueue proposalQueue = new ProposalQueue();
+
+    @Test
+    void itLimitsTheBytes() {
+        int large = 1 << 20;
+        offer((int) (ProposalQueue.BYTES_MAX / large), large);
+        offer(1, (int) (ProposalQueue.BYTES_MAX % large));
+
+        assertThat(proposalQueue.offer(proposal(1, 0))).isFalse();
+    }
+
+    @Test
+    void onlyARequestThatStillWaitsCanBeRemoved() {
+        var taken = proposal(SMALL, System.nanoTime());
+        proposalQueue.offer(taken);
+        proposalQueue.start();
+        var waiting = proposal(SMALL, System.nanoTime());
+        proposalQueue.offer(waiting);
+
+        assertThat(proposalQueue.remove(taken)).isFalse();
+        assertThat(proposalQueue.remove(waiting)).isTrue();
+        assertThat(proposalQueue.size()).isZero();
+    }
+
+    @Test
+    void theLargestRequestFitsWhateverTheHeap() {
+        assertThat(ProposalQueue.bytesMax(64 << 20)).isEqualTo(Codec.ENTRY_BYTES_MAX);
+        assertThat(ProposalQueue.bytesMax(512 << 20)).isEqualTo(16 << 20);
+        assertThat(ProposalQueue.bytesMax(8L << 30)).isEqualTo(32 << 20);
+    }
+
+    @Test
+    void theFirstRequestGoesAtOnceAndTheRestShareTheNextEntry() {
+        offer(1, SMALL);
+        assertThat(proposalQueue.start()).hasSize(1);
+
+        offer(10, SMALL);
+        var next = CompletableFuture.supplyAsync(this::start, Thread::startVirtualThread);
+        assertThat(next).isNotDone();
+        offer(10, SMALL);
+        proposalQueue.ended();
+
+        assertThat(next.join()).hasSize(20);
+        assertThat(proposalQueue.size()).isZero();
+    }
+
+    @Test
+    void anEntryGoesAlthoughTheClientsOfTheLastOneDoNotComeBack() throws InterruptedException {
+        offer(10, SMALL);
+        proposalQueue.start();
+        TimeUnit.NANOSECONDS.sleep(BatchLinger.NANOS_MAX);
+        offer(1, SMALL);
+
+        long ended = System.nanoTime();
+        proposalQueue.ended();
+
+        assertThat(proposalQueue.start()).hasSize(1);
+        assertThat(System.nanoTime() - ended).isGreaterThanOrEqualTo(BatchLinger.NANOS_MAX);
+    }
+
+    @Test
+    void aLargeQueueDoesNotWaitForTheEntryInFlight() {
+        offer(1, SMALL);
+        proposalQueue.start();
+
+        offer(ProposalQueue.WORTH_REQUESTS, SMALL);
+        assertThat(proposalQueue.start()).hasSize(ProposalQueue.WORTH_REQUESTS);
+        offer(1, ProposalQueue.WORTH_BYTES);
+        assertThat(proposalQueue.start()).hasSize(1);
+    }
+
+    @Test
+    void theNumberOfEntriesInFlightIsLimited() {
+        for (int i = 0; i < ProposalQueue.IN_FLIGHT_MAX; i++) {
+            assertThat(proposalQueue.startEmpty()).isTrue();
+        }
+        assertThat(proposalQueue.startEmpty()).isFalse();
+        proposalQueue.ended();
+        assertThat(proposalQueue.startEmpty()).isTrue();
+    }
+
+    @Test
+    void anEntryIsLimitedInRequestsAndBytesButHoldsAtLeastOne() {
+        offer(ProposalQueue.ENTRY_REQUESTS_MAX + 1, SMALL);
+        assertThat(proposalQueue.start()).hasSize(ProposalQueue.ENTRY_REQUESTS_MAX);
+        proposalQueue.ended();
+        assertThat(proposalQueue.start()).hasSize(1);
+        proposalQueue.ended();
+
+        offer(3, ProposalQueue.ENTRY_BYTES_MAX / 2);
+        assertThat(proposalQueue.start()).hasSize(2);
+        assertThat(proposalQueue.start()).hasSize(1);
+        proposalQueue.ended();
+
+        offer(2, ProposalQueue.ENTRY_BYTES_MAX + 1);
+        assertThat(proposalQueue.start()).hasSize(1);
+    }
+
+    @Test
+    void aFullQueueRefuses() {
+        offer(ProposalQueue.REQUESTS_MAX, SMALL);
+        assertThat(proposalQueue.offer(proposal(SMALL, 0))).isFalse();
+    }
+
+    /** A lease that cannot be renewed would cause even more load. */
+    @Test
+    void nodesHaveRoomForTheirOwnRequestsWhenClientsFillTheQueue() {
+        offer(ProposalQueue.REQUESTS_MAX, SMALL);
+        long late = ProposalQueue.WAIT_NANOS_MAX + 1;
+
+        assertThat(proposalQueue.offer(proposal(null, ProposalQueue.OWN_BYTES_MAX + 1, 0)))
+                .isFalse();
+        for (int i = 0; i < ProposalQueue.OWN_MAX; i++) {
+            assertThat(proposalQueue.offer(proposal(null, ProposalQueue.OWN_BYTES_MAX, late)))
+                    .isTrue();
+        }
+        assertThat(proposalQueue.offer(proposal(null, 1, 0))).isFalse();
+    }
+
+    @Test
+    void aRequestThatWouldWaitForLongIsRefusedAtOnce() {
+        proposalQueue.offer(proposal(SMALL, 0));
+
+        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX)))
+                .isTrue();
+        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
+                .isFalse();
+        proposalQueue.start();
+        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
+                .as("its entry has not ended")
+                .isFalse();
+        proposalQueue.ended();
+        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
+                .isTrue();
+    }
+
+    @Test
+    void anEntryWithoutRequestsDoesNotCountAsWaiting() {
+        proposalQueue.startEmpty();
+
+        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
+                .isTrue();
+    }
+
+    @Test
+    void oldRequestsAreRemoved() {
+        proposalQueue.offer(proposal(SMALL, 10));
+        proposalQueue.offer(proposal(SMALL, 20));
+
+        assertThat(proposalQueue.takeOlderThan(20)).hasSize(1);
+        assertThat(proposalQueue.size()).isOne();
+    }
+
+    /** Requests that still wait are withdrawn by the owner. */
+    @Test
+    void aClosedQueueStartsNothing() {
+        proposalQueue.offer(proposal(SMALL, 10));
+
+        proposalQueue.close();
+
+        assertThat(proposalQueue.start()).isNull();
+        assertThat(proposalQueue.size()).isOne();
+    }
+
+    private List<ProposalBatch.Proposal> start() {
+        return Objects.requireNonNull(proposalQueue.start());
+    }
+
+    private void offer(int count, int bytes) {
+        for (int i = 0; i < count; i++) {
+            assertThat(proposalQueue.offer(proposal(bytes, 0))).isTrue();
+        }
+    }
+
+    private static ProposalBatch.Proposal proposal(int bytes, long nanos) {
+        return proposal(new IdempotencyKey("", "k"), bytes, nanos);
+    }
+
+    private static ProposalBatch.Proposal proposal(IdempotencyKey key, int bytes, long nanos) {
+        var request = new Request(key, 0, null, new EndSession(new SessionId(1, 1)));
+        return new ProposalBatch.Proposal(request, new byte[bytes], new CompletableFuture<>(), nanos, null);
+    }
+}

@@ -1,0 +1,99 @@
+package io.holdfast.raft.storage;
+
+import static io.holdfast.queue.shard.QueuePrimitive.QUEUES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.replica.Replica;
+import io.holdfast.wire.Codec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.StorageImplUtils;
+import org.apache.ratis.util.SizeInBytes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackgroundSnapshotsTest {
+
+    private static final SnapshotTrigger.Tolerance TOLERANCE =
+            new SnapshotTrigger.Tolerance(Duration.ofSeconds(10), 1 << 20, 100);
+
+    @TempDir
+    private Path data;
+
+    /** Otherwise it would go on counting from the earlier snapshot, by positions in a log that no longer exists. */
+    @Test
+    void aRunningSnapshotEndsBeforeAnotherStateIsLoaded() throws IOException {
+        var group = Files.createDirectory(data.resolve("group"));
+        var disk = open(group);
+        var storage = new SnapshotStorage(true);
+        storage.init(disk);
+        var stores = new SharedStorage(data, TOLERANCE).of(List.of(QUEUES));
+        stores.place(group);
+        var begun = new CountDownLatch(1);
+        var goOn = new CountDownLatch(1);
+        var ended = new AtomicBoolean();
+        var snapshots = new BackgroundSnapshots(
+                new ReplicaSnapshots(new Codec(List.of(QUEUES)), storage),
+                storage,
+                (_, _) -> {
+                    begun.countDown();
+                    await(goOn);
+                    ended.set(true);
+                },
+                _ -> {},
+                new BackgroundSnapshots.Policy(1, 1, TOLERANCE),
+                new LogBudget(1 << 30, 1 << 20, 1));
+
+        try (var opened = stores.open(null)) {
+            snapshots.loaded(-1);
+            snapshots.applied(
+                    opened, new Replica(List.of(QUEUES), GroupStorage.of(opened)), TermIndex.valueOf(1, 5), 9);
+            await(begun);
+            Thread.startVirtualThread(() -> {
+                pause();
+                goOn.countDown();
+            });
+
+            snapshots.loaded(8);
+
+            assertThat(ended).isTrue();
+            assertThat(snapshots.last()).isEqualTo(8);
+        } finally {
+            goOn.countDown();
+            snapshots.close();
+            disk.close();
+        }
+    }
+
+    private static RaftStorage open(Path group) throws IOException {
+        RaftStorage disk = StorageImplUtils.newRaftStorage(
+                group.toFile(), SizeInBytes.valueOf(0), RaftStorage.StartupOption.FORMAT, CorruptionPolicy.EXCEPTION);
+        disk.initialize();
+        Files.createDirectories(disk.getStorageDir().getStateMachineDir().toPath());
+        return disk;
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(200);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
