@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Long histories of locks and caches under each kind of fault. Not part of the build: {@code ./holdfast prove hour
+ * Long histories of locks and caches under each kind of fault. Not part of the build: {@code ./holdfast prove
  * histories}. {@code -Dholdfast.operations=1000000} says how many operations there are in all, at least.
  */
 @Timeout(1_800)
