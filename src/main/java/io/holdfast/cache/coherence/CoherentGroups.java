@@ -163,8 +163,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     @Override
     public CoherenceMessage reply(CoherenceMessage question) {
         return switch (question) {
-            case CoherenceMessage.Read read -> show(read);
-            case CoherenceMessage.Orders orders -> named(orders.group()).node().follow(orders);
+            case CoherenceMessage.Read read -> answerRead(read);
+            case CoherenceMessage.Orders orders -> named(orders.group()).node().applyOrders(orders);
             case CoherenceMessage.Hints hints -> {
                 named(hints.group()).home().hinted(hints.node(), hints.lines());
                 yield new CoherenceMessage.Noted();
@@ -218,9 +218,9 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return messageCodec;
     }
 
-    private CoherenceMessage show(CoherenceMessage.Read read) {
+    private CoherenceMessage answerRead(CoherenceMessage.Read read) {
         try {
-            return named(read.group()).home().show(read);
+            return named(read.group()).home().answerRead(read);
         } catch (ClusterException e) {
             return new CoherenceMessage.Elsewhere(String.valueOf(e.getMessage()));
         }

@@ -306,7 +306,7 @@ final class HomeGate implements ProposalGate {
      *
      * @throws ClusterException if this node does not lead, or cannot confirm that it does
      */
-    CoherenceMessage.Shown show(CoherenceMessage.Read read) {
+    CoherenceMessage.Shown answerRead(CoherenceMessage.Read read) {
         long term = group.confirmTerm(read.asker());
         var grant = grant(read, term);
         long deadline = System.nanoTime() + timeout.toNanos();

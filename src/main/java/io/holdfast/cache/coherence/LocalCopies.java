@@ -133,7 +133,7 @@ final class LocalCopies {
     }
 
     /** Follows the orders of a home, and takes its answers to refresh requests. */
-    CoherenceMessage.Done follow(CoherenceMessage.Orders orders) {
+    CoherenceMessage.Done applyOrders(CoherenceMessage.Orders orders) {
         var lines = new ArrayList<MessageToHome.Invalidated>(orders.lines().size());
         var tags = new ArrayList<MessageToHome.TagsInvalidated>(orders.tags().size());
         var answered = new LinkedHashMap<RemoteRead, @Nullable Outcome>();

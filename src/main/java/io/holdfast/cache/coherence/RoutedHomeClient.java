@@ -61,7 +61,8 @@ final class RoutedHomeClient implements HomeClient {
 
     private CoherenceMessage.Shown attempt(CacheKey key, long incarnation, long deadlineNanos) {
         if (group.leads()) {
-            return here.show(new CoherenceMessage.Read(group.name(), nodeMessenger.self(), key, incarnation, null));
+            return here.answerRead(
+                    new CoherenceMessage.Read(group.name(), nodeMessenger.self(), key, incarnation, null));
         }
         // The confirmation must be created after the read began.
         var read = new CoherenceMessage.Read(

@@ -164,7 +164,7 @@ class HomeGateTest {
 
     /** Changes an entry that n2 has read, up to the point where the change is in the log. */
     private ProposalGate.Pass changed() throws Exception {
-        assertThat(home.show(new CoherenceMessage.Read("data-0", "n2", A, LEASE, null))
+        assertThat(home.answerRead(new CoherenceMessage.Read("data-0", "n2", A, LEASE, null))
                         .grant())
                 .isNotNull();
         group.looked = 0;

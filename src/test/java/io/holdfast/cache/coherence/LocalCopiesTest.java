@@ -84,7 +84,8 @@ class LocalCopiesTest {
     private static MessageToHome.RefreshRequest lose(LocalCopies side, long round) {
         assertThat(side.readable(A)).isNotNull();
         var order = new MessageToNode.Invalidate(A, TERM, round);
-        var done = side.follow(new CoherenceMessage.Orders("data-0", List.of(), List.of(order), List.of(), List.of()));
+        var done = side.applyOrders(
+                new CoherenceMessage.Orders("data-0", List.of(), List.of(order), List.of(), List.of()));
         return Objects.requireNonNull(done.lines().getFirst().refreshRequest());
     }
 
@@ -104,7 +105,7 @@ class LocalCopiesTest {
         var reading = CompletableFuture.supplyAsync(() -> next.fetch(A, soon()));
         LocalDataGroups.await(() -> home.asked.get() > before, "the home is not asked");
 
-        next.follow(offer(refreshRequest.id(), null));
+        next.applyOrders(offer(refreshRequest.id(), null));
         late.complete(shown(2));
 
         assertThat(reading.join().held().lookup().version()).isEqualTo(2);
@@ -119,7 +120,7 @@ class LocalCopiesTest {
         home.answers(2);
         var reading = CompletableFuture.supplyAsync(() -> node.fetch(A, soon()));
 
-        node.follow(offer(refreshRequest.id(), shown(2)));
+        node.applyOrders(offer(refreshRequest.id(), shown(2)));
 
         assertThat(reading.join().held().lookup().version()).isEqualTo(2);
         assertThat(node.readable(A)).isNotNull();
@@ -134,7 +135,7 @@ class LocalCopiesTest {
         home.answers(2);
 
         var seen = node.fetch(A, soon());
-        node.follow(offer(refreshRequest.id(), shown(1)));
+        node.applyOrders(offer(refreshRequest.id(), shown(1)));
 
         assertThat(seen.held().lookup().version()).isEqualTo(2);
         assertThat(Objects.requireNonNull(node.readable(A)).value().lookup().version())
@@ -150,8 +151,8 @@ class LocalCopiesTest {
         var refreshRequest = lose(node, 1);
 
         var again = new MessageToNode.Invalidate(A, TERM, 2);
-        node.follow(new CoherenceMessage.Orders("data-0", List.of(), List.of(again), List.of(), List.of()));
-        node.follow(offer(refreshRequest.id(), shown(2)));
+        node.applyOrders(new CoherenceMessage.Orders("data-0", List.of(), List.of(again), List.of(), List.of()));
+        node.applyOrders(offer(refreshRequest.id(), shown(2)));
 
         assertThat(node.readable(A)).isNull();
         assertThat(node.hasCopies()).isFalse();
