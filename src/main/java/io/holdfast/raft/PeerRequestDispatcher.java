@@ -77,7 +77,7 @@ final class PeerRequestDispatcher {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked -> inGroup(asked.group(), PeerRequestDispatcher::confirmIndex);
-            case PeerRequest.Admit asked -> inGroup(asked.group(), group -> group.admit(asked));
+            case PeerRequest.Admit asked -> inGroup(asked.group(), group -> group.admitPeer(asked));
             case PeerRequest.AskReadiness asked -> inGroup(asked.group(), this::readinessToLead);
             case PeerRequest.Propose asked -> asLeader(asked.group(), group -> execute(group, asked));
             case PeerRequest.Inquire asked ->
@@ -171,7 +171,7 @@ final class PeerRequestDispatcher {
     private static PeerResponse confirmIndex(LocalGroup group) {
         var here = group.division();
         if (here != null) {
-            QuietLogAppender.fastestFollowersOf(here).readAtFollower(System.nanoTime());
+            QuietLogAppender.readAtFollower(here);
         }
         return new PeerResponse.Confirmed(group.confirmIndex());
     }

@@ -1,5 +1,5 @@
 /**
- * The snapshots that a backup reads ({@link SnapshotCopies}), and a new cluster from one ({@link ClusterRestore}).
+ * The snapshots that a backup reads, and a new cluster from a backup. Begin with {@link ClusterRestore}.
  */
 @NullMarked
 package io.holdfast.raft.backup;

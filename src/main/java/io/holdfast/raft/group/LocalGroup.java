@@ -244,7 +244,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
 
     /**
      * @param bytes the request as it is encoded in the log
-     * @param pass the pass that {@link #admit(Request, Payload)} returned
+     * @param pass the pass that {@link #admit} returned
      */
     RequestOutcome submit(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
         CompletableFuture<RequestOutcome> outcome;
@@ -342,7 +342,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     }
 
     /** Adds a peer, on the leader; the caller repeats the request until the stage that it needs is reached. */
-    public PeerResponse admit(PeerRequest.Admit asked) {
+    public PeerResponse admitPeer(PeerRequest.Admit asked) {
         return membershipChanges.admit(runningEngine(), this, asked);
     }
 

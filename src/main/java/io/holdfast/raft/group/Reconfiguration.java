@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** Changes the members of one group at its leader, one change at a time. */
 public interface Reconfiguration {
 
-    /** See {@link LocalGroup#admit(PeerRequest.Admit)}. */
+    /** See {@link LocalGroup#admitPeer}. */
     PeerResponse admit(RatisServer ratisServer, LocalGroup group, PeerRequest.Admit asked);
 
     /** See {@link LocalGroup#removePeers}. */

@@ -45,10 +45,22 @@ public final class FastestFollowers<F> {
         ranking.removeIf(position -> position.follower().equals(follower));
     }
 
-    /** Records that a follower is about to answer a read from its own replica. */
-    public synchronized void readAtFollower(long nowNanos) {
+    /**
+     * Records that a follower is about to answer a read from its own replica.
+     *
+     * @return the followers for which entries may have been held back until now
+     */
+    public synchronized List<F> readAtFollower(long nowNanos) {
+        var delayed = isRead(nowNanos)
+                ? List.<F>of()
+                : ranking.stream().map(Position::follower).toList();
         readNanos = nowNanos;
         wasRead = true;
+        return delayed;
+    }
+
+    private boolean isRead(long nowNanos) {
+        return wasRead && nowNanos - readNanos < READ_NANOS;
     }
 
     /**
@@ -57,7 +69,7 @@ public final class FastestFollowers<F> {
      * @param voters the size of the group, with the leader
      */
     public synchronized boolean canWait(F follower, int voters, long nowNanos) {
-        return rankOf(follower) >= voters / 2 && !(wasRead && nowNanos - readNanos < READ_NANOS);
+        return rankOf(follower) >= voters / 2 && !isRead(nowNanos);
     }
 
     private int rankOf(F follower) {

@@ -1,5 +1,5 @@
 /**
- * From a request to the state: {@link ProposalBatcher} puts it into the log, {@link ReplicaStateMachine} applies it.
+ * From a request to the state. {@link ProposalBatcher} puts it into the log, {@link ReplicaStateMachine} applies it.
  * {@link LeaderTasks} appends what time alone makes due.
  */
 @NullMarked

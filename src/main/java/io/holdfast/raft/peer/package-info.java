@@ -1,5 +1,5 @@
 /**
- * Requests between nodes, beside those of Raft itself: {@link PeerClients} asks, {@link PeerService} answers.
+ * Requests between nodes, beside those of Raft itself. {@link PeerClients} asks, {@link PeerService} answers.
  */
 @NullMarked
 package io.holdfast.raft.peer;

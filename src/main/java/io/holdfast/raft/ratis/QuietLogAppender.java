@@ -58,7 +58,14 @@ public final class QuietLogAppender extends GrpcLogAppender {
                 server.getRaftServer().getProperties());
     }
 
-    public static FastestFollowers<LogAppender> fastestFollowersOf(RaftServer.Division group) {
+    /** Sends what was held back, because a read at a follower waits for it. */
+    public static void readAtFollower(RaftServer.Division group) {
+        for (var appender : fastestFollowersOf(group).readAtFollower(System.nanoTime())) {
+            appender.getEventAwaitForSignal().signal();
+        }
+    }
+
+    private static FastestFollowers<LogAppender> fastestFollowersOf(RaftServer.Division group) {
         return group.getStateMachine() instanceof ReplicaStateMachine machine
                 ? machine.fastestFollowers()
                 : new FastestFollowers<>();
@@ -84,6 +91,9 @@ public final class QuietLogAppender extends GrpcLogAppender {
     public void notifyLogAppender() {
         if (isRunning() && !getLeaderState().isFollowerBootstrapping(getFollower())) {
             fastestFollowers.acknowledged(this, getFollower().getMatchIndex());
+            if (!isRunning()) {
+                fastestFollowers.remove(this); // it was stopped meanwhile
+            }
         }
         if (shouldSendAppendEntries() || (!looksSoon && (super.hasAppendEntries() || hasNews()))) {
             stickySignal.signal();

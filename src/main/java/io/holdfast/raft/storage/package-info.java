@@ -1,5 +1,5 @@
 /**
- * What a node keeps on disk: its {@link DataDirectory}, {@link BackgroundSnapshots}, and the {@link LogBudget}.
+ * What a node keeps on disk. Begin with {@link DataDirectory}, {@link BackgroundSnapshots} and {@link LogBudget}.
  */
 @NullMarked
 package io.holdfast.raft.storage;

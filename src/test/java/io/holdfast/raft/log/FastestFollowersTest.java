@@ -47,7 +47,8 @@ class FastestFollowersTest {
         followers.acknowledged(0, 7);
         followers.acknowledged(1, 7);
 
-        followers.readAtFollower(0);
+        assertThat(followers.readAtFollower(0)).contains(1);
+        assertThat(followers.readAtFollower(0)).isEmpty();
 
         assertThat(waiting(3, FastestFollowers.READ_NANOS - 1)).isEmpty();
         assertThat(waiting(3, FastestFollowers.READ_NANOS)).containsExactly(1);
