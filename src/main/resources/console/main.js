@@ -1,4 +1,4 @@
-// The frame around all pages: addresses, navigation, reading again every two seconds.
+// The frame around all pages: addresses, navigation, periodic reads.
 
 import {render} from './vendor/preact.mjs';
 import {call, get, key, node, Refusal} from './api.js';
