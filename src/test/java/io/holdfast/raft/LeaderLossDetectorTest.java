@@ -2,7 +2,6 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import java.io.IOException;
@@ -27,18 +26,9 @@ class LeaderLossDetectorTest {
     /** With such a timeout, only the broken connection can make a follower stand. */
     @Test
     void aFollowerReplacesALeaderWhoseProcessHasEnded() throws IOException {
-        var small = LocalCluster.SMALL;
-        var patient = new ConsensusProperties(
-                ELECTION_TIMEOUT,
-                ELECTION_TIMEOUT.plusSeconds(1),
-                small.readTimeout(),
-                small.snapshotThreshold(),
-                small.snapshotSize(),
-                small.segmentSize(),
-                small.purgeGap(),
-                null,
-                null);
-        try (var cluster = new LocalCluster(root, 3).tuned(patient).startAll()) {
+        try (var cluster = new LocalCluster(root, 3)
+                .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))
+                .startAll()) {
             var before = cluster.awaitLeader();
             long begun = System.nanoTime();
 

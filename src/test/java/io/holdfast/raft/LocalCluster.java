@@ -121,6 +121,20 @@ final class LocalCluster implements AutoCloseable {
         return this;
     }
 
+    /** Sets the election timeout. */
+    LocalCluster electingAfter(Duration min, Duration max) {
+        return tuned(new ConsensusProperties(
+                min,
+                max,
+                tuning.readTimeout(),
+                tuning.snapshotThreshold(),
+                tuning.snapshotSize(),
+                tuning.segmentSize(),
+                tuning.purgeGap(),
+                tuning.logSize(),
+                tuning.diskReserve()));
+    }
+
     /** Gives each node its certificate. */
     LocalCluster under(Function<String, PeerTls> certificates) {
         tls = certificates;

@@ -33,6 +33,9 @@ public final class QuietLogAppender extends GrpcLogAppender {
     static final long NEWS_MILLIS = 5;
     static final long DELAY_MILLIS = 10;
 
+    /** Every check of whether a peer is in contact counts on it. */
+    private static final long HEARTBEAT_MILLIS_MAX = 250;
+
     private static final long CONTACT_MILLIS = 1_000;
     private static final long NEWS_NANOS = TimeUnit.MILLISECONDS.toNanos(NEWS_MILLIS);
 
@@ -89,7 +92,7 @@ public final class QuietLogAppender extends GrpcLogAppender {
      */
     @Override
     public void notifyLogAppender() {
-        if (isRunning() && !getLeaderState().isFollowerBootstrapping(getFollower())) {
+        if (isRunning() && !isNewPeer()) {
             fastestFollowers.acknowledged(this, getFollower().getMatchIndex());
             if (!isRunning()) {
                 fastestFollowers.remove(this); // it was stopped meanwhile
@@ -127,11 +130,22 @@ public final class QuietLogAppender extends GrpcLogAppender {
                 && follower.getMatchIndex() + 1 == follower.getNextIndex();
     }
 
+    /** Ratis' own interval is half of the election timeout, however long that is. */
+    @Override
+    public long getHeartbeatWaitTimeMs() {
+        var follower = getFollower();
+        long untilSilent =
+                HEARTBEAT_MILLIS_MAX - follower.getLastRpcResponseTime().elapsedTimeMs();
+        long untilRepeated =
+                HEARTBEAT_MILLIS_MAX / 2 - follower.getLastHeartbeatSendTime().elapsedTimeMs();
+        return Math.min(super.getHeartbeatWaitTimeMs(), Math.max(untilSilent, untilRepeated));
+    }
+
     @Override
     public long getWaitTimeMs() {
         // First, so that a commit that comes while this decides to wait for long is not missed.
         looksSoon = false;
-        if (isBehindTheLog() && !isInContact()) {
+        if (awaitsSnapshot() && !isInContact()) {
             return Math.max(1, getHeartbeatWaitTimeMs());
         }
         long wait = super.getWaitTimeMs();
@@ -168,16 +182,25 @@ public final class QuietLogAppender extends GrpcLogAppender {
         return getFollower().getLastRpcResponseTime().elapsedTimeMs() < CONTACT_MILLIS;
     }
 
-    /** Whether entries that the follower lacks were purged from the log, so that it needs a snapshot. */
-    private boolean isBehindTheLog() {
-        return getFollower().getNextIndex() < getRaftLog().getStartIndex();
+    /**
+     * Whether the follower must get no entries before {@link #shouldInstallSnapshot} has been asked. Those that it lacks
+     * may have been purged, and reading them would end this appender. Or it is a new peer: Ratis sends that a snapshot in
+     * any case, and then forgets which entries it has acknowledged.
+     */
+    private boolean awaitsSnapshot() {
+        var follower = getFollower();
+        return follower.getNextIndex() < getRaftLog().getStartIndex()
+                || (isNewPeer() && !follower.hasAttemptedToInstallSnapshot());
+    }
+
+    private boolean isNewPeer() {
+        return getLeaderState().isFollowerBootstrapping(getFollower());
     }
 
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
-        if (isBehindTheLog() && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
-            // The entries it lacks were purged, and reading them would end this appender.
+        if (awaitsSnapshot() && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
             return null;
         }
         if (heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0) {
@@ -199,6 +222,10 @@ public final class QuietLogAppender extends GrpcLogAppender {
         sentNanos = System.nanoTime();
         if (safe.getEntriesCount() > 0) {
             entriesNanos = sentNanos;
+        } else if (isNewPeer()) {
+            // Has Ratis check whether the new peer has caught up. In an idle group it would wait for an election
+            // timeout.
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
         return safe;
     }
