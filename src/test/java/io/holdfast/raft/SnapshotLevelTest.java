@@ -79,25 +79,14 @@ class SnapshotLevelTest {
     }
 
     private int levelOf(Replica replica) throws IOException {
-        for (boolean isCaptured : List.of(false, true)) {
-            var at = TermIndex.valueOf(1, isCaptured ? 6 : 5);
-            var digest = isCaptured
-                    ? snapshots.write(snapshots.capture(replica, at), at, List.of())
-                    : snapshots.write(replica, at);
-            assertThat(SnapshotFile.read(snapshots.fileOf(at)).digest()).isEqualTo(digest);
-            var copy = new Replica(List.of(LOCKS));
-            assertThat(snapshots.read(snapshots.fileOf(at), copy)).isEqualTo(at);
-            assertThat(copy.machine(LOCKS).lockCount()).isOne();
-        }
-        int level = level(5);
-        assertThat(level(6)).isEqualTo(level);
-        return level;
-    }
-
-    private int level(long index) {
-        return SnapshotFile.read(snapshots.fileOf(TermIndex.valueOf(1, index)))
-                .header()
-                .featureLevel();
+        var at = TermIndex.valueOf(1, 5);
+        var digest = snapshots.write(snapshots.capture(replica, at), at, List.of());
+        var contents = SnapshotFile.read(snapshots.fileOf(at));
+        assertThat(contents.digest()).isEqualTo(digest);
+        var copy = new Replica(List.of(LOCKS));
+        assertThat(snapshots.read(snapshots.fileOf(at), copy)).isEqualTo(at);
+        assertThat(copy.machine(LOCKS).lockCount()).isOne();
+        return contents.header().featureLevel();
     }
 
     @Test

@@ -2,9 +2,11 @@ package io.holdfast.raft.storage;
 
 import io.holdfast.replica.Replica;
 import io.holdfast.store.RocksStorage;
+import io.holdfast.store.StoreFile;
 import io.holdfast.store.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -16,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a group's snapshot is taken, writes it, and purges the log after it. If the group has stores on disk,
- * the applying thread captures the state on the heap and freezes the stores; another thread does all disk access while
- * the first goes on. A group without such stores has little data, which the applying thread writes itself.
+ * Decides when a group's snapshot is taken, writes it, and purges the log after it. The applying thread captures the
+ * state on the heap and freezes the stores on disk, if the group has any. Another thread encodes the state and does all
+ * disk access while the first goes on.
  *
  * <p>The log reaches back to the older of the retained snapshots, so that a damaged one does no harm. Ratis only counts
  * entries, and knows neither their sizes nor the snapshots, so it purges only when it is told to.
@@ -193,20 +195,10 @@ public final class BackgroundSnapshots {
         }
         long begun = System.nanoTime();
         var taken = new Taken(at.getIndex(), log.end());
-        if (stores == null) {
-            var task = new FutureTask<@Nullable Void>(() -> {
-                listener.snapshotTaken(at.getIndex(), snapshots.write(replica, at));
-                keep(taken);
-                return null;
-            });
-            round = task;
-            wanted = false;
-            task.run();
-            logDuration(at, begun, System.nanoTime());
-            return;
-        }
         var capture = snapshots.capture(replica, at);
-        stores.freeze();
+        if (stores != null) {
+            stores.freeze();
+        }
         long frozen = System.nanoTime();
         var task = new FutureTask<@Nullable Void>(() -> {
             write(stores, capture, at);
@@ -231,12 +223,16 @@ public final class BackgroundSnapshots {
      * Runs on a thread of its own. The snapshot's main file is written last: without it, the other files are leftovers
      * to be removed.
      */
-    private void write(RocksStorage stores, ReplicaSnapshots.Capture capture, TermIndex at) throws IOException {
-        var file = snapshots.fileOf(at);
-        storage.removeOrphans();
-        var copy = StoreFiles.of(file);
-        stores.writeTo(copy);
-        listener.snapshotTaken(at.getIndex(), snapshots.write(capture, at, StoreFiles.list(copy)));
+    private void write(@Nullable RocksStorage stores, ReplicaSnapshots.Capture capture, TermIndex at)
+            throws IOException {
+        List<StoreFile> files = List.of();
+        if (stores != null) {
+            storage.removeOrphans();
+            var copy = StoreFiles.of(snapshots.fileOf(at));
+            stores.writeTo(copy);
+            files = StoreFiles.list(copy);
+        }
+        listener.snapshotTaken(at.getIndex(), snapshots.write(capture, at, files));
     }
 
     /** Removes what the new snapshot makes obsolete: older snapshots, and the log before the oldest one that is kept. */

@@ -1,7 +1,6 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.core.FeatureBound;
-import io.holdfast.core.RowSink;
 import io.holdfast.core.Stamp;
 import io.holdfast.replica.Replica;
 import io.holdfast.store.SnapshotFile;
@@ -38,17 +37,6 @@ public final class ReplicaSnapshots {
         record Section(int number, int version, List<Record> rows) {}
     }
 
-    /** Writes a snapshot of a replica that has all of its state on the heap; returns the hash of the state. */
-    public String write(Replica replica, TermIndex at) throws IOException {
-        var file = fileOf(at);
-        var digest = SnapshotFile.write(
-                file,
-                header(replica, at),
-                sections -> replica.save((number, version) -> rows(sections, number, version)));
-        publish(file, at);
-        return digest;
-    }
-
     /** Captures the heap state of a replica. It is not encoded yet, because applying entries is blocked meanwhile. */
     public Capture capture(Replica replica, TermIndex at) {
         var sections = new ArrayList<Capture.Section>();
@@ -60,13 +48,10 @@ public final class ReplicaSnapshots {
         return new Capture(header(replica, at), sections);
     }
 
-    private RowSink rows(SnapshotFile.SectionWriter sections, int number, int version) {
-        return codec.rowSink(sections.section(number, version), sections::needs);
-    }
-
     private void write(Capture capture, SnapshotFile.SectionWriter sections) {
         for (var section : capture.sections()) {
-            section.rows().forEach(rows(sections, section.number(), section.version())::put);
+            var sink = codec.rowSink(sections.section(section.number(), section.version()), sections::needs);
+            section.rows().forEach(sink::put);
         }
     }
 

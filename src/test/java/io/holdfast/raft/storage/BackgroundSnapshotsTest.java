@@ -1,8 +1,10 @@
 package io.holdfast.raft.storage;
 
+import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.queue.shard.QueuePrimitive.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.Primitive;
 import io.holdfast.replica.Replica;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.StorageImplUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackgroundSnapshotsTest {
@@ -40,17 +43,11 @@ class BackgroundSnapshotsTest {
         var begun = new CountDownLatch(1);
         var goOn = new CountDownLatch(1);
         var ended = new AtomicBoolean();
-        var snapshots = new BackgroundSnapshots(
-                new ReplicaSnapshots(new Codec(List.of(QUEUES)), storage),
-                storage,
-                (_, _) -> {
-                    begun.countDown();
-                    await(goOn);
-                    ended.set(true);
-                },
-                _ -> {},
-                new BackgroundSnapshots.Policy(1, 1, TOLERANCE),
-                new LogBudget(1 << 30, 1 << 20, 1));
+        var snapshots = snapshots(QUEUES, storage, (_, _) -> {
+            begun.countDown();
+            await(goOn);
+            ended.set(true);
+        });
 
         try (var opened = stores.open(null)) {
             snapshots.loaded(-1);
@@ -71,6 +68,37 @@ class BackgroundSnapshotsTest {
             snapshots.close();
             disk.close();
         }
+    }
+
+    /** With the answers that it remembers, the coordination group takes long to encode, and its disk may be busy. */
+    @Test
+    @Timeout(20)
+    void aGroupWithoutStoresGoesOnWhileItsSnapshotIsWritten() throws IOException {
+        var goOn = new CountDownLatch(1);
+        try (var disk = open(Files.createDirectory(data.resolve("group")))) {
+            var storage = new SnapshotStorage(false);
+            storage.init(disk);
+            var snapshots = snapshots(LOCKS, storage, (_, _) -> await(goOn));
+            snapshots.loaded(-1);
+
+            snapshots.applied(null, new Replica(List.of(LOCKS)), TermIndex.valueOf(1, 5), 9);
+
+            assertThat(snapshots.isUnderWay()).isTrue();
+            goOn.countDown();
+            snapshots.close();
+            assertThat(snapshots.last()).isEqualTo(5);
+        }
+    }
+
+    private static BackgroundSnapshots snapshots(
+            Primitive<?, ?> primitive, SnapshotStorage storage, BackgroundSnapshots.Listener listener) {
+        return new BackgroundSnapshots(
+                new ReplicaSnapshots(new Codec(List.of(primitive)), storage),
+                storage,
+                listener,
+                _ -> {},
+                new BackgroundSnapshots.Policy(1, 1, TOLERANCE),
+                new LogBudget(1 << 30, 1 << 20, 1));
     }
 
     private static RaftStorage open(Path group) throws IOException {
