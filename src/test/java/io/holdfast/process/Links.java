@@ -58,6 +58,11 @@ final class Links {
         return delays.getOrDefault(direction, Duration.ZERO).toNanos();
     }
 
+    /** Whether a new connection is let through at once, whoever has opened it. */
+    boolean areAllOpen() {
+        return cut.isEmpty() && muted.isEmpty() && refused.isEmpty();
+    }
+
     boolean isRefused(Link connection) {
         return refused.contains(connection);
     }

@@ -105,25 +105,39 @@ final class Relay implements AutoCloseable {
     }
 
     private void serve(Socket inner) {
+        try (inner;
+                var outer = new Socket()) {
+            serve(inner, outer);
+        } catch (IOException _) {
+            reset(inner);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void serve(Socket inner, Socket outer) throws IOException, InterruptedException {
+        // Peers try dozens of times a second to reach a node that is down, and to tell who they are is expensive.
+        if (links.areAllOpen()) {
+            connect(outer);
+        }
         var from = origin.of(inner.getPort(), port());
         var link = from == null ? null : new Link(from, target);
         if (link == null || links.isRefused(link)) {
             reset(inner);
             return;
         }
-        try (inner;
-                var outer = new Socket()) {
-            links.awaitOpen(link, link);
-            outer.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort), (int)
-                    CONNECT_LIMIT.toMillis());
-            inner.setTcpNoDelay(true);
-            outer.setTcpNoDelay(true);
-            pass(new Connection(link, inner, outer));
-        } catch (IOException _) {
-            reset(inner);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        links.awaitOpen(link, link);
+        if (!outer.isConnected()) {
+            connect(outer);
         }
+        inner.setTcpNoDelay(true);
+        outer.setTcpNoDelay(true);
+        pass(new Connection(link, inner, outer));
+    }
+
+    private void connect(Socket outer) throws IOException {
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort);
+        outer.connect(address, (int) CONNECT_LIMIT.toMillis());
     }
 
     private void pass(Connection connection) throws InterruptedException {

@@ -11,7 +11,9 @@ import java.util.OptionalLong;
 /** Which process has opened a TCP connection on this machine, as Linux tells under /proc. */
 final class SocketOwners {
 
-    private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+    /** Each takes milliseconds to read. Java's sockets are in the first, where the machine has IPv6. */
+    private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp6"), Path.of("/proc/net/tcp"));
+
     private static final int LOCAL_COLUMN = 1;
     private static final int REMOTE_COLUMN = 2;
     private static final int INODE_COLUMN = 9;
@@ -19,7 +21,7 @@ final class SocketOwners {
     private SocketOwners() {}
 
     static boolean supported() {
-        return Files.isReadable(TABLES.getFirst()) && Files.isDirectory(Path.of("/proc/self/fd"));
+        return Files.isReadable(TABLES.getLast()) && Files.isDirectory(Path.of("/proc/self/fd"));
     }
 
     /** The one of the named processes that connected from the local port to the remote one. */
