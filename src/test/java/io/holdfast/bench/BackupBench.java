@@ -29,6 +29,9 @@ final class BackupBench {
     private static final int TEXT_BYTES = 200;
     private static final String QUEUE = "/api/v1/queues/stored";
 
+    /** A running cluster may still have the locks of an earlier run. */
+    private static final long RUN = ProcessHandle.current().pid();
+
     private final BenchOptions options;
     private final PrintStream out;
     private final String letters;
@@ -61,8 +64,7 @@ final class BackupBench {
 
     /** Returns whether everything that was saved was there again. */
     boolean run() throws IOException, InterruptedException {
-        var archive =
-                options.directory().resolve("backup-" + ProcessHandle.current().pid() + ".tar");
+        var archive = Files.createDirectories(options.directory()).resolve("backup-" + RUN + ".tar");
         int messages = Math.min(options.messages(), MESSAGES);
         var running =
                 options.holdfast().options().urls().stream().map(Endpoint::of).toList();
@@ -162,11 +164,14 @@ final class BackupBench {
             threads.add(Thread.ofPlatform().daemon().start(() -> use(endpoints, number, progress)));
         }
         Thread.sleep(options.warmup().toMillis());
+        Work nothing = () -> Thread.sleep(options.measure().toMillis());
+        double before = window(clients, "without", nothing);
         for (int round = 0; round < options.rounds(); round++) {
-            var alone = window(
-                    clients, "without", () -> Thread.sleep(options.measure().toMillis()));
-            var beside = window(clients, "with", () -> save(endpoints.get(1), archive));
-            out.printf(Locale.ROOT, "with a backup: %.2f times the requests%n", beside / alone);
+            double beside = window(clients, "with", () -> save(endpoints.get(1), archive));
+            double after = window(clients, "without", nothing);
+            // Both, since JVMs that are still warming up get faster all the time.
+            out.printf(Locale.ROOT, "with a backup: %.2f times the requests%n", 2 * beside / (before + after));
+            before = after;
         }
         stopping = true;
         for (var thread : threads) {
@@ -225,7 +230,7 @@ final class BackupBench {
     private void use(List<Endpoint> endpoints, int number, Progress progress) {
         var endpoint = endpoints.get(number % endpoints.size());
         var text = letters.substring(number, number + TEXT_BYTES);
-        try (var lock = new HoldfastClient(endpoints, "lock-" + number, options.ttlSeconds(), false);
+        try (var lock = new HoldfastClient(endpoints, "lock-" + RUN + "-" + number, options.ttlSeconds(), false);
                 var connection = new HttpConnection(endpoint, TIMEOUT_MILLIS)) {
             var send = HttpRequest.post("/api/v1/queues/jobs/messages", "text/plain", text);
             var write = HttpRequest.put("/api/v1/caches/users/entries/user" + number, "text/plain", text);
