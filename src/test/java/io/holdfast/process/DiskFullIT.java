@@ -28,14 +28,13 @@ class DiskFullIT {
     private static final int EXIT_DATA_REFUSED = 74;
     private static final int BATCH = 20;
     /** Letters and digits at random, as what repeats is stored in next to no room. */
-    private static final String FILLING = " x"
-            + new Random(1)
-                    .ints(60_000, 0, 36)
-                    .mapToObj(digit -> Character.toString(Character.forDigit(digit, 36)))
-                    .collect(Collectors.joining());
+    private static final String FILLING = new Random(1)
+            .ints(60_000, 0, 36)
+            .mapToObj(digit -> Character.toString(Character.forDigit(digit, 36)))
+            .collect(Collectors.joining());
 
-    /** Of messages in all: more than the small disk has room for. */
-    private static final int BATCHES = 150;
+    /** Of 1.2 MB each: more than the small disk has room for. */
+    private static final int BATCHES_MAX = 200;
 
     @RegisterExtension
     static final FailureArtifacts EVIDENCE = new FailureArtifacts();
@@ -83,9 +82,13 @@ class DiskFullIT {
     void theOthersGoOnAndNothingIsLost() throws IOException, InterruptedException {
         var jobs = new QueueJobs(http, QUEUE);
         jobs.define(Map.of("shards", 3));
-        var sent = new ArrayList<>(jobs.send(BATCHES, BATCH, FILLING));
+        var sent = new ArrayList<String>();
+        for (int batch = 0; batch < BATCHES_MAX && cluster.isRunning("n3"); batch++) {
+            sent.addAll(jobs.send(1, BATCH, FILLING));
+        }
         Await.until(PATIENCE, "n3 to have ended", () -> cluster.isRunning("n3"), running -> !running);
         assertThat(cluster.exitCode("n3")).hasValue(EXIT_DATA_REFUSED);
+        assertThat(cluster.logs("n3")).containsAnyOf(" is full: ", "No space left on device");
         sent.addAll(jobs.send(2, BATCH, FILLING));
 
         assertThat(run("mount", "-o", "remount,size=" + LARGE, disk.toString())).isTrue();
@@ -102,7 +105,7 @@ class DiskFullIT {
         cluster.kill("n1");
         cluster.awaitLeaderOtherThan("n1");
 
-        assertThat(jobs.receive(Integer.MAX_VALUE).stream().map(body -> body.substring(0, body.indexOf(" x"))))
-                .containsExactlyInAnyOrderElementsOf(sent);
+        assertThat(jobs.receive(Integer.MAX_VALUE).stream().sorted().toList())
+                .isEqualTo(sent.stream().sorted().toList());
     }
 }

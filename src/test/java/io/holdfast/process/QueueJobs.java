@@ -15,6 +15,7 @@ final class QueueJobs {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int BATCH = 100;
+    private static final char END_OF_NAME = ':';
 
     private final HttpApi http;
     private final String queue;
@@ -37,7 +38,7 @@ final class QueueJobs {
                 .isEqualTo(2);
     }
 
-    /** So many batches; returns their bodies. */
+    /** So many batches; returns the names of their messages. */
     List<String> send(int batches) {
         return send(batches, BATCH, "");
     }
@@ -50,7 +51,7 @@ final class QueueJobs {
             for (int i = 0; i < size; i++) {
                 var name = "message " + sent++;
                 names.add(name);
-                var body = name + filling;
+                var body = name + END_OF_NAME + filling;
                 drafts.add(i % 2 == 0 ? Map.of("body", body) : Map.of("body", body, "group", "g" + i % 7));
             }
             var answer = decided(key -> http.post("n1", queue + "/messages/batch", Map.of("messages", drafts), key));
@@ -61,25 +62,26 @@ final class QueueJobs {
         return names;
     }
 
-    /** Receives and acknowledges, until it was so many times or nothing is left; returns the bodies. */
+    /** Receives and acknowledges, until it was so many times or nothing is left; returns the names. */
     List<String> receive(int turns) {
-        var bodies = new ArrayList<String>();
+        var names = new ArrayList<String>();
         for (int turn = 0; turn < turns; turn++) {
             var wish = Map.of("max", BATCH, "visibility", "60s", "wait", "1s");
             var answer = decided(key -> http.post("n2", queue + "/receive", wish, key));
             if (answer.status() == 204) {
-                return bodies;
+                return names;
             }
             assertThat(answer.status()).isEqualTo(200);
             var acks = new ArrayList<String>();
             for (JsonNode message : answer.body().path("messages")) {
-                bodies.add(message.path("body").asString());
+                var body = message.path("body").asString();
+                names.add(body.substring(0, body.indexOf(END_OF_NAME)));
                 acks.add(message.path("receipt").asString());
             }
             assertThat(decided(key -> http.post("n2", queue + "/settle", Map.of("acks", acks), key))
                             .status())
                     .isEqualTo(200);
         }
-        return bodies;
+        return names;
     }
 }
