@@ -420,8 +420,8 @@
                 <jdk>[25,)</jdk>
             </activation>
             <properties>
-                <!-- Half of the time goes into elections and other waiting, of which two processes do more at a time. -->
-                <test.processes>2</test.processes>
+                <!-- Half of the time goes into elections and other waiting, of which several processes do more at a time. -->
+                <test.processes>3</test.processes>
             </properties>
             <build>
                 <plugins>

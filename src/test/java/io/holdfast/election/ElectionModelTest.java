@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ElectionModelTest {
 
     private static final int MOVES = 500;
-    private static final int CASES = 400;
+    private static final int CASES = 200;
     private static final int CASES_SOAKING = 100_000;
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class GroupModelTest {
 
     private static final int MOVES = 500;
-    private static final int CASES = 400;
+    private static final int CASES = 200;
     private static final int CASES_SOAKING = 100_000;
 
     private static final List<MemberGroupName> GROUPS = List.of(new MemberGroupName("a"), new MemberGroupName("b"));

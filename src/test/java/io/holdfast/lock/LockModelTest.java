@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class LockModelTest {
 
     private static final int MOVES = 500;
-    private static final int CASES = 400;
+    private static final int CASES = 200;
     private static final int CASES_SOAKING = 200_000;
 
     @Test

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -50,9 +51,15 @@ class ClusterBackupIT {
     private final Map<String, Long> tokens = new ConcurrentSkipListMap<>();
     private volatile boolean stopping;
 
+    /** Of the cluster that is saved, and of those that begin with its backup. */
+    static List<Arguments> dataGroups() {
+        return List.of(Arguments.of(3, List.of(1, 3)), Arguments.of(1, List.of(3)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"3, 1", "1, 3", "3, 3"})
-    void everythingAcknowledgedBeforeIsThereAndNothingIsRepeated(int dataGroups, int nextDataGroups) throws Exception {
+    @MethodSource("dataGroups")
+    void everythingAcknowledgedBeforeIsThereAndNothingIsRepeated(int dataGroups, List<Integer> nextDataGroups)
+            throws Exception {
         var archive = work.resolve("backup.tar");
         Map<Integer, Integer> before = new TreeMap<>();
         try (var old = EVIDENCE.of(
@@ -72,8 +79,12 @@ class ClusterBackupIT {
             }
         }
 
+        nextDataGroups.forEach(next -> assertRestored(archive, next, before));
+    }
+
+    private void assertRestored(Path archive, int dataGroups, Map<Integer, Integer> before) {
         var plan =
-                ClusterPlan.of("restored", 1).with("holdfast.restore", archive).with(DATA_GROUPS, nextDataGroups);
+                ClusterPlan.of("restored", 1).with("holdfast.restore", archive).with(DATA_GROUPS, dataGroups);
         try (var restored = EVIDENCE.of(ProcessCluster.open(plan));
                 var http = new HttpApi(restored::url, REQUEST_LIMIT)) {
             assertThat(answered(() -> http.get("n1", "/api/v1/semaphores/seats"))

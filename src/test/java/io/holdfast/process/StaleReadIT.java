@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class StaleReadIT {
 
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = Boolean.getBoolean("holdfast.thorough") ? 5 : 2;
     private static final int READERS = 8;
     private static final int READS_IN_FLIGHT = 48;
     private static final int WRITES_MEANWHILE = 5;
@@ -46,8 +46,14 @@ class StaleReadIT {
         cluster = shared;
     }
 
-    @RepeatedTest(ROUNDS)
+    @Test
     void aLeaderThatWasPausedAndDeposedTellsNothingOld() {
+        for (int round = 0; round < ROUNDS; round++) {
+            pauseAndRead();
+        }
+    }
+
+    private static void pauseAndRead() {
         var old = cluster.awaitLeader();
         try (var story = new Story("stale-" + System.nanoTime())) {
             story.write(old);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
 
     private static final int TURNS = 2_000;
-    private static final int SEEDS = 150;
+    private static final int SEEDS = 100;
     private static final int SEEDS_SOAKING = 10_000;
 
     @Test

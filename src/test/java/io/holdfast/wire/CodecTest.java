@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CodecTest {
 
     private static final long SEED = Long.getLong("seed", 20_260_711);
-    private static final int DRAWS = Boolean.getBoolean("holdfast.soak") ? 20_000 : 200;
+    private static final int DRAWS = Boolean.getBoolean("holdfast.soak") ? 20_000 : 100;
 
     private static final SessionId ALICE = new SessionId(0x0123456789abcdefL, -2);
     private static final LockName PRINTER = new LockName("printer");

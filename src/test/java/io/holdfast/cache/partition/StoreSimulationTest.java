@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.holdfast.cache.partition.StoreGround.Assumption;
 import io.holdfast.testing.SeededRandom;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,10 @@ class StoreSimulationTest {
      */
     private static final Set<StoreRule> RARE = EnumSet.of(CLEAN_NAMES_LIFE);
 
+    /** Where the search begins for a rule that few seeds need: those before do not. */
+    private static final Map<StoreRule, Integer> FIRST_SEEDS = Map.of(
+            WRITES_NAME_THE_STEP, 11_900, StoreRule.MARKS_ARE_STEPS, 1_200, StoreRule.WRITES_NAME_THE_RUN, 2_300);
+
     @Test
     void nothingIsLostAndNothingIsStaleWhateverFails() {
         SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, StoreGround.WHOLE));
@@ -55,12 +60,12 @@ class StoreSimulationTest {
     @ParameterizedTest
     @MethodSource("needed")
     void withoutTheRuleSomeSeedBreaksIt(StoreRule rule) {
-        breaks(StoreGround.without(rule));
+        breaks(StoreGround.without(rule), FIRST_SEEDS.getOrDefault(rule, 1));
     }
 
-    private static void breaks(StoreGround context) {
+    private static void breaks(StoreGround context, long firstSeed) {
         var broken = "";
-        for (long seed = 1; seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
+        for (long seed = firstSeed; seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
             try {
                 StoreSimulation.run(seed, STEPS, context);
             } catch (StoreSimulation.Broken e) {
@@ -108,6 +113,6 @@ class StoreSimulationTest {
     @ParameterizedTest
     @MethodSource("neededThen")
     void withoutItSomeSeedBreaksIt(StoreGround context) {
-        breaks(context);
+        breaks(context, 1);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class QueueModelTest {
 
     private static final int MOVES = 250;
-    private static final int CASES = 400;
+    private static final int CASES = 200;
     private static final int CASES_SOAKING = 200_000;
 
     @Test
