@@ -102,6 +102,8 @@ public final class ServerCluster implements AutoCloseable {
         var classes = jar.resolveSibling("classes.aot");
         if (Files.isReadable(classes)) {
             command.add("-XX:AOTCache=" + classes);
+            // As when it was made, or the JVM does without it.
+            command.add("-XX:+UseCompactObjectHeaders");
         }
         command.addAll(List.of(
                 "-jar",
