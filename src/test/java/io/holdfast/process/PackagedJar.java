@@ -1,9 +1,5 @@
 package io.holdfast.process;
 
-import io.holdfast.linearizability.HoldMode;
-import io.holdfast.process.LockAnswer.Granted;
-import io.holdfast.process.LocksApi.AcquireRequest;
-import io.holdfast.process.LocksApi.ReleaseRequest;
 import io.holdfast.testing.JvmTuning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The packaged jar as it starts soonest: unpacked by its own tool, with a cache of its loaded classes that one run of a
- * single node has left. It takes a third of the processor time of the plain jar, which is what a cluster on few
+ * The packaged jar as it starts soonest: unpacked by its own tool, with a cache of its loaded classes that a short run of a
+ * cluster has left. It takes a third of the processor time of the plain jar, which is what a cluster on few
  * processors waits for. {@code -Dholdfast.processes.plain=true} starts the plain jar.
  */
 public record PackagedJar(Path path, List<String> jvmOptions) {
@@ -36,6 +32,7 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
 
     private static final Duration UNPACK_LIMIT = Duration.ofSeconds(60);
     private static final Duration TRAINING_LIMIT = Duration.ofMinutes(3);
+    private static final int TRAINING_WRITES = 30;
     private static final String CACHE = "classes.aot";
 
     /** Prepared once for each build of the jar. */
@@ -84,26 +81,23 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         }
     }
 
-    /** The cache is written when the node ends, under another name until it is complete. */
+    /** Each node records what it loads; the one that is asked to end writes a cache into its own directory. */
     private static void train(Path jar, Path cache) throws IOException {
-        var unfinished = cache.resolveSibling(CACHE + ".unfinished");
-        var plan = new ClusterPlan("training", 1, jar, with(JVM_OPTIONS, "-XX:AOTCacheOutput=" + unfinished), Map.of());
-        try (var cluster = ProcessCluster.open(plan);
-                var http = new HttpApi(cluster::url, Duration.ofSeconds(10))) {
-            var locks = new LocksApi(http);
-            var request =
-                    new AcquireRequest("training", null, "trainer", HoldMode.X, Duration.ZERO, Duration.ofMinutes(1));
-            if (locks.acquire("n1", request, "training-acquire") instanceof Granted granted) {
-                var release = new ReleaseRequest("training", granted.session(), "trainer", granted.token(), false);
-                locks.release("n1", release, "training-release");
+        var plan = new ClusterPlan("training", 3, jar, with(JVM_OPTIONS, "-XX:AOTCacheOutput=" + CACHE), Map.of());
+        try (var cluster = ProcessCluster.open(plan)) {
+            try (var load = new MixedLoad(cluster.names(), cluster::url, "training", 3)) {
+                load.awaitWrites(TRAINING_WRITES, TRAINING_LIMIT);
+                load.conclude();
             }
-            locks.inspect("n1", "training");
-            cluster.stop("n1", TRAINING_LIMIT);
-            if (!Files.exists(unfinished)) {
-                throw new IOException("no cache was written: " + cluster.logs("n1"));
+            var leader = cluster.awaitLeader();
+            cluster.namesWithout(leader).forEach(cluster::kill);
+            cluster.stop(leader, TRAINING_LIMIT);
+            var written = cluster.dataDirectory(leader).resolveSibling(CACHE);
+            if (!Files.exists(written)) {
+                throw new IOException("no cache was written: " + cluster.logs(leader));
             }
+            Files.move(written, cache);
         }
-        Files.move(unfinished, cache);
     }
 
     private static List<String> with(List<String> options, String... more) {
