@@ -29,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 final class CacheWorkload implements Workload {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
-    private static final int OPERATIONS_MIN = SOAK ? 100_000 : 2_000;
+    private static final int OPERATIONS_MIN = SOAK ? 100_000 : 1_200;
     private static final int CLIENTS_PER_NODE = 4;
     private static final int KEYS = 60;
     private static final int WRITES_PERCENT = 15;

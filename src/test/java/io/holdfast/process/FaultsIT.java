@@ -4,30 +4,24 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * All primitives under load while something happens to the cluster; what each of them promises is judged by its workload.
  * {@code -Dseed=...} gives all clients the same choices again, {@code -Dholdfast.soak=true} runs longer. Each fault and each
  * workload is part of the build; {@code -Dholdfast.thorough=true} has all combinations, as {@code ./holdfast prove} does.
  */
+@OnSharedCluster
 @Timeout(1_800)
-@Order(OnSharedCluster.FIRST + 1) // It ends the cluster that the tests before it have shared.
 class FaultsIT {
-
-    @RegisterExtension
-    static final FailureArtifacts EVIDENCE = new FailureArtifacts();
 
     private static ProcessCluster cluster;
 
     @BeforeAll
-    static void open() {
-        var plan = ClusterPlan.of("faults", 3).withShortLog();
-        cluster = EVIDENCE.of(ProcessCluster.open(plan));
+    static void open(ProcessCluster shared) {
+        cluster = shared;
     }
 
     @Test

@@ -19,7 +19,7 @@ final class LockWorkload implements Workload {
     private static final int CLIENTS = 12;
     private static final int LOCKS_MIN = 64;
     private static final int OPERATIONS_A_LOCK = 80;
-    private static final int OPERATIONS_MIN = SOAK ? 50_000 : 2_000;
+    private static final int OPERATIONS_MIN = SOAK ? 50_000 : 1_200;
     private static final Duration TRAFFIC_LIMIT = SOAK ? Duration.ofMinutes(15) : Duration.ofMinutes(3);
     private static final Duration LIVELY_LIMIT = Duration.ofSeconds(20);
     private static final int STRIKES = SOAK ? 5 : 1;

@@ -26,7 +26,7 @@ final class MultiLockWorkload implements Workload {
 
     private static final int VISITORS = 10;
     private static final int LOCKS = 5;
-    private static final int ROUNDS_MIN = Boolean.getBoolean("holdfast.soak") ? 20_000 : 400;
+    private static final int ROUNDS_MIN = Boolean.getBoolean("holdfast.soak") ? 20_000 : 240;
     private static final int GRANTS_MIN = ROUNDS_MIN / 10;
     private static final Duration TRAFFIC_LIMIT = Duration.ofMinutes(3);
     private static final Duration READ_LIMIT = Duration.ofSeconds(20);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * For tests of three ordinary nodes, which one cluster serves one after the other: a parameter of type {@link ProcessCluster}
+ * For tests of three nodes with a short log, which one cluster serves one after the other: a parameter of type {@link ProcessCluster}
  * is that cluster, with all nodes ready and all links whole. Names of locks and the like have to be the test's own.
  */
 @Target(ElementType.TYPE)

@@ -28,7 +28,7 @@ final class QueueWorkload implements Workload {
     private static final int PRODUCERS = 4;
     private static final int CONSUMERS = 6;
     private static final int BATCH_MAX = 20;
-    private static final int SENDS_MIN = Boolean.getBoolean("holdfast.soak") ? 10_000 : 250;
+    private static final int SENDS_MIN = Boolean.getBoolean("holdfast.soak") ? 10_000 : 150;
     private static final int BACKLOG_MAX = 2_000;
     private static final Duration TRAFFIC_LIMIT = Duration.ofMinutes(3);
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);

@@ -35,8 +35,10 @@ class RollingRestartIT {
                 leaseWaits += load.leaseWaits(node);
                 cluster.stop(node);
                 load.awaitWrites(WRITES_BETWEEN, TRAFFIC_LIMIT);
-                cluster.start(node);
-                cluster.awaitReady();
+                load.spare(() -> {
+                    cluster.start(node);
+                    cluster.awaitReady();
+                });
                 load.awaitWrites(WRITES_BETWEEN, TRAFFIC_LIMIT);
             }
             var gap = load.longestGap(from, System.nanoTime()).length();

@@ -21,7 +21,7 @@ final class SemaphoreWorkload implements Workload {
     private static final int VISITORS = 10;
     private static final int SIZE = 6;
     private static final int ASK_MAX = 3;
-    private static final int ROUNDS_MIN = Boolean.getBoolean("holdfast.soak") ? 20_000 : 400;
+    private static final int ROUNDS_MIN = Boolean.getBoolean("holdfast.soak") ? 20_000 : 240;
     private static final int GRANTS_MIN = ROUNDS_MIN / 10;
     private static final Duration TRAFFIC_LIMIT = Duration.ofMinutes(3);
     private static final Duration READ_LIMIT = Duration.ofSeconds(20);

@@ -60,7 +60,7 @@ final class SharedProcessCluster implements ParameterResolver, BeforeEachCallbac
 
     private static synchronized ProcessCluster whole() {
         if (cluster == null) {
-            cluster = ProcessCluster.open(ClusterPlan.of("shared", 3));
+            cluster = ProcessCluster.open(ClusterPlan.of("shared", 3).withShortLog());
         } else {
             cluster.mend();
         }
