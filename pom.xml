@@ -74,8 +74,6 @@
         <holdfast.thorough>false</holdfast.thorough>
         <!-- For more than one, Maven's own process loads the tests; a profile below says where it can. -->
         <test.processes>1</test.processes>
-        <!-- How many of the tests with real processes run at the same time. -->
-        <processes.forks>1</processes.forks>
         <!-- Runs of some of the process tests at the same time have a summary each. -->
         <processes.summary>processes-summary</processes.summary>
     </properties>
@@ -219,10 +217,9 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <configuration>
-                        <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g</argLine>
+                        <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <failIfNoTests>false</failIfNoTests>
-                        <forkCount>${processes.forks}</forkCount>
                         <systemPropertyVariables>
                             <holdfast.soak>${holdfast.soak}</holdfast.soak>
                             <holdfast.thorough>${holdfast.thorough}</holdfast.thorough>

@@ -13,8 +13,7 @@ final class ConsoleTools {
 
     private static final Path SOURCES = Path.of("src/main/resources/console");
     private static final Path SETTINGS = Path.of("src/test/resources/console");
-    /** Tests run in several processes, each of which has a copy. */
-    private static final Path HOME = Path.of("target/console-" + Integer.getInteger("holdfast.test-process", 1));
+    private static final Path HOME = Path.of("target/console");
 
     private static boolean installed;
 
