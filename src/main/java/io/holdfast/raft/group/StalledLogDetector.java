@@ -17,8 +17,6 @@ public final class StalledLogDetector {
     /** The disk has held up commits for 2 of the last 8 seconds. */
     static final int STALLS_MAX = 8;
 
-    static final int LOOKS = Integer.SIZE;
-
     private static final long HANDOVER_MILLIS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(StalledLogDetector.class);
 
@@ -27,7 +25,7 @@ public final class StalledLogDetector {
     private long flushIndex;
     private boolean wasWaiting;
 
-    /** A bit for each of the last looks, set if the disk had stalled since the one before. */
+    /** A bit for each of the last 32 looks, set if the disk had stalled since the one before. */
     private int stalls;
 
     /** @param successor chooses the next leader of a group */

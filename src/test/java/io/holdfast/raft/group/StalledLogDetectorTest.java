@@ -11,6 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class StalledLogDetectorTest {
 
+    /** How many the detector remembers. */
+    private static final int LOOKS = 32;
+
     private final StalledLogDetector detector = new StalledLogDetector(
             new SharedStorage(Path.of("unused"), new SnapshotTrigger.Tolerance(Duration.ZERO, 0, 0)),
             _ -> Optional.empty());
@@ -42,8 +45,7 @@ class StalledLogDetectorTest {
     @Test
     void rareStallsAreForgotten() {
         for (int look = 0; look < 1_000; look++) {
-            assertThat(detector.isStalled(look / StalledLogDetector.LOOKS, look % StalledLogDetector.LOOKS < 4))
-                    .isFalse();
+            assertThat(detector.isStalled(look / LOOKS, look % LOOKS < 4)).isFalse();
         }
     }
 
