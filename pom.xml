@@ -363,7 +363,8 @@
                         <include>**/*Test.java</include>
                     </includes>
                     <!-- The first compiler alone: tests of controllers take half of the processor time, the simulation the same. -->
-                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                    <!-- With the default room for code and classes, the JVM collects the whole heap again and again. -->
+                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <holdfast.soak>${holdfast.soak}</holdfast.soak>

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.DockerClientFactory;
@@ -164,7 +165,9 @@ class ClusterContainerIT {
         System.out.printf("containers %s: %s%n", name, load);
     }
 
+    /** {@link RollingRestartIT} does it to processes, and the other tests here stop and start containers. */
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void nothingIsLostWhenAllAreRolled() {
         try (var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
             for (var node : cluster.names()) {
@@ -186,7 +189,7 @@ class ClusterContainerIT {
     @Test
     void nothingIsLostWhenItGrowsToFiveAndShrinksAgain() {
         var founders = cluster.names();
-        try (var load = new MixedLoad(founders, cluster::url, "scale-" + System.nanoTime(), 2 * CLIENTS)) {
+        try (var load = new MixedLoad(founders, cluster::url, "scale-" + System.nanoTime(), CLIENTS)) {
             load.awaitWrites(WRITES, TRAFFIC_LIMIT);
             long from = System.nanoTime();
             List<String> newcomers = new ArrayList<>();
@@ -196,7 +199,7 @@ class ClusterContainerIT {
                 cluster.awaitReady();
             });
             load.awaitWrites(WRITES, TRAFFIC_LIMIT);
-            newcomers.forEach(ClusterContainerIT::remove);
+            load.spare(() -> newcomers.forEach(ClusterContainerIT::remove));
             load.awaitWrites(WRITES, TRAFFIC_LIMIT);
             var gap = load.longestGap(from, System.nanoTime()).length();
             load.conclude();

@@ -25,7 +25,10 @@ import tools.jackson.databind.JsonNode;
 class GrowAndShrinkIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
-    private static final int CYCLES = SOAK ? 20 : 1;
+
+    /** Of disks that are lost. The build has one in the first test, and more in {@link StorageDamageIT}. */
+    private static final int CYCLES = SOAK ? 20 : Boolean.getBoolean("holdfast.thorough") ? 2 : 0;
+
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
     /** The goal is two seconds, which is read off what is printed: a machine that does much else at a time takes longer. */

@@ -75,7 +75,7 @@ final class MixedLoad implements AutoCloseable {
         }
     }
 
-    /** Has clients leave processors to the nodes that this starts, until it returns. */
+    /** Has clients leave processors to the nodes that this starts or moves, until it returns. */
     void spare(Runnable start) {
         throttle.during(start);
     }

@@ -20,12 +20,16 @@ import java.util.concurrent.TimeUnit;
  */
 public record PackagedJar(Path path, List<String> jvmOptions) {
 
-    /** The first compiler alone gets a node to its first answer soonest. */
+    /**
+     * The first compiler alone gets a node to its first answer soonest. Its default code cache is so small that the JVM
+     * collects the whole heap again and again.
+     */
     static final List<String> JVM_OPTIONS = with(
             JvmTuning.options(),
             "-Xmx384m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:ReservedCodeCacheSize=240m",
             "-XX:ActiveProcessorCount=2",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
@@ -83,7 +87,7 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
 
     /** Each node records what it loads; the one that is asked to end writes a cache into its own directory. */
     private static void train(Path jar, Path cache) throws IOException {
-        var plan = new ClusterPlan("training", 3, jar, with(JVM_OPTIONS, "-XX:AOTCacheOutput=" + CACHE), Map.of());
+        var plan = new ClusterPlan("training", 2, jar, with(JVM_OPTIONS, "-XX:AOTCacheOutput=" + CACHE), Map.of());
         try (var cluster = ProcessCluster.open(plan)) {
             try (var load = new MixedLoad(cluster.names(), cluster::url, "training", 3)) {
                 load.awaitWrites(TRAINING_WRITES, TRAINING_LIMIT);

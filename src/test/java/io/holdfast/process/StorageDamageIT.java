@@ -34,6 +34,7 @@ class StorageDamageIT {
     private static final Duration MARKER_DISTANCE = Duration.ofSeconds(1);
 
     private static final Duration LEADERLESS = Duration.ofSeconds(8);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     /** A long name fills the log sooner. */
     private static final String KEEPER = "keeper-" + "k".repeat(180);
@@ -50,6 +51,7 @@ class StorageDamageIT {
     @BeforeAll
     static void open() {
         var plan = ClusterPlan.of("storage-damage", 3)
+                .with("holdfast.data-groups", 1)
                 .with("holdfast.raft.snapshot-threshold", SNAPSHOT_THRESHOLD)
                 .with("holdfast.raft.purge-gap", 10)
                 .with("holdfast.raft.segment-size", "64KB");
@@ -255,6 +257,7 @@ class StorageDamageIT {
         long end = System.nanoTime() + time.toNanos();
         while (System.nanoTime() < end) {
             assertThat(cluster.views()).noneMatch(RaftView::leads);
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         }
     }
 
