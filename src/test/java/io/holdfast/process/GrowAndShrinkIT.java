@@ -27,7 +27,7 @@ class GrowAndShrinkIT {
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
 
     /** Of disks that are lost. The build has one in the first test, and more in {@link StorageDamageIT}. */
-    private static final int CYCLES = SOAK ? 20 : Boolean.getBoolean("holdfast.thorough") ? 2 : 0;
+    private static final int CYCLES = SOAK ? 20 : LoadThrottle.THOROUGH ? 2 : 0;
 
     private static final Duration LIMIT = Duration.ofSeconds(120);
 

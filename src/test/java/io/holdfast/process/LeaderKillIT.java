@@ -24,9 +24,8 @@ import org.junit.jupiter.api.Timeout;
 class LeaderKillIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
-    private static final boolean THOROUGH = Boolean.getBoolean("holdfast.thorough");
-    private static final int KILLS = SOAK ? 100 : THOROUGH ? 9 : 1;
-    private static final int ENDS = SOAK ? 50 : THOROUGH ? 5 : 1;
+    private static final int KILLS = SOAK ? 100 : LoadThrottle.THOROUGH ? 9 : 1;
+    private static final int ENDS = SOAK ? 50 : LoadThrottle.THOROUGH ? 5 : 1;
 
     /** What is to be reached on a machine that has nothing else to do: docs/guarantees.md tells what was measured there. */
     private static final Duration KILL_MEDIAN_GOAL = Duration.ofMillis(1_200);
@@ -36,7 +35,7 @@ class LeaderKillIT {
     private static final int SLACK = 2;
 
     private static final Duration WORST_MAX = Duration.ofSeconds(5);
-    private static final int WARM_WRITES = SOAK || THOROUGH ? 1_000 : 300;
+    private static final int WARM_WRITES = LoadThrottle.THOROUGH ? 1_000 : 300;
     private static final Duration WARM_LIMIT = Duration.ofMinutes(3);
     private static final Duration CALM = Duration.ofSeconds(2);
 

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class LoadThrottle {
 
-    private static final boolean THOROUGH =
-            Boolean.getBoolean("holdfast.thorough") || Boolean.getBoolean("holdfast.soak");
+    /** Whether tests take the time for full load and for repetitions. */
+    static final boolean THOROUGH = Boolean.getBoolean("holdfast.thorough") || Boolean.getBoolean("holdfast.soak");
 
     private static final int REQUESTS_A_SECOND = 60;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class StaleReadIT {
 
-    private static final int ROUNDS = Boolean.getBoolean("holdfast.thorough") ? 5 : 2;
+    private static final int ROUNDS = LoadThrottle.THOROUGH ? 5 : 2;
     private static final int READERS = 8;
     private static final int READS_IN_FLIGHT = 48;
     private static final int WRITES_MEANWHILE = 5;
