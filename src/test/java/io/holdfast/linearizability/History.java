@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,6 +22,7 @@ public final class History<I, O> {
 
     private final long originNanos = System.nanoTime();
     private final ConcurrentLinkedQueue<Invocation> invocations = new ConcurrentLinkedQueue<>();
+    private final AtomicLong completed = new AtomicLong();
 
     /** Records the start of an operation. Call it just before the request is sent. */
     public Invocation invoke(int client, I input) {
@@ -39,9 +41,7 @@ public final class History<I, O> {
     }
 
     public long completed() {
-        return invocations.stream()
-                .filter(invocation -> invocation.output != null)
-                .count();
+        return completed.get();
     }
 
     public long unknown() {
@@ -103,6 +103,7 @@ public final class History<I, O> {
         public void completed(O answer) {
             completedNanos = now();
             output = Objects.requireNonNull(answer);
+            completed.incrementAndGet();
         }
 
         /** Removes the operation, which certainly has no effect, now or later, and returned nothing. */
