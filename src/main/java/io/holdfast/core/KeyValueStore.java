@@ -22,7 +22,7 @@ public interface KeyValueStore {
 
     /**
      * Removes every key that is at least {@code from} and less than {@code to}, at a cost that hardly depends on their
-     * number.
+     * number. Not for everyday requests: on disk, each removed range slows down reads for a while.
      */
     void removeRange(byte[] from, byte[] to);
 

@@ -27,6 +27,9 @@ final class RocksSettings implements AutoCloseable {
 
     private static final int BUFFERS_MAX = 4;
 
+    /** After each range deletion, the next read sorts all those in the write buffer again. So many flush it. */
+    private static final int REMOVED_RANGES_MAX = 256;
+
     /** Flushed files are tiny without the large values, so more of them may wait for compaction than by default. */
     private static final int UNMERGED = 8;
 
@@ -64,6 +67,7 @@ final class RocksSettings implements AutoCloseable {
         options.setWriteBufferManager(memory.changes());
         options.setWriteBufferSize(BUFFER_BYTES);
         options.setMaxWriteBufferNumber(BUFFERS_MAX);
+        options.setMemtableMaxRangeDeletions(REMOVED_RANGES_MAX);
         options.setTargetFileSizeBase(TABLE_BYTES);
         options.setMaxBytesForLevelBase(4 * TABLE_BYTES);
         options.setLevel0FileNumCompactionTrigger(UNMERGED);

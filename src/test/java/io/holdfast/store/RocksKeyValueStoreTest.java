@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.SeededRandom;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +63,20 @@ class RocksKeyValueStoreTest {
             assertThat(store.get(StoredRows.key(2))).isEqualTo(large);
             store.remove(StoredRows.key(2));
             assertThat(store.get(StoredRows.key(2))).isNull();
+        }
+    }
+
+    /** Each of them would slow down the next read for as long as they are in the write buffer. */
+    @Test
+    void manyRemovedRangesAreFlushed() {
+        try (var storage = group.open()) {
+            var store = storage.of(StoredRows.PRIMITIVE);
+            for (int i = 0; i < 1_000; i += 2) {
+                store.removeRange(StoredRows.key(i), StoredRows.key(i + 1));
+            }
+
+            Eventually.until(() -> StoreFiles.list(storage.directory()).stream()
+                    .anyMatch(file -> file.name().endsWith(".sst")));
         }
     }
 

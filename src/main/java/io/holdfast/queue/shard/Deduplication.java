@@ -122,20 +122,14 @@ final class Deduplication {
 
     /** Removes some of the entries up to this time. */
     void forget(long untilMillis) {
-        if (first == end || get(first, AT) > untilMillis) {
-            return;
-        }
-        long from = get(first, NUMBER);
-        long to = from;
         for (int i = 0; i < FORGOTTEN_AT_ONCE && first < end && get(first, AT) <= untilMillis; i++) {
-            to = get(first, NUMBER);
+            storage.removeDeduplication(get(first, NUMBER));
             vacate(first);
             first++;
             if ((first & (CHUNK_SIZE - 1)) == 0) {
                 chunks[chunkOf(first - 1, chunks.length)] = NOTHING;
             }
         }
-        storage.removeDeduplications(from, to);
     }
 
     void load() {

@@ -83,13 +83,8 @@ final class ShardStorage {
         keyValueStore.put(key(DEDUPLICATION, number), entry);
     }
 
-    /** Removes the deduplication ids from the first to the last message number, both included. */
-    void removeDeduplications(long first, long last) {
-        if (first == last) {
-            keyValueStore.remove(key(DEDUPLICATION, first));
-        } else {
-            keyValueStore.removeRange(key(DEDUPLICATION, first), key(DEDUPLICATION, last + 1));
-        }
+    void removeDeduplication(long number) {
+        keyValueStore.remove(key(DEDUPLICATION, number));
     }
 
     void scanHeaders(ObjLongConsumer<byte[]> each) {

@@ -3,8 +3,11 @@ package io.holdfast.queue.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.InMemoryKeyValueStore;
+import io.holdfast.core.KeyValueStore;
 import io.holdfast.testing.SeededRandom;
 import java.util.ArrayDeque;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DeduplicationTest {
@@ -41,6 +44,51 @@ class DeduplicationTest {
                 assertThat(ids.size()).isEqualTo(naive.size());
             }
         });
+    }
+
+    /** Ids expire with nearly every send, and so many removed ranges would slow down every read. */
+    @Test
+    void expiredIdsAreRemovedOneByOne() {
+        var store = new StoreWithoutRanges(new InMemoryKeyValueStore());
+        var ids = new Deduplication(new ShardStorage(store, 7));
+        for (int i = 0; i < 5; i++) {
+            ids.add("id" + i, 10 + 2 * i, 0, i);
+        }
+
+        ids.forget(2);
+
+        var loaded = new Deduplication(new ShardStorage(store, 7));
+        loaded.load();
+        assertThat(loaded.size()).isEqualTo(2);
+        assertThat(loaded.number(loaded.find("id3", -1))).isEqualTo(16);
+    }
+
+    private record StoreWithoutRanges(KeyValueStore rows) implements KeyValueStore {
+
+        @Override
+        public void put(byte[] key, byte[] value) {
+            rows.put(key, value);
+        }
+
+        @Override
+        public byte @Nullable [] get(byte[] key) {
+            return rows.get(key);
+        }
+
+        @Override
+        public void remove(byte[] key) {
+            rows.remove(key);
+        }
+
+        @Override
+        public void removeRange(byte[] from, byte[] to) {
+            throw new AssertionError("a range was removed");
+        }
+
+        @Override
+        public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> goesOn) {
+            rows.scan(from, to, goesOn);
+        }
     }
 
     private static long find(ArrayDeque<Entry> naive, String id, long since) {
