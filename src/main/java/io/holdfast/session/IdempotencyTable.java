@@ -5,6 +5,7 @@ import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdempotencyTable {
 
-    /**
-     * Enough for ten seconds with ten thousand mutations each. With more, each snapshot would block the applying thread
-     * for too long.
-     */
+    /** Enough for ten seconds with ten thousand mutations each. Every snapshot holds all of them. */
     public static final int ROWS_MAX = 100_000;
 
     /**
@@ -49,6 +47,10 @@ public final class IdempotencyTable {
     public record Answered(IdempotencyKey key, long fingerprint, long sequence, long atMillis, Result result) {}
 
     private final Map<IdempotencyKey, Answered> answers = new LinkedHashMap<>();
+
+    /** The same answers, oldest first. A snapshot copies this array; a walk through the map would stop the group. */
+    private final ArrayDeque<Answered> byAge = new ArrayDeque<>();
+
     private long keyChars;
     private int parts;
 
@@ -56,18 +58,18 @@ public final class IdempotencyTable {
         return answers.get(key);
     }
 
+    /** @param key must not be in the table */
     public void remember(Stamp at, IdempotencyKey key, long fingerprint, Result result) {
         put(new Answered(key, fingerprint, at.sequence(), at.millis(), result));
         forget(at.millis() - KEPT_MILLIS);
     }
 
     private void put(Answered answered) {
-        var before = answers.put(answered.key(), answered);
-        if (before == null) {
-            keyChars += chars(answered.key());
-        } else {
-            parts -= before.result().parts();
+        if (answers.putIfAbsent(answered.key(), answered) != null) {
+            throw new IllegalStateException("answered twice: " + answered.key());
         }
+        byAge.addLast(answered);
+        keyChars += chars(answered.key());
         parts += answered.result().parts();
     }
 
@@ -79,13 +81,9 @@ public final class IdempotencyTable {
      * Removes entries that are too old or too many. They are in order of time, so only the oldest need to be checked.
      */
     private void forget(long beforeMillis) {
-        var oldest = answers.values().iterator();
-        while (oldest.hasNext()) {
-            var answered = oldest.next();
-            if (isWithinBounds() && answered.atMillis() >= beforeMillis) {
-                return;
-            }
-            oldest.remove();
+        while (!byAge.isEmpty() && (!isWithinBounds() || byAge.getFirst().atMillis() < beforeMillis)) {
+            var answered = byAge.removeFirst();
+            answers.remove(answered.key());
             keyChars -= chars(answered.key());
             parts -= answered.result().parts();
         }
@@ -105,7 +103,7 @@ public final class IdempotencyTable {
     }
 
     public void save(RowSink rows) {
-        answers.values().forEach(rows::put);
+        rows.putAll(byAge);
     }
 
     public void load(RowSource rows) {

@@ -216,6 +216,8 @@ class ClusterRestoreTest {
         var repeated = request(new Add("goat", 3, NOTE));
         try (var old = cluster("old", 1).startAll()) {
             fill(old);
+            // Both groups know the key.
+            old.group("n1", 0).submit(repeated);
             old.group("n1", 1).submit(repeated);
             backup = save(old, "n1");
         }

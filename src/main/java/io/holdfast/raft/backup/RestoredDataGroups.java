@@ -1,6 +1,7 @@
 package io.holdfast.raft.backup;
 
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Redistribution;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -205,10 +207,12 @@ final class RestoredDataGroups implements AutoCloseable {
                 .clear();
     }
 
-    /** The answers that a group has room for. */
+    /** The answers that a group has room for. Of those that several old groups gave under one key, the last is kept. */
     private IdempotencyTable newestAnswers() {
+        var byKey = new LinkedHashMap<IdempotencyKey, Answered>();
+        answers.forEach(answer -> byKey.putLast(answer.key(), answer));
         var table = new IdempotencyTable();
-        for (var answer : answers) {
+        for (var answer : byKey.values()) {
             table.remember(
                     new Stamp(answer.sequence(), answer.atMillis()),
                     answer.key(),

@@ -1,6 +1,7 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.RowSink;
 import io.holdfast.core.Stamp;
 import io.holdfast.replica.Replica;
 import io.holdfast.store.SnapshotFile;
@@ -11,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -34,16 +36,27 @@ public final class ReplicaSnapshots {
     /** The heap state of a replica at one point of the log, in immutable rows. */
     public record Capture(SnapshotHeader header, List<Section> sections) {
 
-        record Section(int number, int version, List<Record> rows) {}
+        record Section(int number, int version, List<Record> rows) implements RowSink {
+
+            @Override
+            public void put(Record row) {
+                rows.add(row);
+            }
+
+            @Override
+            public void putAll(Collection<? extends Record> more) {
+                rows.addAll(more);
+            }
+        }
     }
 
     /** Captures the heap state of a replica. It is not encoded yet, because applying entries is blocked meanwhile. */
     public Capture capture(Replica replica, TermIndex at) {
         var sections = new ArrayList<Capture.Section>();
         replica.save((number, version) -> {
-            var rows = new ArrayList<Record>();
-            sections.add(new Capture.Section(number, version, rows));
-            return rows::add;
+            var section = new Capture.Section(number, version, new ArrayList<>());
+            sections.add(section);
+            return section;
         });
         return new Capture(header(replica, at), sections);
     }
