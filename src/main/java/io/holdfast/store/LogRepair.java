@@ -96,6 +96,11 @@ public final class LogRepair {
         for (var repair : repairs) {
             repair.apply();
         }
+        if (!segments.isEmpty()) {
+            // A killed process may have left entries in the kernel's cache alone, and all that are found count as
+            // written.
+            FileTree.force(current);
+        }
         for (var snapshot : snapshots) {
             if (snapshot.isSound()) {
                 SnapshotDirectory.writeMissingMd5(snapshot);

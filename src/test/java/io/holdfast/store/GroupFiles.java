@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** Writes a group's directory as the consensus library does, so that a test can say exactly what is in it. */
-final class GroupFiles {
+public final class GroupFiles {
 
     static final int HEADER_BYTES = 8;
     private static final String HEADER = "RaftLog1";
@@ -20,7 +20,7 @@ final class GroupFiles {
     final Path current;
     final Path snapshots;
 
-    GroupFiles(Path group) throws IOException {
+    public GroupFiles(Path group) throws IOException {
         this.group = group;
         this.current = Files.createDirectories(group.resolve("current"));
         this.snapshots = Files.createDirectories(group.resolve("sm"));
@@ -42,7 +42,7 @@ final class GroupFiles {
     }
 
     /** The open segment, with this many preallocated bytes. */
-    Path open(long start, long end, int allocated) throws IOException {
+    public Path open(long start, long end, int allocated) throws IOException {
         return segment("log_inprogress_" + start, start, end, allocated);
     }
 
