@@ -6,6 +6,7 @@ import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
+import io.holdfast.raft.ratis.DurableReplyInterceptor;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.ratis.RatisSettings;
 import io.holdfast.raft.storage.LogBudget;
@@ -49,7 +50,8 @@ final class RatisServerStarter {
                     peer,
                     groups::machine,
                     settings,
-                    RatisSettings.parameters(service, setup.tls(), interceptor),
+                    RatisSettings.parameters(
+                            service, setup.tls(), interceptor, new DurableReplyInterceptor(groups::forcedIndex)),
                     interceptor);
             var opening = prepared.stream()
                     .filter(Prepared::isOnDisk)

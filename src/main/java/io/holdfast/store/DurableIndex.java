@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class DurableIndex implements Closeable {
     /** The value of a new file; the first log index is 0. */
     public static final long NONE = -1;
 
+    private static final long NOT_TRUNCATED = Long.MAX_VALUE;
     private static final int SLOTS = 2;
     private static final int SLOT_DISTANCE = 4_096;
     private static final int SLOT_BYTES = 2 * Long.BYTES + Integer.BYTES;
@@ -73,6 +75,7 @@ public final class DurableIndex implements Closeable {
     /** The highest index that is durable and counts; the file may lag behind. */
     private long reached;
 
+    private volatile long truncatedEnd = NOT_TRUNCATED;
     private boolean isStoreDue;
     private volatile long atOnceUntil = NONE;
 
@@ -139,6 +142,9 @@ public final class DurableIndex implements Closeable {
      * @return whether {@link #store} has to be called, since no earlier call has asked for it
      */
     public synchronized boolean raise(long index) {
+        if (truncations.isEmpty()) {
+            truncatedEnd = NOT_TRUNCATED;
+        }
         long counting = index;
         for (var truncation : truncations) {
             counting = Math.min(counting, truncation.end);
@@ -183,6 +189,7 @@ public final class DurableIndex implements Closeable {
         var truncation = new Truncation(index - 1);
         synchronized (this) {
             truncations.addLast(truncation);
+            truncatedEnd = Math.min(truncatedEnd, truncation.end);
         }
         lower(truncation.end);
         return truncation;
@@ -203,6 +210,22 @@ public final class DurableIndex implements Closeable {
     /** Drops all pending truncations, because the log starts again after an installed snapshot. */
     public synchronized void forgetTruncations() {
         truncations.clear();
+        truncatedEnd = NOT_TRUNCATED;
+    }
+
+    /** Whether the log is being truncated, or nothing has been forced to disk since it was. */
+    public boolean isTruncating() {
+        return truncatedEnd != NOT_TRUNCATED;
+    }
+
+    /**
+     * The index up to which the log's present entries are on disk.
+     *
+     * @param flushed the log's own answer, which still counts truncated entries until their files are cut
+     */
+    public long forced(LongSupplier flushed) {
+        long end = truncatedEnd; // first, because the log's answer is right once this has been reset
+        return Math.min(end, flushed.getAsLong());
     }
 
     /** Lowers the value to this index, for a log that ends here; returns when that is on disk. */

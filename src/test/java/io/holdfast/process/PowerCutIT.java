@@ -1,5 +1,9 @@
 package io.holdfast.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.linearizability.HoldMode;
+import io.holdfast.process.LocksApi.AcquireRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -74,6 +78,26 @@ class PowerCutIT {
         cut("all", CUTS_OF_ALL, cluster::names);
     }
 
+    /**
+     * The followers outlive their disks for a moment. The leader sends the entry again, and they find it in their
+     * memory.
+     */
+    @Test
+    void nothingIsAcknowledgedThatNoFollowerCouldWrite() throws IOException {
+        var leader = cluster.awaitLeader();
+        var followers = cluster.namesWithout(leader);
+        var locks = new LocksApi(http);
+        new HeldLocks(cluster, locks, "before").take(CLIENTS);
+        var request = new AcquireRequest("unwritten", null, "alice", HoldMode.X, Duration.ZERO, LOAD_LIMIT);
+
+        cutDisks(followers);
+        var answer = locks.acquire(leader, request, "unwritten");
+        killAndRestore(followers);
+        start(followers);
+
+        assertThat(answer).isNotInstanceOf(LockAnswer.Granted.class);
+    }
+
     private interface Victims {
 
         List<String> next();
@@ -111,9 +135,17 @@ class PowerCutIT {
         for (var node : nodes) {
             writeBackSome(node);
         }
+        cutDisks(nodes);
+        killAndRestore(nodes);
+    }
+
+    private static void cutDisks(List<String> nodes) throws IOException {
         for (var node : nodes) {
             disks.of(node).cut();
         }
+    }
+
+    private static void killAndRestore(List<String> nodes) throws IOException {
         nodes.forEach(cluster::kill);
         for (var node : nodes) {
             disks.of(node).restore();

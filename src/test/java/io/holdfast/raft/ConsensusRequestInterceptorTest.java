@@ -25,7 +25,6 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ConsensusRequestInterceptorTest {
@@ -44,7 +43,7 @@ class ConsensusRequestInterceptorTest {
 
     @Test
     void requestsForThisNodeAreLetThrough() {
-        var call = new Call<>(APPEND);
+        var call = new RecordedCall<>(APPEND);
         var append = listen(call, new CountDownLatch(0));
 
         append.onMessage(append("n1.2", "g"));
@@ -56,7 +55,7 @@ class ConsensusRequestInterceptorTest {
 
     @Test
     void requestsForAnotherNodeAreRefusedAndTheCallIsClosed() {
-        var call = new Call<>(APPEND);
+        var call = new RecordedCall<>(APPEND);
         var append = listen(call, new CountDownLatch(0));
 
         append.onMessage(append("n1", "g"));
@@ -72,9 +71,9 @@ class ConsensusRequestInterceptorTest {
     @Test
     void aVoteWaitsForTheCurrentAppendOfItsGroup() throws InterruptedException {
         var slow = new CountDownLatch(1);
-        var append = listen(new Call<>(APPEND), slow);
-        var vote = listen(new Call<>(VOTE), new CountDownLatch(0));
-        var other = listen(new Call<>(VOTE), new CountDownLatch(0));
+        var append = listen(new RecordedCall<>(APPEND), slow);
+        var vote = listen(new RecordedCall<>(VOTE), new CountDownLatch(0));
+        var other = listen(new RecordedCall<>(VOTE), new CountDownLatch(0));
 
         var appending = Thread.startVirtualThread(() -> append.onMessage(append("n1.2", "g")));
         LocalDataGroups.await(() -> heard.contains("append"), "the append to begin");
@@ -92,7 +91,7 @@ class ConsensusRequestInterceptorTest {
     /** Ratis takes part in votes from the first append on that is not marked as sent to a peer that is catching up. */
     @Test
     void aRejoinedPeerCountsAsCatchingUpUntilItHasEnoughOfTheLog() {
-        var append = listen(new Call<>(APPEND), new CountDownLatch(0));
+        var append = listen(new RecordedCall<>(APPEND), new CountDownLatch(0));
         heldBack.add(bytes(LEFT));
 
         append.onMessage(append("n1.2", bytes(LEFT)));
@@ -107,7 +106,7 @@ class ConsensusRequestInterceptorTest {
         return RaftGroupId.valueOf(group).toByteString();
     }
 
-    private <Q, A> ServerCall.Listener<Q> listen(Call<Q, A> call, CountDownLatch slow) {
+    private <Q, A> ServerCall.Listener<Q> listen(RecordedCall<Q, A> call, CountDownLatch slow) {
         return consensusRequestInterceptor.interceptCall(call, new Metadata(), (_, _) -> new ServerCall.Listener<>() {
             @Override
             public void onMessage(Q message) {
@@ -151,43 +150,5 @@ class ConsensusRequestInterceptorTest {
                 .setReplyId(ByteString.copyFromUtf8(to))
                 .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group))
                 .build();
-    }
-
-    /** A call that records only how it was closed. */
-    private static final class Call<Q, A> extends ServerCall<Q, A> {
-
-        private final MethodDescriptor<Q, A> method;
-        private @Nullable Status closed;
-
-        private Call(MethodDescriptor<Q, A> method) {
-            this.method = method;
-        }
-
-        @Override
-        public void request(int messages) {}
-
-        @Override
-        public void sendHeaders(Metadata headers) {}
-
-        @Override
-        public void sendMessage(A message) {}
-
-        @Override
-        public void close(Status status, Metadata trailers) {
-            if (closed != null) {
-                throw new IllegalStateException("closed twice");
-            }
-            closed = status;
-        }
-
-        @Override
-        public boolean isCancelled() {
-            return false;
-        }
-
-        @Override
-        public MethodDescriptor<Q, A> getMethodDescriptor() {
-            return method;
-        }
     }
 }

@@ -2,9 +2,13 @@ package io.holdfast.raft;
 
 import static io.holdfast.raft.StoreTestPrimitive.LARDER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.log.ProposalBatch;
+import io.holdfast.raft.log.ProposalBatcher;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.storage.GroupStorage;
 import io.holdfast.raft.storage.LogBudget;
@@ -13,8 +17,17 @@ import io.holdfast.replica.LogEntry;
 import io.holdfast.store.DurableIndex;
 import io.holdfast.wire.Codec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.ClientInvocationId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +111,51 @@ class TruncationTest {
         assertThat(stored()).isEqualTo(6);
     }
 
+    /** The log reports the old entries as flushed until their files are cut. */
+    @Test
+    void entriesThatReplaceOthersAreForcedOnlyAfterTheirOwnFlush() throws Exception {
+        machine.flush(7).get();
+        assertThat(durableIndex.forced(() -> 7)).isEqualTo(7);
+
+        var truncated = machine.truncate(5);
+        machine.flush(9).get();
+        truncated.get();
+        assertThat(durableIndex.forced(() -> 9)).isEqualTo(4);
+
+        machine.flush(6).get();
+        assertThat(durableIndex.forced(() -> 6)).isEqualTo(6);
+    }
+
+    @Test
+    void aNewLeaderAppendsNothingUntilItsLogIsTruncated() throws Exception {
+        var truncated = machine.truncate(5);
+        assertThatExceptionOfType(StateMachineException.class).isThrownBy(this::append);
+
+        truncated.get();
+        machine.flush(5).get();
+        assertThatNoException().isThrownBy(this::append);
+    }
+
+    private void append() throws Exception {
+        var proposed = new CompletableFuture<ProposalBatch>();
+        Function<ProposalBatch, CompletableFuture<RaftClientReply>> log = batch -> {
+            proposed.complete(batch);
+            return new CompletableFuture<>();
+        };
+        try (var batcher = new ProposalBatcher(
+                new Codec(List.of(LARDER)), () -> 0, log, () -> new NoLeaderException("none"), Duration.ofMinutes(1))) {
+            var unused = batcher.appendTimeEntry();
+            var request = RaftClientRequest.newBuilder()
+                    .setClientId(ClientId.randomId())
+                    .setServerId(RaftPeerId.valueOf("n1"))
+                    .setGroupId(RaftGroupId.randomId())
+                    .setMessage(proposed.get())
+                    .setType(RaftClientRequest.writeRequestType())
+                    .build();
+            machine.preAppendTransaction(machine.startTransaction(request));
+        }
+    }
+
     @Test
     void eachTruncationCountsUntilItIsCompleteItself() throws Exception {
         machine.flush(20).get();
@@ -120,6 +178,7 @@ class TruncationTest {
 
         var first = machine.truncate(10);
         durableIndex.forgetTruncations();
+        assertThat(durableIndex.isTruncating()).isFalse();
         var second = machine.truncate(5);
         first.get();
         machine.flush(12).get();

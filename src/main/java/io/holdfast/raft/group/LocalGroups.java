@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -191,6 +192,16 @@ public final class LocalGroups implements AutoCloseable {
     public boolean isHeldBack(ByteString id) {
         var enough = returning.get(id);
         return enough != null && enough.getAsBoolean();
+    }
+
+    /** The index up to which the log of the group is on disk; -1 if it is not open. */
+    public long forcedIndex(ByteString id) {
+        for (var group : all) {
+            if (group.id().toByteString().equals(id) && group.division() instanceof RaftServer.Division here) {
+                return durableIndex(group).forced(here.getRaftLog()::getFlushIndex);
+            }
+        }
+        return DurableIndex.NONE;
     }
 
     /** Whether this node left the group earlier. */

@@ -267,14 +267,17 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
     /**
      * The last check before the entry is appended in this term: refuses a batch that was admitted in an earlier term of
-     * leadership of this node.
+     * leadership of this node. So it does while the log is being truncated: Ratis would count the entry as written here,
+     * because an earlier one with its index was.
      */
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
         var request = transaction.getClientRequest();
-        if (request != null && request.getMessage() instanceof ProposalBatch batch && !listener.mayAppend(batch)) {
+        if (request != null
+                && request.getMessage() instanceof ProposalBatch batch
+                && (durableIndex.isTruncating() || !listener.mayAppend(batch))) {
             batch.markRefused();
-            throw new StateMachineException("admitted in an earlier term", false);
+            throw new StateMachineException("admitted in an earlier term, or before the log was truncated", false);
         }
         return transaction;
     }

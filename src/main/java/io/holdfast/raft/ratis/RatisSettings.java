@@ -151,14 +151,15 @@ public final class RatisSettings {
      * that are addressed to this peer.
      */
     public static Parameters parameters(
-            PeerService service, PeerTls tls, ConsensusRequestInterceptor consensusRequestInterceptor) {
+            PeerService service, PeerTls tls, ConsensusRequestInterceptor requests, DurableReplyInterceptor replies) {
         var parameters = new Parameters();
         tls.on(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) -> types.contains(GrpcServices.Type.SERVER)
                         ? builder.addService(service.definition())
-                                .intercept(consensusRequestInterceptor)
+                                .intercept(requests)
+                                .intercept(replies)
                                 .callExecutor(PER_CALL)
                         : builder);
         return parameters;
