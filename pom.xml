@@ -364,7 +364,8 @@
                     </includes>
                     <!-- The first compiler alone: tests of controllers take half of the processor time, the simulation the same. -->
                     <!-- With the default room for code and classes, the JVM collects the whole heap again and again. -->
-                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m</argLine>
+                    <!-- Full collections leave no garbage in place, so that UsedHeap needs fewer of them. -->
+                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:MarkSweepAlwaysCompactCount=1</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <holdfast.soak>${holdfast.soak}</holdfast.soak>

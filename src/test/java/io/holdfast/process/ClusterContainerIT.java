@@ -186,7 +186,9 @@ class ClusterContainerIT {
         }
     }
 
+    /** {@link GrowAndShrinkIT} does it to processes. */
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void nothingIsLostWhenItGrowsToFiveAndShrinksAgain() {
         var founders = cluster.names();
         try (var load = new MixedLoad(founders, cluster::url, "scale-" + System.nanoTime(), CLIENTS)) {

@@ -1,5 +1,6 @@
 package io.holdfast.testing;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -7,8 +8,13 @@ import java.util.function.Supplier;
 /** Measures the live heap. */
 public final class UsedHeap {
 
-    /** The serial collector leaves some garbage where it lies, but for every fourth collection. */
-    private static final int COLLECTIONS = 4;
+    /** The serial collector leaves some garbage where it lies, but for one collection in so many. */
+    private static final int COMPACTING =
+            Integer.parseInt(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption("MarkSweepAlwaysCompactCount")
+                    .getValue());
+
+    private static final int COLLECTIONS = Math.max(2, COMPACTING);
 
     private UsedHeap() {}
 

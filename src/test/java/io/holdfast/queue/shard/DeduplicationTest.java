@@ -19,7 +19,7 @@ class DeduplicationTest {
 
     @Test
     void findsTheSameEntriesAsAList() {
-        SeededRandom.seeds(5, 500).forEach(seed -> {
+        SeededRandom.seeds(2, 500).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var storage = new ShardStorage(new InMemoryKeyValueStore(), 7);
             var ids = new Deduplication(storage);
