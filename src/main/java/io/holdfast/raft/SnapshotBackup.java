@@ -171,13 +171,14 @@ final class SnapshotBackup implements ClusterBackup {
         @Override
         public InputStream nextElement() {
             renewal.renewIfDue();
-            pace.await();
             var question = new PeerRequest.ReadSnapshot(copy.copied().copy(), file.name(), position);
             var answer = nodes.ask(copy.node(), question, READ_MILLIS);
             if (answer instanceof PeerResponse.SnapshotBytes part
                     && !part.bytes().isEmpty()) {
-                position += part.bytes().bytes().length;
-                return new ByteArrayInputStream(part.bytes().bytes());
+                var bytes = part.bytes().bytes();
+                position += bytes.length;
+                pace.await(bytes.length);
+                return new ByteArrayInputStream(bytes);
             }
             throw new NoLeaderException(
                     "the backup breaks off in " + file.name() + " of " + copy.group() + ": " + answer);

@@ -1,13 +1,11 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Measures what a backup costs other clients, and how long it takes to begin a new cluster with it. Clients of locks, queues
- * and caches go on all the time; in turns, a backup is taken or not.
+ * and caches go on all the time; in turns, a backup is taken or not. These backups are read and dropped: an archive belongs on
+ * another machine, and writing it here would slow down the disk of the nodes.
  */
 final class BackupBench {
 
@@ -71,14 +70,17 @@ final class BackupBench {
         try {
             if (!running.isEmpty()) {
                 define(running);
-                measure(running, archive);
+                measure(running);
                 return true;
             }
             try (var nodes = new Nodes(options.directory(), "holdfast-saved", options.keepsFiles())) {
                 Runtime.getRuntime().addShutdownHook(new Thread(nodes::close));
                 var endpoints = options.holdfast().startNodes(nodes, List.of());
                 store(endpoints, messages);
-                measure(endpoints, archive);
+                measure(endpoints);
+                try (var file = Files.newOutputStream(archive)) {
+                    save(endpoints.get(1), file);
+                }
             }
             return restore(archive, messages);
         } finally {
@@ -153,7 +155,7 @@ final class BackupBench {
         return response;
     }
 
-    private void measure(List<Endpoint> endpoints, Path archive) throws IOException, InterruptedException {
+    private void measure(List<Endpoint> endpoints) throws IOException, InterruptedException {
         var clients = new ArrayList<Progress>();
         var threads = new ArrayList<Thread>();
         int count = options.clients().getFirst();
@@ -167,7 +169,7 @@ final class BackupBench {
         Work nothing = () -> Thread.sleep(options.measure().toMillis());
         double before = window(clients, "without", nothing);
         for (int round = 0; round < options.rounds(); round++) {
-            double beside = window(clients, "with", () -> save(endpoints.get(1), archive));
+            double beside = window(clients, "with", () -> save(endpoints.get(1), OutputStream.nullOutputStream()));
             double after = window(clients, "without", nothing);
             // Both, since JVMs that are still warming up get faster all the time.
             out.printf(Locale.ROOT, "with a backup: %.2f times the requests%n", 2 * beside / (before + after));
@@ -207,22 +209,10 @@ final class BackupBench {
         return rate;
     }
 
-    private void save(Endpoint endpoint, Path archive) throws IOException, InterruptedException {
-        var request = java.net.http.HttpRequest.newBuilder(
-                        URI.create("http://" + endpoint.authority() + "/api/v1/backup"))
-                .build();
-        try (var client = HttpClient.newHttpClient()) {
-            int status = client.send(
-                            request,
-                            BodyHandlers.ofFile(
-                                    archive,
-                                    StandardOpenOption.CREATE,
-                                    StandardOpenOption.TRUNCATE_EXISTING,
-                                    StandardOpenOption.WRITE))
-                    .statusCode();
-            if (status != 200) {
-                throw new IOException("no backup: " + status + " " + Files.readString(archive));
-            }
+    private static void save(Endpoint endpoint, OutputStream archive) throws IOException {
+        var url = URI.create("http://" + endpoint.authority() + "/api/v1/backup");
+        try (var in = url.toURL().openStream()) {
+            in.transferTo(archive);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.raft.backup;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -9,10 +10,10 @@ import java.util.function.LongSupplier;
  */
 public final class BackupPace {
 
-    /** How long one processor takes for each part at least: 8 MB a second. */
-    private static final Duration PER_PART = Duration.ofMillis(120);
+    /** For each processor of this node. */
+    private static final long BYTES_A_SECOND = 8_000_000;
 
-    private final long partNanos;
+    private final long bytesASecond;
     private final LongSupplier nanos;
     private final Sleep sleep;
     private long nextNanos;
@@ -24,21 +25,20 @@ public final class BackupPace {
 
     public BackupPace() {
         this(
-                PER_PART.dividedBy(Runtime.getRuntime().availableProcessors()),
+                BYTES_A_SECOND * Runtime.getRuntime().availableProcessors(),
                 System::nanoTime,
                 nanos -> Thread.sleep(Duration.ofNanos(nanos)));
     }
 
-    /** @param part how long each part takes at least */
-    BackupPace(Duration part, LongSupplier nanos, Sleep sleep) {
-        this.partNanos = part.toNanos();
+    BackupPace(long bytesASecond, LongSupplier nanos, Sleep sleep) {
+        this.bytesASecond = bytesASecond;
         this.nanos = nanos;
         this.sleep = sleep;
         this.nextNanos = nanos.getAsLong();
     }
 
-    /** Called before each part is read. */
-    public void await() {
+    /** Waits until a part of this size may be sent. */
+    public void await(int bytes) {
         long now = nanos.getAsLong();
         if (nextNanos - now > 0) {
             try {
@@ -48,6 +48,6 @@ public final class BackupPace {
             }
             now = nextNanos;
         }
-        nextNanos = now + partNanos;
+        nextNanos = now + TimeUnit.SECONDS.toNanos(bytes) / bytesASecond;
     }
 }

@@ -28,7 +28,9 @@ public final class SnapshotCopies {
     static final Duration IDLE = Duration.ofMinutes(5);
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
-    private static final int PART_BYTES = 1 << 20;
+
+    /** Below half of the smallest region of G1, which would keep a larger array in regions of its own. */
+    private static final int PART_BYTES = 256 << 10;
 
     /** A snapshot can be replaced between its end and its copy; not so often in a row. */
     private static final int ATTEMPTS = 5;

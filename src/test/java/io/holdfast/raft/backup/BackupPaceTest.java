@@ -2,16 +2,16 @@ package io.holdfast.raft.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class BackupPaceTest {
 
     private static final long PART = 20_000_000;
+    private static final int BYTES = 1_000;
 
     private long now = 5;
     private long slept;
-    private final BackupPace pace = new BackupPace(Duration.ofNanos(PART), () -> now, nanos -> {
+    private final BackupPace pace = new BackupPace(50 * BYTES, () -> now, nanos -> {
         now += nanos;
         slept += nanos;
     });
@@ -19,7 +19,7 @@ class BackupPaceTest {
     @Test
     void partsFollowOneAnotherAtTheRate() {
         for (int i = 0; i < 11; i++) {
-            pace.await();
+            pace.await(BYTES);
             now += PART / 4;
         }
 
@@ -27,12 +27,20 @@ class BackupPaceTest {
     }
 
     @Test
+    void aLargerPartTakesLonger() {
+        pace.await(4 * BYTES);
+        pace.await(BYTES);
+
+        assertThat(slept).isEqualTo(4 * PART);
+    }
+
+    @Test
     void aSlowClientIsNotHeldUpAndDoesNotSaveTimeForLater() {
-        pace.await();
+        pace.await(BYTES);
         now += 10 * PART;
-        pace.await();
+        pace.await(BYTES);
         long afterSlow = slept;
-        pace.await();
+        pace.await(BYTES);
 
         assertThat(afterSlow).isZero();
         assertThat(slept).isEqualTo(PART);
