@@ -50,8 +50,7 @@ final class RatisServerStarter {
                     peer,
                     groups::machine,
                     settings,
-                    RatisSettings.parameters(
-                            service, setup.tls(), interceptor, new DurableReplyInterceptor(groups::forcedIndex)),
+                    RatisSettings.parameters(service, setup.tls(), interceptor, new DurableReplyInterceptor(groups)),
                     interceptor);
             var opening = prepared.stream()
                     .filter(Prepared::isOnDisk)

@@ -6,10 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Measures the disk space of a group's log. */
+/** The directory with the files of a group's log, term and vote. */
 public final class LogFiles {
 
     private LogFiles() {}
+
+    /** Forces the names of the files to disk, so that a power cut does not undo a rename. */
+    public static void forceNames(Path groupDirectory) {
+        var current = groupDirectory.resolve("current");
+        try {
+            FileTree.forceFile(current);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot force " + current, e);
+        }
+    }
 
     /** The total size of the log's files; 0 if there are none. */
     public static long bytes(Path groupDirectory) {

@@ -7,10 +7,12 @@ import io.holdfast.process.LocksApi.AcquireRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterAll;
@@ -96,6 +98,30 @@ class PowerCutIT {
         start(followers);
 
         assertThat(answer).isNotInstanceOf(LockAnswer.Granted.class);
+    }
+
+    /** A node that forgets its vote could elect a second leader for the term. */
+    @Test
+    void aVoteSurvivesAPowerCut() throws IOException {
+        var leader = cluster.awaitLeader();
+        var voter = cluster.namesWithout(leader).getFirst();
+        long term = cluster.view(voter).term() + 1_000;
+        // Or the other nodes would make it force something else.
+        cluster.isolate(voter);
+        Path group;
+        try (var groups = Files.list(disks.of(voter).mountPoint().resolve("raft"))) {
+            group = groups.findFirst().orElseThrow();
+        }
+        var request = new VoteRequest(UUID.fromString(group.getFileName().toString()), leader, term);
+
+        Await.until(LOAD_LIMIT, voter + " to vote", () -> request.isGrantedBy(cluster, voter), granted -> granted);
+        cutDisks(List.of(voter));
+        killAndRestore(List.of(voter));
+        var kept = Files.readAllLines(group.resolve("current/raft-meta"));
+        cluster.healAll();
+        start(List.of(voter));
+
+        assertThat(kept).contains("term=" + term, "votedFor=" + leader);
     }
 
     private interface Victims {

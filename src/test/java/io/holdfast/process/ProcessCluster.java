@@ -96,6 +96,10 @@ final class ProcessCluster implements AutoCloseable {
         return plan.access().at(node(node).httpPort());
     }
 
+    int peerPort(String node) {
+        return node(node).peerPort();
+    }
+
     Path dataDirectory(String node) {
         return node(node).dataDirectory();
     }

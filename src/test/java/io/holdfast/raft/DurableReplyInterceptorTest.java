@@ -3,13 +3,17 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.ratis.DurableReplyInterceptor;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +21,8 @@ class DurableReplyInterceptorTest {
 
     private static final ByteString GROUP = ByteString.copyFromUtf8("g");
     private static final long FORCED = 7;
+
+    private final List<ByteString> forcedVotes = new ArrayList<>();
 
     @Test
     void entriesOnDiskAreAcknowledged() {
@@ -44,6 +50,17 @@ class DurableReplyInterceptorTest {
         assertThat(sent(reply)).isEqualTo(reply);
     }
 
+    @Test
+    void aVoteIsForcedBeforeItIsGranted() {
+        var vote = RequestVoteReplyProto.newBuilder()
+                .setServerReply(acknowledgement(0).getServerReply())
+                .build();
+
+        assertThat(sent(RaftServerProtocolServiceGrpc.getRequestVoteMethod(), vote))
+                .isEqualTo(vote);
+        assertThat(forcedVotes).containsExactly(GROUP);
+    }
+
     private static AppendEntriesReplyProto.Builder acknowledgement(long index) {
         return AppendEntriesReplyProto.newBuilder()
                 .setServerReply(RaftRpcReplyProto.newBuilder()
@@ -55,10 +72,25 @@ class DurableReplyInterceptorTest {
                 .setNextIndex(index + 1);
     }
 
-    private static AppendEntriesReplyProto sent(AppendEntriesReplyProto reply) {
-        var call = new RecordedCall<>(RaftServerProtocolServiceGrpc.getAppendEntriesMethod());
-        var interceptor = new DurableReplyInterceptor(group -> group.equals(GROUP) ? FORCED : -1);
-        var unused = interceptor.interceptCall(call, new Metadata(), (checked, _) -> {
+    private AppendEntriesReplyProto sent(AppendEntriesReplyProto reply) {
+        return sent(RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), reply);
+    }
+
+    private <Q, A> A sent(MethodDescriptor<Q, A> method, A reply) {
+        var call = new RecordedCall<>(method);
+        var disk = new DurableReplyInterceptor.Disk() {
+            @Override
+            public long forcedIndex(ByteString group) {
+                return group.equals(GROUP) ? FORCED : -1;
+            }
+
+            @Override
+            public void forceVote(ByteString group) {
+                assertThat(call.sent).isEmpty();
+                forcedVotes.add(group);
+            }
+        };
+        var unused = new DurableReplyInterceptor(disk).interceptCall(call, new Metadata(), (checked, _) -> {
             checked.sendMessage(reply);
             return new ServerCall.Listener<>() {};
         });

@@ -6,6 +6,7 @@ import io.holdfast.core.Scope;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.ratis.DurableReplyInterceptor;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.LogBudget;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * This node's replicas of the cluster's groups: the coordination group is the first, the data groups follow by number.
  * There are none until the node knows its cluster.
  */
-public final class LocalGroups implements AutoCloseable {
+public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoCloseable {
 
     public static final String COORDINATION = CoordinationGroup.GROUP;
 
@@ -194,7 +195,12 @@ public final class LocalGroups implements AutoCloseable {
         return enough != null && enough.getAsBoolean();
     }
 
-    /** The index up to which the log of the group is on disk; -1 if it is not open. */
+    @Override
+    public void forceVote(ByteString id) {
+        ((ReplicaStateMachine) machine(RaftGroupId.valueOf(id))).forceVote();
+    }
+
+    @Override
     public long forcedIndex(ByteString id) {
         for (var group : all) {
             if (group.id().toByteString().equals(id) && group.division() instanceof RaftServer.Division here) {

@@ -10,6 +10,7 @@ import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.store.DurableIndex;
+import io.holdfast.store.LogFiles;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -395,8 +396,15 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         listener.steppedDown();
     }
 
+    /** Makes this node's term and vote durable: Ratis replaces their file by a rename, which it does not force. */
+    public void forceVote() {
+        LogFiles.forceNames(storage.groupDirectory());
+    }
+
+    /** Called before this node sends or acknowledges anything in the new leader's term. */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        forceVote();
         listener.changed();
     }
 

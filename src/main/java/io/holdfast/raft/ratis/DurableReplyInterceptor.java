@@ -1,8 +1,8 @@
 package io.holdfast.raft.ratis;
 
-import java.util.function.ToLongFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -12,17 +12,28 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Keeps a follower from acknowledging entries that are not on its disk. Ratis does that for entries that it is sent a
- * second time, even if writing them has failed, and for those that replace truncated ones. Such a reply becomes a
- * rejection, after which the leader sends the entries again.
+ * Keeps this node from promising others what is not on its disk.
+ *
+ * <p>Ratis acknowledges entries that it is sent a second time, even if writing them has failed, and may acknowledge those
+ * that replace truncated ones too early. Such a reply becomes a rejection, after which the leader sends them again. And a
+ * vote is forced to disk before it is granted.
  */
 public final class DurableReplyInterceptor implements ServerInterceptor {
 
-    private final ToLongFunction<ByteString> forcedIndex;
+    /** The files of this node's groups, by their ids. */
+    public interface Disk {
 
-    /** @param forcedIndex up to which index the log of the group with this id is on disk */
-    public DurableReplyInterceptor(ToLongFunction<ByteString> forcedIndex) {
-        this.forcedIndex = forcedIndex;
+        /** The index up to which the log is on disk; -1 if the group is not open. */
+        long forcedIndex(ByteString group);
+
+        /** Returns when term and vote are on disk, or throws. */
+        void forceVote(ByteString group);
+    }
+
+    private final Disk disk;
+
+    public DurableReplyInterceptor(Disk disk) {
+        this.disk = disk;
     }
 
     @Override
@@ -32,6 +43,10 @@ public final class DurableReplyInterceptor implements ServerInterceptor {
             @Override
             @SuppressWarnings("unchecked") // the check keeps the type
             public void sendMessage(A message) {
+                if (message instanceof RequestVoteReplyProto vote
+                        && vote.getServerReply().getSuccess()) {
+                    disk.forceVote(vote.getServerReply().getRaftGroupId().getId());
+                }
                 super.sendMessage(message instanceof AppendEntriesReplyProto reply ? (A) check(reply) : message);
             }
         };
@@ -42,8 +57,7 @@ public final class DurableReplyInterceptor implements ServerInterceptor {
         if (reply.getResult() != AppendResult.SUCCESS || reply.getIsHearbeat()) {
             return reply;
         }
-        long forced =
-                forcedIndex.applyAsLong(reply.getServerReply().getRaftGroupId().getId());
+        long forced = disk.forcedIndex(reply.getServerReply().getRaftGroupId().getId());
         if (reply.getMatchIndex() <= forced) {
             return reply;
         }

@@ -147,7 +147,7 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
     }
 
     /** The directory of the group, with its log and snapshots. */
-    Path groupDirectory() {
+    public Path groupDirectory() {
         return Objects.requireNonNull(directory.getParent(), "not initialized");
     }
 
