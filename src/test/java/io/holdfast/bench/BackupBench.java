@@ -1,11 +1,10 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Measures what a backup costs other clients, and how long it takes to begin a new cluster with it. Clients of locks, queues
- * and caches go on all the time; in turns, a backup is taken or not. These backups are read and dropped: an archive belongs on
- * another machine, and writing it here would slow down the disk of the nodes.
+ * Measures what a backup costs clients of locks, queues and caches, and how long it takes to begin a new cluster with it.
+ * The measured backups are read and dropped: an archive belongs on another machine, and writing it here would slow down
+ * the disk of the nodes.
  */
 final class BackupBench {
 
@@ -26,6 +25,11 @@ final class BackupBench {
     private static final int LOADERS = 4;
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int TEXT_BYTES = 200;
+    private static final Duration TURN = Duration.ofSeconds(3);
+
+    /** The node goes on sending until the buffers of the connection are full. This time counts for neither turn. */
+    private static final Duration SOCKETS_FILL = Duration.ofSeconds(1);
+
     private static final String QUEUE = "/api/v1/queues/stored";
 
     /** A running cluster may still have the locks of an earlier run. */
@@ -78,8 +82,8 @@ final class BackupBench {
                 var endpoints = options.holdfast().startNodes(nodes, List.of());
                 store(endpoints, messages);
                 measure(endpoints);
-                try (var file = Files.newOutputStream(archive)) {
-                    save(endpoints.get(1), file);
+                try (var download = new BackupDownload(endpoints.get(1))) {
+                    download.save(archive);
                 }
             }
             return restore(archive, messages);
@@ -166,14 +170,8 @@ final class BackupBench {
             threads.add(Thread.ofPlatform().daemon().start(() -> use(endpoints, number, progress)));
         }
         Thread.sleep(options.warmup().toMillis());
-        Work nothing = () -> Thread.sleep(options.measure().toMillis());
-        double before = window(clients, "without", nothing);
         for (int round = 0; round < options.rounds(); round++) {
-            double beside = window(clients, "with", () -> save(endpoints.get(1), OutputStream.nullOutputStream()));
-            double after = window(clients, "without", nothing);
-            // Both, since JVMs that are still warming up get faster all the time.
-            out.printf(Locale.ROOT, "with a backup: %.2f times the requests%n", 2 * beside / (before + after));
-            before = after;
+            backup(clients, endpoints.get(1));
         }
         stopping = true;
         for (var thread : threads) {
@@ -182,38 +180,64 @@ final class BackupBench {
         check();
     }
 
+    /** What the clients did in all turns of one kind. */
+    private static final class Turns {
+
+        private long requests;
+        private long nanos;
+        private long longestNanos;
+
+        private double rate() {
+            return requests * 1e9 / nanos;
+        }
+
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT,
+                    "%.0f s, %.0f requests/s, longest pause of a client %d ms",
+                    nanos / 1e9,
+                    rate(),
+                    TimeUnit.NANOSECONDS.toMillis(longestNanos));
+        }
+    }
+
     private interface Work {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Returns the requests a second while the work is done. */
-    private double window(List<Progress> clients, String name, Work work) throws IOException, InterruptedException {
-        long before =
-                clients.stream().mapToLong(client -> client.requests.get()).sum();
+    /**
+     * Reads a backup for a turn, lets it wait for one, and so on: the speed of a machine drifts by more than a backup
+     * costs. The first turn includes the snapshots.
+     */
+    private void backup(List<Progress> clients, Endpoint endpoint) throws IOException, InterruptedException {
+        var with = new Turns();
+        var without = new Turns();
+        try (var download = new BackupDownload(endpoint)) {
+            while (!download.isComplete()) {
+                turn(clients, with, () -> download.drop(TURN));
+                Thread.sleep(SOCKETS_FILL);
+                turn(clients, without, () -> Thread.sleep(TURN));
+            }
+        }
+        out.println("with a backup:    " + with);
+        out.println("while it waited:  " + without);
+        out.printf(Locale.ROOT, "%.2f times the requests%n", with.rate() / without.rate());
+    }
+
+    private void turn(List<Progress> clients, Turns turns, Work work) throws IOException, InterruptedException {
+        long before = requests(clients);
         clients.forEach(client -> client.longestNanos = 0);
         long began = System.nanoTime();
         work.run();
-        double seconds = (System.nanoTime() - began) / 1e9;
+        turns.nanos += System.nanoTime() - began;
+        turns.requests += requests(clients) - before;
+        clients.forEach(client -> turns.longestNanos = Math.max(turns.longestNanos, client.longestNanos));
         check();
-        double rate =
-                (clients.stream().mapToLong(client -> client.requests.get()).sum() - before) / seconds;
-        long longest =
-                clients.stream().mapToLong(client -> client.longestNanos).max().orElse(0);
-        out.printf(
-                Locale.ROOT,
-                "%-8s %5.1f s, %6.0f requests/s, longest pause of a client %4d ms%n",
-                name,
-                seconds,
-                rate,
-                TimeUnit.NANOSECONDS.toMillis(longest));
-        return rate;
     }
 
-    private static void save(Endpoint endpoint, OutputStream archive) throws IOException {
-        var url = URI.create("http://" + endpoint.authority() + "/api/v1/backup");
-        try (var in = url.toURL().openStream()) {
-            in.transferTo(archive);
-        }
+    private static long requests(List<Progress> clients) {
+        return clients.stream().mapToLong(client -> client.requests.get()).sum();
     }
 
     /** A third of the clients each uses locks, sends messages, and writes cache entries. */
