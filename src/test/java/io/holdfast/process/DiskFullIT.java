@@ -66,9 +66,7 @@ class DiskFullIT {
     }
 
     private boolean takeDiskAway() throws IOException, InterruptedException {
-        if (cluster.isRunning("n3")) {
-            cluster.kill("n3");
-        }
+        cluster.killIfRunning("n3");
         var full = disk;
         disk = null;
         return run("umount", full.toString());

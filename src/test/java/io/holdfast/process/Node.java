@@ -110,6 +110,17 @@ final class Node {
         awaitEnd(running, SIGNAL_LIMIT);
     }
 
+    /** The same for a process that may be ending by itself. */
+    void killIfRunning() {
+        Process last;
+        synchronized (this) {
+            last = process;
+        }
+        if (last != null) {
+            awaitEnd(last.destroyForcibly(), SIGNAL_LIMIT);
+        }
+    }
+
     synchronized void pause() {
         signal("STOP");
         paused = true;

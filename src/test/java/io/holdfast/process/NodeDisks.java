@@ -33,7 +33,7 @@ final class NodeDisks {
 
     /** Ends the nodes. Their disks go with the logs: deleted, or kept after a failure. */
     void close(ProcessCluster cluster) throws IOException {
-        cluster.names().stream().filter(cluster::isRunning).forEach(cluster::kill);
+        cluster.names().forEach(cluster::killIfRunning);
         for (var disk : disks.values()) {
             disk.close();
             Files.move(disk.image(), cluster.directory().resolve(disk.image().getFileName()));

@@ -171,8 +171,9 @@ class PowerCutIT {
         }
     }
 
+    /** A node ends by itself soon after it has found its disk gone. */
     private static void killAndRestore(List<String> nodes) throws IOException {
-        nodes.forEach(cluster::kill);
+        nodes.forEach(cluster::killIfRunning);
         for (var node : nodes) {
             disks.of(node).restore();
         }

@@ -129,6 +129,10 @@ final class ProcessCluster implements AutoCloseable {
         node(node).kill();
     }
 
+    void killIfRunning(String node) {
+        node(node).killIfRunning();
+    }
+
     void pause(String node) {
         node(node).pause();
     }
@@ -334,11 +338,7 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     private void killAll() {
-        for (var node : nodes.values()) {
-            if (node.isAlive()) {
-                node.kill();
-            }
-        }
+        nodes.values().forEach(Node::killIfRunning);
     }
 
     private Map<String, String> properties(Node node) {

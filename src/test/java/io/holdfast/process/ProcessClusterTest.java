@@ -77,6 +77,15 @@ class ProcessClusterTest {
     }
 
     @Test
+    void aNodeThatHasEndedIsKilledOnlyWhereThatIsExpected() {
+        cluster.killIfRunning("n1");
+        cluster.killIfRunning("n1");
+
+        assertThat(cluster.exitCode("n1")).hasValue(KILLED);
+        assertThatThrownBy(() -> cluster.kill("n1")).hasMessage("n1 is not running");
+    }
+
+    @Test
     void aNodeCanBeKilledAndStartedAgain() {
         cluster.kill("n1");
         assertThat(cluster.exitCode("n1")).hasValue(KILLED);
