@@ -227,9 +227,12 @@ public final class BackgroundSnapshots {
             throws IOException {
         List<StoreFile> files = List.of();
         if (stores != null) {
-            storage.removeOrphans();
             var copy = StoreFiles.of(snapshots.fileOf(at));
-            stores.writeTo(copy);
+            try {
+                storage.removeOrphans();
+            } finally {
+                stores.writeTo(copy); // nothing else unfreezes them
+            }
             files = StoreFiles.list(copy);
         }
         listener.snapshotTaken(at.getIndex(), snapshots.write(capture, at, files));

@@ -3,6 +3,7 @@ package io.holdfast.raft.storage;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.queue.shard.QueuePrimitive.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.core.Primitive;
 import io.holdfast.replica.Replica;
@@ -87,6 +88,32 @@ class BackgroundSnapshotsTest {
             goOn.countDown();
             snapshots.close();
             assertThat(snapshots.last()).isEqualTo(5);
+        }
+    }
+
+    /** A store that stayed frozen would end the node at its next snapshot. */
+    @Test
+    void aSnapshotThatFailsAtOnceUnfreezesTheStore() throws IOException {
+        var group = Files.createDirectory(data.resolve("group"));
+        var stores = new SharedStorage(data, TOLERANCE).of(List.of(QUEUES));
+        try (var disk = open(group)) {
+            var storage = new SnapshotStorage(true);
+            storage.init(disk);
+            stores.place(group);
+            var snapshots = snapshots(QUEUES, storage, (_, _) -> {});
+            snapshots.loaded(-1);
+            var directory = disk.getStorageDir().getStateMachineDir().toPath();
+            Files.delete(directory);
+            Files.createFile(directory);
+
+            try (var opened = stores.open(null)) {
+                snapshots.applied(
+                        opened, new Replica(List.of(QUEUES), GroupStorage.of(opened)), TermIndex.valueOf(1, 5), 9);
+                snapshots.close();
+
+                assertThat(snapshots.last()).isEqualTo(-1);
+                assertThatCode(opened::freeze).doesNotThrowAnyException();
+            }
         }
     }
 
