@@ -1,6 +1,7 @@
 package io.holdfast.core;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,14 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     @Override
     public synchronized void put(byte[] key, byte[] value) {
         rows.put(key, value);
+    }
+
+    /** Checks what the store on disk has to take on trust. */
+    @Override
+    public synchronized void insert(byte[] key, byte[] value) {
+        if (rows.putIfAbsent(key, value) != null) {
+            throw new IllegalStateException("the key " + HexFormat.of().formatHex(key) + " is not new");
+        }
     }
 
     @Override

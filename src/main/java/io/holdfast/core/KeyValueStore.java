@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface KeyValueStore {
 
+    /** The store may keep the arrays, which must not change afterwards. */
     void put(byte[] key, byte[] value);
+
+    /** Like {@link #put}, for a key that the store does not have. The row costs much less if it is removed soon. */
+    default void insert(byte[] key, byte[] value) {
+        put(key, value);
+    }
 
     /** The value of the key; null if there is none. The caller may keep the array and must not change it. */
     byte @Nullable [] get(byte[] key);

@@ -29,6 +29,11 @@ public final class RocksKeyValueStore implements KeyValueStore {
     }
 
     @Override
+    public void insert(byte[] key, byte[] value) {
+        storage.insert(prefixed(key), value);
+    }
+
+    @Override
     public byte @Nullable [] get(byte[] key) {
         return storage.get(prefixed(key));
     }

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * {@link WriteOverlay} in memory, which is merged afterwards. So the applying thread waits for neither files nor the
  * disk.
  *
+ * <p>Inserted rows wait in an {@link InsertBuffer}. Freezing puts that aside for the snapshot's thread to write, and
+ * begins a new one. A row is looked for in the buffer, the overlay, the frozen buffer and the database, in this order.
+ *
  * <p>A disk failure is reported to the listener that stops the node, and thrown: a replica that cannot write its state
  * must not continue.
  */
@@ -67,6 +70,8 @@ public final class RocksStorage implements AutoCloseable {
     private final Object changes = new Object();
     private volatile long rowsSeen;
     private volatile @Nullable WriteOverlay writeOverlay;
+    private volatile InsertBuffer inserts = new InsertBuffer();
+    private volatile InsertBuffer frozenInserts = new InsertBuffer();
     private Phase phase = Phase.FROZEN;
     private volatile @Nullable UncheckedIOException broken;
     private boolean closed;
@@ -104,15 +109,27 @@ public final class RocksStorage implements AutoCloseable {
         return new RocksKeyValueStore(this, (byte) primitive);
     }
 
+    void insert(byte[] key, byte[] value) {
+        requireSound();
+        if (!inserts.offer(key, value)) {
+            put(key, value);
+        }
+    }
+
     void put(byte[] key, byte[] value) {
-        change(kept -> kept.put(key, value), kept -> kept.forget(key), opened -> opened.put(unlogged, key, value));
+        if (!inserts.replace(key, value)) {
+            change(kept -> kept.put(key, value), kept -> kept.forget(key), opened -> opened.put(unlogged, key, value));
+        }
     }
 
     void remove(byte[] key) {
-        change(kept -> kept.remove(key), kept -> kept.forget(key), opened -> opened.delete(unlogged, key));
+        if (!inserts.remove(key)) {
+            change(kept -> kept.remove(key), kept -> kept.forget(key), opened -> opened.delete(unlogged, key));
+        }
     }
 
     void removeRange(byte[] from, byte[] to) {
+        inserts.removeRange(from, to);
         change(
                 kept -> kept.removeRange(from, to),
                 kept -> kept.forgetRange(from, to),
@@ -132,10 +149,7 @@ public final class RocksStorage implements AutoCloseable {
     private void change(Consumer<WriteOverlay> keep, Consumer<WriteOverlay> overtake, Write write) {
         synchronized (changes) {
             awaitRoom();
-            var failure = broken;
-            if (failure != null) {
-                throw new UncheckedIOException(failure.getMessage(), failure.getCause());
-            }
+            requireSound();
             var kept = writeOverlay;
             if (kept != null && phase == Phase.FROZEN) {
                 keep.accept(kept);
@@ -145,6 +159,13 @@ public final class RocksStorage implements AutoCloseable {
             if (kept != null) {
                 overtake.accept(kept);
             }
+        }
+    }
+
+    private void requireSound() {
+        var failure = broken;
+        if (failure != null) {
+            throw new UncheckedIOException(failure.getMessage(), failure.getCause());
         }
     }
 
@@ -175,12 +196,17 @@ public final class RocksStorage implements AutoCloseable {
     }
 
     byte @Nullable [] get(byte[] key) {
+        var inserted = inserts.get(key);
+        if (inserted != null) {
+            return inserted;
+        }
         var beside = writeOverlay;
         var kept = beside == null ? null : beside.get(key);
         if (kept != null) {
             return kept.value();
         }
-        return this.<byte @Nullable []>using(opened -> opened.get(key));
+        var frozen = frozenInserts.get(key);
+        return frozen != null ? frozen : this.<byte @Nullable []>using(opened -> opened.get(key));
     }
 
     /** Visits the current rows from one key (inclusive) to another (exclusive). */
@@ -199,11 +225,13 @@ public final class RocksStorage implements AutoCloseable {
 
     private void scan(RocksDB opened, ReadOptions options, byte[] from, byte[] to, BiPredicate<byte[], byte[]> goesOn)
             throws RocksDBException {
-        WriteOverlay.@Nullable View view;
+        WriteOverlay.View view;
         RocksIterator rows;
         synchronized (changes) {
             var kept = writeOverlay;
-            view = kept == null ? null : kept.view(from, to);
+            view = kept == null ? WriteOverlay.View.empty() : kept.view(from, to);
+            view.addBelow(frozenInserts.range(from, to));
+            view.addAbove(inserts.range(from, to));
             rows = opened.newIterator(options);
         }
         try (rows) {
@@ -259,6 +287,8 @@ public final class RocksStorage implements AutoCloseable {
             }
             phase = Phase.FROZEN;
             writeOverlay = new WriteOverlay();
+            frozenInserts = inserts;
+            inserts = new InsertBuffer();
         }
     }
 
@@ -270,6 +300,7 @@ public final class RocksStorage implements AutoCloseable {
      * @throws UncheckedIOException if the copy cannot be written; the database stays usable
      */
     public void writeTo(Path checkpoint) {
+        writeFrozenInserts();
         try {
             var unused = attempt(opened -> {
                 try (var flush = new FlushOptions().setWaitForFlush(true);
@@ -288,6 +319,16 @@ public final class RocksStorage implements AutoCloseable {
             StoreFiles.forceCopied(checkpoint);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot force " + checkpoint, e);
+        }
+    }
+
+    /** A row leaves the buffer only when the database has it, so that readers find it in one of them. */
+    private void writeFrozenInserts() {
+        for (var row = frozenInserts.first(); row != null; row = frozenInserts.first()) {
+            var key = row.getKey();
+            var value = row.getValue();
+            write(opened -> opened.put(unlogged, key, value));
+            frozenInserts.remove(key);
         }
     }
 

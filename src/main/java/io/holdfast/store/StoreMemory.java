@@ -16,7 +16,8 @@ import org.rocksdb.WriteBufferManager;
  * buffers, so four groups can go up to 128 MiB if the disk does not keep up. Another 20 MiB or so are for the library
  * and its threads. Nothing is allocated before a database is opened.
  *
- * <p>On the heap, a group needs up to {@link WriteOverlay#BYTES_MAX} for changes while a snapshot of it is written.
+ * <p>On the heap, a group needs up to {@link InsertBuffer#BYTES_MAX} for new rows. While a snapshot of it is written, it
+ * needs that twice, and up to {@link WriteOverlay#BYTES_MAX} for changes.
  */
 public final class StoreMemory implements AutoCloseable {
 

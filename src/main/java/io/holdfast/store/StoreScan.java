@@ -1,7 +1,6 @@
 package io.holdfast.store;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -9,20 +8,18 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Iterates over the rows of a database and of its {@link WriteOverlay}, merged in the order of their keys. */
+/** Iterates over the rows of a database and those on the heap, merged in the order of their keys. */
 final class StoreScan {
 
     private final RocksIterator rows;
-    private final WriteOverlay.@Nullable View view;
+    private final WriteOverlay.View view;
     private final Iterator<Map.Entry<byte[], WriteOverlay.Kept>> kept;
     private Map.@Nullable Entry<byte[], WriteOverlay.Kept> next;
 
-    StoreScan(RocksIterator rows, WriteOverlay.@Nullable View view) {
+    StoreScan(RocksIterator rows, WriteOverlay.View view) {
         this.rows = rows;
         this.view = view;
-        this.kept = view == null
-                ? Collections.emptyIterator()
-                : view.rows().entrySet().iterator();
+        this.kept = view.rows().entrySet().iterator();
         this.next = kept.hasNext() ? kept.next() : null;
     }
 
@@ -32,8 +29,7 @@ final class StoreScan {
             if (!showKept(key, goesOn)) {
                 return;
             }
-            boolean stands = view == null || !view.hides(key);
-            if (stands && !goesOn.test(key, rows.value())) {
+            if (!view.hides(key) && !goesOn.test(key, rows.value())) {
                 return;
             }
         }

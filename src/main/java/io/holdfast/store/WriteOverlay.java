@@ -38,6 +38,24 @@ final class WriteOverlay {
     /** A consistent copy of one key range. */
     record View(NavigableMap<byte[], Kept> rows, List<Range> removed) {
 
+        static View empty() {
+            return new View(new TreeMap<>(Arrays::compareUnsigned), List.of());
+        }
+
+        /** Adds rows that count like those of the database. */
+        void addBelow(Map<byte[], byte[]> older) {
+            older.forEach((key, value) -> {
+                if (!hides(key)) {
+                    rows.put(key, new Kept(value));
+                }
+            });
+        }
+
+        /** Adds rows that override all others. */
+        void addAbove(Map<byte[], byte[]> newer) {
+            newer.forEach((key, value) -> rows.put(key, new Kept(value)));
+        }
+
         boolean hides(byte[] key) {
             return rows.containsKey(key) || isRemoved(removed, key);
         }

@@ -81,6 +81,45 @@ class RocksKeyValueStoreTest {
     }
 
     @Test
+    void rowsThatAreInsertedAndRemovedNeverReachTheFiles() {
+        try (var storage = group.open()) {
+            var store = storage.of(StoredRows.PRIMITIVE);
+            var value = new byte[100_000];
+            for (int i = 0; i < 2 * InsertBuffer.BYTES_MAX / value.length; i++) {
+                store.insert(StoredRows.key(i), value);
+                store.put(StoredRows.key(i), value);
+                store.remove(StoredRows.key(i));
+            }
+            var copy = StoreFiles.of(group.snapshot(1));
+            storage.freeze();
+            storage.writeTo(copy);
+
+            assertThat(StoreFiles.list(copy)).noneMatch(file -> file.name().matches(".*\\.(sst|blob)"));
+        }
+    }
+
+    @Test
+    void aSnapshotHoldsTheRowsThatTheBufferHadNoRoomFor() {
+        try (var storage = group.open()) {
+            var store = storage.of(StoredRows.PRIMITIVE);
+            var value = new byte[100_000];
+            int rows = (int) (2 * InsertBuffer.BYTES_MAX / value.length);
+            for (int i = 0; i < rows; i++) {
+                store.insert(StoredRows.key(i), value);
+            }
+            storage.freeze();
+            storage.writeTo(StoreFiles.of(group.snapshot(1)));
+
+            try (var restored = group.open(group.snapshot(1))) {
+                for (int i = 0; i < rows; i++) {
+                    assertThat(restored.of(StoredRows.PRIMITIVE).get(StoredRows.key(i)))
+                            .hasSameSizeAs(value);
+                }
+            }
+        }
+    }
+
+    @Test
     void primitivesDoNotSeeOneAnothersRows() {
         try (var storage = group.open()) {
             storage.of(6).put(StoredRows.key(1), new byte[] {6});
@@ -187,7 +226,11 @@ class RocksKeyValueStoreTest {
             for (int i = 0; i < value.length; i += 17) {
                 value[i] = (byte) draw.bits();
             }
-            StoredRows.both(disk, heap, keyValueStore -> keyValueStore.put(key, value));
+            if (heap.get(key) == null && draw.percent(50)) {
+                StoredRows.both(disk, heap, keyValueStore -> keyValueStore.insert(key, value));
+            } else {
+                StoredRows.both(disk, heap, keyValueStore -> keyValueStore.put(key, value));
+            }
         } else if (draw.percent(95)) {
             StoredRows.both(disk, heap, keyValueStore -> keyValueStore.remove(key));
         } else {

@@ -41,12 +41,14 @@ final class MessageLifecycle {
         if (group != null) {
             group.members++;
         }
-        storage.putPayload(number, newMessage.payload());
         if (newMessage.delayMillis() == 0) {
-            becomeReady(row, available);
+            markReady(row, available);
         } else {
-            becomeDelayed(step, row, available);
+            markDelayed(step, row, available);
         }
+        state.link(row);
+        storage.insertMessage(number, header(row, NO_CONSUMER), newMessage.payload());
+        state.refresh(group);
         state.shardCounters.sent++;
     }
 
@@ -267,17 +269,25 @@ final class MessageLifecycle {
     }
 
     private void becomeReady(int row, long since) {
-        slab.state(row, MessageState.READY);
-        slab.since(row, since);
-        slab.deadline(row, MessageSlab.NEVER);
+        markReady(row, since);
         enter(row, NO_CONSUMER);
     }
 
+    private void markReady(int row, long since) {
+        slab.state(row, MessageState.READY);
+        slab.since(row, since);
+        slab.deadline(row, MessageSlab.NEVER);
+    }
+
     private void becomeDelayed(QueueStepContext step, int row, long until) {
+        markDelayed(step, row, until);
+        enter(row, NO_CONSUMER);
+    }
+
+    private void markDelayed(QueueStepContext step, int row, long until) {
         slab.state(row, MessageState.DELAYED);
         slab.since(row, step.millis());
         slab.deadline(row, until);
-        enter(row, NO_CONSUMER);
     }
 
     private void deadLetter(QueueStepContext step, int row, DeadLetterReason deadLetterReason, @Nullable String said) {
@@ -306,7 +316,11 @@ final class MessageLifecycle {
     }
 
     private void write(int row, String consumer) {
-        storage.putHeader(slab.number(row), MessageHeader.pack(slab, row, state.groups.of(row), consumer));
+        storage.putHeader(slab.number(row), header(row, consumer));
+    }
+
+    private byte[] header(int row, String consumer) {
+        return MessageHeader.pack(slab, row, state.groups.of(row), consumer);
     }
 
     private void end(int row) {

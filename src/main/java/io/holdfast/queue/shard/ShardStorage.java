@@ -36,6 +36,11 @@ final class ShardStorage {
         return key;
     }
 
+    void insertMessage(long number, byte[] header, Payload payload) {
+        keyValueStore.insert(key(HEADER, number), header);
+        keyValueStore.insert(key(PAYLOAD, number), payload.bytes());
+    }
+
     void putHeader(long number, byte[] header) {
         keyValueStore.put(key(HEADER, number), header);
     }
@@ -46,10 +51,6 @@ final class ShardStorage {
             throw new IllegalStateException("message " + number + " has no header in storage");
         }
         return header;
-    }
-
-    void putPayload(long number, Payload payload) {
-        keyValueStore.put(key(PAYLOAD, number), payload.bytes());
     }
 
     @Nullable

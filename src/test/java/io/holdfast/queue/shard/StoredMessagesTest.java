@@ -77,8 +77,7 @@ class StoredMessagesTest {
         var one = new ShardStorage(storage, 9);
         var other = new ShardStorage(storage, 10);
         for (long number : new long[] {1L << 40, 255, 256, 1}) {
-            one.putHeader(number, new byte[] {1});
-            one.putPayload(number, new Payload(new byte[0]));
+            one.insertMessage(number, new byte[] {1}, new Payload(new byte[0]));
             other.putHeader(number, new byte[] {2});
         }
         var numbers = new ArrayList<Long>();
