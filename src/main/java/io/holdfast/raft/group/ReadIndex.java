@@ -36,11 +36,15 @@ public final class ReadIndex implements AutoCloseable {
 
     public static final long UNCONFIRMED = -1;
 
+    /** What a read loses when a member of the last majority has stalled; a few round trips within a data centre. */
+    private static final long HEDGE_MILLIS = 3;
+
     private final LinkedBlockingQueue<CompletableFuture<Long>> arrivals = new LinkedBlockingQueue<>();
     private final Supplier<RaftServer.@Nullable Division> division;
     private final String groupName;
     private final PeerClients peerClients;
     private final long timeoutMillis;
+    private final TermPoll termPoll;
     private final Thread thread;
     private volatile boolean closed;
 
@@ -53,6 +57,10 @@ public final class ReadIndex implements AutoCloseable {
         this.groupName = groupName;
         this.peerClients = peerClients;
         this.timeoutMillis = timeoutMillis;
+        this.termPoll = new TermPoll(
+                peer -> peerClients.ask(peer.getAddress(), new PeerRequest.TermOf(groupName), timeoutMillis),
+                HEDGE_MILLIS,
+                timeoutMillis);
         this.thread = Thread.ofPlatform().daemon().name("read-barrier").start(this::run);
     }
 
@@ -157,12 +165,7 @@ public final class ReadIndex implements AutoCloseable {
     private long askMajority(RaftServer.Division here) throws InterruptedException {
         var termQuorum = termQuorum(here);
         long committed = here.getRaftLog().getLastCommittedIndex();
-        for (var peer : others(here.getId(), here.getRaftConf().getAllPeers())) {
-            var unused = peerClients
-                    .ask(peer.getAddress(), new PeerRequest.TermOf(groupName), timeoutMillis)
-                    .thenAccept(termQuorum::count);
-        }
-        if (!termQuorum.await(timeoutMillis)) {
+        if (!termPoll.run(termQuorum, others(here.getId(), here.getRaftConf().getAllPeers()))) {
             throw unconfirmed();
         }
         return committed;

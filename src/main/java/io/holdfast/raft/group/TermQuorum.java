@@ -39,6 +39,9 @@ final class TermQuorum {
     }
 
     private synchronized void agree(String peer) {
+        if (verdict.isDone()) {
+            return;
+        }
         agreeing.add(peer);
         if (configurations.stream().allMatch(this::hasMajority)) {
             verdict.complete(true);
@@ -53,6 +56,11 @@ final class TermQuorum {
     /** Whether a majority has agreed so far. */
     boolean areEnough() {
         return verdict.getNow(false);
+    }
+
+    /** The members that have agreed, up to the one that completed the majority. */
+    synchronized Set<String> agreeing() {
+        return Set.copyOf(agreeing);
     }
 
     boolean await(long timeoutMillis) throws InterruptedException {
