@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -99,6 +101,35 @@ class LeaderCallsTest {
 
         assertThatThrownBy(() -> leaderCalls.ask(bob, QUESTION, 0, System.nanoTime() + SOON.toNanos(), () -> true))
                 .isInstanceOf(OutcomeUnknownException.class);
+    }
+
+    /** One thread times out all calls, so it must outlive this. */
+    @Test
+    void aFailureToLookForTheLeaderEndsOnlyThatCall() throws IOException {
+        serve(_ -> forever());
+        BooleanSupplier broken = () -> {
+            throw new IllegalStateException("the group has closed");
+        };
+
+        assertThatThrownBy(() -> leaderCalls.ask(bob, QUESTION, 0, System.nanoTime() + SOON.toNanos(), broken))
+                .isInstanceOf(ClusterException.class);
+        assertThatThrownBy(() -> ask(0, Duration.ofMillis(300))).isInstanceOf(ClusterException.class);
+    }
+
+    @Test
+    void aCallEndsWhenThisNodeCloses() throws InterruptedException, IOException {
+        var arrived = new CountDownLatch(1);
+        serve(_ -> {
+            arrived.countDown();
+            return forever();
+        });
+        var asking = CompletableFuture.supplyAsync(() -> ask(0, SOON), threads);
+        arrived.await();
+
+        peerClients.close();
+
+        assertThat(asking).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(() -> ask(0, SOON)).isInstanceOf(NoLeaderException.class);
     }
 
     @Test

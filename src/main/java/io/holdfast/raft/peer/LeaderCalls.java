@@ -5,10 +5,8 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.raft.peer.PeerClients.UnsentException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +21,6 @@ public final class LeaderCalls {
 
     /** The limit for this node's own requests, such as lease renewals. */
     private static final int OWN_PIECES_MAX = 512;
-
-    private static final long LOOK_MILLIS = 100;
 
     private final PeerClients peerClients;
     private final int piecesMax;
@@ -69,17 +65,17 @@ public final class LeaderCalls {
             throw new OverloadedException("too many requests to other nodes are in flight");
         }
         long millis = Math.max(1, (deadlineNanos - System.nanoTime()) / 1_000_000);
-        var answer = peerClients.ask(clusterNode.address(), question, millis);
+        var answer = peerClients.ask(clusterNode.address(), question, millis, deposed);
         var unused = answer.whenComplete((_, _) -> room.release(pieces));
         try {
-            return await(answer, deadlineNanos, deposed);
+            // Without a timeout of its own: a timer for each request would wake another thread twice.
+            return answer.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnsentException) {
                 throw new NoLeaderException("node " + clusterNode.node() + " cannot be reached");
             }
-            throw new OutcomeUnknownException("node " + clusterNode.node() + " gave no answer");
-        } catch (TimeoutException e) {
-            throw new OutcomeUnknownException("node " + clusterNode.node() + " has not answered in time");
+            throw new OutcomeUnknownException("node " + clusterNode.node()
+                    + (e.getCause() instanceof TimeoutException ? " has not answered in time" : " gave no answer"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new OutcomeUnknownException("interrupted while the request was in flight");
@@ -91,20 +87,6 @@ public final class LeaderCalls {
         closed = true;
         if (own != null) {
             own.close();
-        }
-    }
-
-    private static PeerResponse await(
-            CompletableFuture<PeerResponse> answer, long deadlineNanos, BooleanSupplier deposed)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        while (true) {
-            try {
-                return answer.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                if (System.nanoTime() - deadlineNanos >= 0 || deposed.getAsBoolean()) {
-                    throw e;
-                }
-            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.holdfast.raft.peer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
@@ -132,12 +133,18 @@ public final class PeerClients implements AutoCloseable {
      * @param address host:port of the other node's Raft server
      */
     public CompletableFuture<PeerResponse> ask(String address, PeerRequest question, long timeoutMillis) {
+        return ask(address, question, timeoutMillis, () -> false);
+    }
+
+    /** @param abandoned whether the request is to time out early; asked now and then, and must not block */
+    CompletableFuture<PeerResponse> ask(
+            String address, PeerRequest question, long timeoutMillis, BooleanSupplier abandoned) {
         var bytes = messages.encode((Record) question);
         if (!PeerFrame.fits(bytes)) {
             var why = new IllegalArgumentException("a question of " + bytes.length + " bytes is too large");
             return CompletableFuture.failedFuture(new UnsentException(why));
         }
-        return link(address).stream().ask(bytes, timeoutMillis);
+        return link(address).stream().ask(bytes, timeoutMillis, abandoned);
     }
 
     /** Sets what receives the address of a node when its connection has broken; it must not block. */

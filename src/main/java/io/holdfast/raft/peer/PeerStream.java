@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<PeerFrame>> {
 
+    /** No request is abandoned sooner: its answer may be on the way. */
+    private static final long GRACE_NANOS = 100_000_000;
+
     private final Function<byte[], PeerResponse> reader;
     private final LongSupplier cluster;
     private final Runnable onBreak;
@@ -34,14 +38,22 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     /** A request that has not been answered. */
     private static final class Question implements FrameSender.Outgoing {
         private final PeerFrame frame;
-        private final long deadlineNanos;
+        private final long askedNanos = System.nanoTime();
+        private final long timeoutNanos;
+        private final BooleanSupplier abandoned;
         private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
         /** Whether it is settled that the request was sent, or never will be. */
         private final AtomicBoolean decided = new AtomicBoolean();
 
-        private Question(PeerFrame frame, long deadlineNanos) {
+        private Question(PeerFrame frame, long timeoutMillis, BooleanSupplier abandoned) {
             this.frame = frame;
-            this.deadlineNanos = deadlineNanos;
+            this.timeoutNanos = timeoutMillis * 1_000_000;
+            this.abandoned = abandoned;
+        }
+
+        private boolean isLate(long nowNanos) {
+            long waited = nowNanos - askedNanos;
+            return waited >= timeoutNanos || (waited >= GRACE_NANOS && abandoned.getAsBoolean());
         }
 
         @Override
@@ -91,9 +103,9 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     }
 
     /** See {@link PeerClients#ask}. */
-    CompletableFuture<PeerResponse> ask(byte[] bytes, long timeoutMillis) {
-        long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
-        var question = new Question(new PeerFrame(calls.incrementAndGet(), cluster.getAsLong(), bytes), deadline);
+    CompletableFuture<PeerResponse> ask(byte[] bytes, long timeoutMillis, BooleanSupplier abandoned) {
+        var frame = new PeerFrame(calls.incrementAndGet(), cluster.getAsLong(), bytes);
+        var question = new Question(frame, timeoutMillis, abandoned);
         asked.put(question.frame.call(), question);
         var why = end;
         var frames = sender;
@@ -111,12 +123,16 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
         }
     }
 
-    /** Fails the requests whose deadline has passed; called several times a second. */
+    /** Fails the requests that are late or abandoned; called several times a second. */
     void tick() {
         long now = System.nanoTime();
         for (var question : asked.values()) {
-            if (now - question.deadlineNanos >= 0) {
-                fail(question, new TimeoutException("no answer in time"));
+            try {
+                if (question.isLate(now)) {
+                    fail(question, new TimeoutException("no answer in time"));
+                }
+            } catch (RuntimeException e) {
+                fail(question, e);
             }
         }
         if (sender != null) {

@@ -234,7 +234,7 @@ class PeerClientsTest {
                     },
                     () -> 0,
                     () -> {});
-            whyFailed(stream.ask(messages.encode(new PeerRequest.Ping()), SOON.toMillis()), PATIENCE)
+            whyFailed(stream.ask(messages.encode(new PeerRequest.Ping()), SOON.toMillis(), () -> false), PATIENCE)
                     .isInstanceOf(AssertionError.class);
         } finally {
             channel.shutdownNow();
