@@ -73,8 +73,10 @@ final class BenchOptions {
               --out FILE              the results as JSON, default a new file below --dir
             """;
 
+    /** The collector of the image, and the heap that ZooKeeper has. */
     private static final String NODE_JAVA_OPTIONS =
-            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmx384m "
+            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseG1GC -XX:MaxGCPauseMillis=30"
+                    + " -Xmx1000m "
                     + String.join(" ", JvmTuning.options());
 
     private static final Set<String> FLAGS =

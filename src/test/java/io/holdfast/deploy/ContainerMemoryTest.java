@@ -25,7 +25,7 @@ class ContainerMemoryTest {
 
     /** In MiB. What is left takes classes, code, buffers and the shelves, which are about as large whatever the heap is. */
     @ParameterizedTest
-    @CsvSource({"512, 204", "768, 400", "1024, 614", "4096, 2457"})
+    @CsvSource({"512, 204", "768, 384", "1024, 614", "4096, 2457"})
     void theHeapLeavesRoomForTheRest(long container, long heap) throws Exception {
         var heapOption = Pattern.compile("-Xmx(\\d+)m").matcher(optionsFor(Long.toString(container << 20)));
 

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the container's start script tells the server, on hosts of this name or that. */
 @DisabledOnOs(OS.WINDOWS)
@@ -135,6 +137,19 @@ class ContainerStartTest {
         given.put("HOLDFAST_JAVA_OPTS", "-Xms32m");
         assertThat(startedOn("0a1b2c3d4e5f", bin.resolve("start")).get("HOLDFAST"))
                 .contains("-Xms32m", "-XX:AOTCache=" + image.resolve("holdfast.aot"));
+    }
+
+    /** By itself the JVM takes the serial collector there, whose full collections can cause elections. */
+    @ParameterizedTest
+    @CsvSource({"'', G1", "-XX:+UseSerialGC, Serial", "-XX:+UseZGC, The Z Garbage Collector"})
+    void aSmallContainerHasG1UnlessAnotherCollectorIsNamed(String option, String collector) throws Exception {
+        var java = ProcessHandle.current().info().command().orElseThrow();
+        install("java", "exec '" + java + "' $(echo \"$*\" | sed 's/-jar .*//') -Xlog:gc -version");
+        given.put("HOLDFAST_JAVA_OPTS", "-XX:ActiveProcessorCount=1 -Xmx64m " + option);
+
+        startedOn("0a1b2c3d4e5f");
+
+        assertThat(programs.resolve("output")).content().contains("Using " + collector);
     }
 
     private Map<String, String> startedOn(String host) throws Exception {

@@ -71,6 +71,8 @@ class OverloadIT {
         var plan = ClusterPlan.of("overload", NODES);
         var options = new ArrayList<>(plan.jvmOptions());
         options.addAll(SMALL_HEAP);
+        // The collector of the image, which needs more room than the serial one of the other tests.
+        options.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=30"));
         // What else the machine does must not be taken for an election that the load has caused.
         cluster = EVIDENCE.of(ProcessCluster.open(
                 new ClusterPlan(plan.name(), plan.nodes(), plan.jar(), List.copyOf(options), plan.properties())
