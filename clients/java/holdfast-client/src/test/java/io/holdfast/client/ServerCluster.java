@@ -96,6 +96,7 @@ public final class ServerCluster implements AutoCloseable {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx320m"));
         // The server's own tests leave a jar that is unpacked, and beside it what a JVM has to know to start it soon.
