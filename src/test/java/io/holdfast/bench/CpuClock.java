@@ -18,7 +18,7 @@ final class CpuClock {
             return new Reading(servers - earlier.servers, client - earlier.client, machine - earlier.machine);
         }
 
-        /** The CPU time of all other programs and of the kernel's threads. */
+        /** The CPU time of all other programs, of the kernel's threads, and of other virtual machines. */
         double others() {
             return Math.max(0, machine - servers - client);
         }
@@ -60,11 +60,11 @@ final class CpuClock {
         }
     }
 
-    /** Busy time of all cores: user, nice, system, irq and softirq; not idle, iowait or stolen. */
+    /** Busy time of all cores: user, nice, system, irq, softirq, and what the host of a virtual machine stole. */
     static double machineSeconds(String stat) {
         String[] fields = stat.lines().findFirst().orElse("").split("\\s+");
         long ticks = 0;
-        for (int field : new int[] {1, 2, 3, 6, 7}) {
+        for (int field : new int[] {1, 2, 3, 6, 7, 8}) {
             ticks += Long.parseLong(fields[field]);
         }
         return ticks / TICKS_PER_SECOND;

@@ -15,9 +15,9 @@ class CpuClockTest {
     }
 
     @Test
-    void waitingForTheDiskIsNoWork() {
+    void stolenTimeCountsAndWaitingForTheDiskDoesNot() {
         assertThat(CpuClock.machineSeconds("cpu  100 20 30 4000 500 6 7 8 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n"))
-                .isEqualTo(1.63);
+                .isEqualTo(1.71);
     }
 
     @Test
