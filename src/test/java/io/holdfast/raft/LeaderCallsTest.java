@@ -78,13 +78,7 @@ class LeaderCallsTest {
 
     @Test
     void aNodeThatStopsDuringACallMeansAnUnknownOutcome() throws Exception {
-        var arrived = new CountDownLatch(1);
-        serve(_ -> {
-            arrived.countDown();
-            return forever();
-        });
-        var asking = CompletableFuture.supplyAsync(() -> ask(0, SOON), threads);
-        arrived.await();
+        var asking = unansweredCall(0, SOON);
 
         server.shutdownNow();
 
@@ -118,13 +112,7 @@ class LeaderCallsTest {
 
     @Test
     void aCallEndsWhenThisNodeCloses() throws InterruptedException, IOException {
-        var arrived = new CountDownLatch(1);
-        serve(_ -> {
-            arrived.countDown();
-            return forever();
-        });
-        var asking = CompletableFuture.supplyAsync(() -> ask(0, SOON), threads);
-        arrived.await();
+        var asking = unansweredCall(0, SOON);
 
         peerClients.close();
 
@@ -134,14 +122,7 @@ class LeaderCallsTest {
 
     @Test
     void callsBeyondTheLimitAreRefused() throws Exception {
-        var arrived = new CountDownLatch(1);
-        serve(_ -> {
-            arrived.countDown();
-            return forever();
-        });
-        var asking = CompletableFuture.supplyAsync(
-                () -> ask(LeaderCalls.PIECES_MAX * LeaderCalls.PIECE_BYTES, Duration.ofSeconds(2)), threads);
-        arrived.await();
+        var asking = unansweredCall(LeaderCalls.PIECES_MAX * LeaderCalls.PIECE_BYTES, Duration.ofSeconds(2));
 
         assertThatThrownBy(() -> ask(0, SOON))
                 .isInstanceOf(OverloadedException.class)
@@ -149,6 +130,19 @@ class LeaderCallsTest {
 
         assertThat(asking).failsWithin(SOON);
         LocalCluster.await(this::hasRoom, () -> "there is still no room");
+    }
+
+    /** Returns once the call has arrived at a node that never answers. */
+    private CompletableFuture<PeerResponse> unansweredCall(int bytes, Duration time)
+            throws IOException, InterruptedException {
+        var arrived = new CountDownLatch(1);
+        serve(_ -> {
+            arrived.countDown();
+            return forever();
+        });
+        var asking = CompletableFuture.supplyAsync(() -> ask(bytes, time), threads);
+        arrived.await();
+        return asking;
     }
 
     private boolean hasRoom() {
