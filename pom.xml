@@ -148,6 +148,8 @@
             <groupId>org.apache.ratis</groupId>
             <artifactId>ratis-grpc</artifactId>
             <version>${ratis.version}</version>
+            <!-- Tests set it beside our transport, as the first version would be. -->
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>com.github.ben-manes.caffeine</groupId>

@@ -137,8 +137,6 @@ logging:
     # They warn of a failed start and of what follows from it; its reason is logged as an error.
     org.springframework.boot.SpringApplication: ERROR
     org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: ERROR
-    # It warns several times a second of each peer that does not answer. FailureDetector logs that once.
-    org.apache.ratis.grpc.server: ERROR
   pattern:
     console: "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n%ex"
   structured:

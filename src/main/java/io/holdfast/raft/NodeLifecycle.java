@@ -5,7 +5,6 @@ import io.holdfast.cluster.RaftRole;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
-import io.holdfast.raft.group.PeerReconnector;
 import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.group.StalledLogDetector;
 import io.holdfast.raft.storage.StorageRefusedException;
@@ -34,7 +33,6 @@ final class NodeLifecycle implements SmartLifecycle {
     private final RaftNode raftNode;
     private final Map<String, ReplicationWatchdog> watchdogs = new HashMap<>();
     private final Map<String, StalledLogDetector> stalledLogs = new HashMap<>();
-    private final PeerReconnector peerReconnector;
     private final IntConsumer exit;
     private @Nullable Thread watch;
     private volatile boolean running;
@@ -42,7 +40,6 @@ final class NodeLifecycle implements SmartLifecycle {
     /** @param exit ends the process with a code; does not return control to the application */
     NodeLifecycle(RaftNode raftNode, IntConsumer exit) {
         this.raftNode = raftNode;
-        this.peerReconnector = raftNode.peerReconnector();
         this.exit = exit;
     }
 
@@ -64,11 +61,9 @@ final class NodeLifecycle implements SmartLifecycle {
                     return;
                 }
                 long now = System.nanoTime() / 1_000_000;
-                var ratisServer = raftNode.ratisServer();
-                if (ratisServer == null) {
+                if (raftNode.ratisServer() == null) {
                     continue;
                 }
-                peerReconnector.tick(ratisServer, raftNode.groups());
                 raftNode.groups().forEach(this::checkDisk);
                 if (now >= nextWatchdog) {
                     nextWatchdog = now + WATCHDOG_MILLIS;

@@ -13,7 +13,6 @@ import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeSetup;
-import io.holdfast.raft.group.PeerReconnector;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.membership.ClusterBootstrap;
 import io.holdfast.raft.membership.ClusterMembership;
@@ -300,10 +299,6 @@ final class RaftNode {
     /** One for each group, the coordination group's first. */
     List<StateChangeLog> stateChangeLogs() {
         return stateChangeLogs;
-    }
-
-    PeerReconnector peerReconnector() {
-        return new PeerReconnector(peerClients::reach);
     }
 
     GroupGates gates() {

@@ -9,9 +9,11 @@ import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
 import io.holdfast.raft.ratis.DurableReplyInterceptor;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.ratis.RatisSettings;
+import io.holdfast.raft.ratis.SocketTransport;
 import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.StorageRefusedException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -45,13 +47,10 @@ final class RatisServerStarter {
     RatisServer start(String peer, List<Prepared> prepared) {
         var settings = RatisSettings.properties(setup.tuning(), place());
         var interceptor = new ConsensusRequestInterceptor(peer, groups::isHeldBack);
+        var endpoint = new SocketTransport.Endpoint(
+                address(), setup.tls(), service, List.of(interceptor, new DurableReplyInterceptor(groups)));
         try {
-            var starting = RatisServer.of(
-                    peer,
-                    groups::machine,
-                    settings,
-                    RatisSettings.parameters(service, setup.tls(), interceptor, new DurableReplyInterceptor(groups)),
-                    interceptor);
+            var starting = RatisServer.of(peer, groups::machine, settings, endpoint.parameters(), interceptor);
             var opening = prepared.stream()
                     .filter(Prepared::isOnDisk)
                     .map(Prepared::group)
@@ -69,13 +68,17 @@ final class RatisServerStarter {
         }
     }
 
-    private RatisSettings.Place place() {
+    private InetSocketAddress address() {
         var node = setup.node();
         int port = node.peerPort() != 0
                 ? node.peerPort()
                 : PeerDirectory.portOf(setup.members().self().address());
+        return node.peerHost().isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(node.peerHost(), port);
+    }
+
+    private RatisSettings.Place place() {
         long segmentBytes = budget.segmentBytes(setup.tuning().segmentSize().toBytes());
-        return new RatisSettings.Place(storage, node.peerHost(), port, segmentBytes, isAlone());
+        return new RatisSettings.Place(storage, segmentBytes, isAlone());
     }
 
     /** Whether the configuration names no other node; nodes that join later count only from the next start on. */

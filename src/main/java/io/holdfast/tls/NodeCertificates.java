@@ -75,7 +75,7 @@ public final class NodeCertificates {
         return new ReloadingTrust(() -> current.trust());
     }
 
-    /** A TLS context for clients of the JDK. */
+    /** A new TLS context with these certificates. */
     public SSLContext context() {
         try {
             var context = SSLContext.getInstance("TLS");

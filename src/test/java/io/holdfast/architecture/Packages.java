@@ -47,6 +47,7 @@ final class Packages {
     private static final List<String> RAFT_LAYERS = List.of(
             "raft.config",
             "raft.storage",
+            "raft.transport",
             "raft.peer",
             "raft.log",
             "raft.ratis",

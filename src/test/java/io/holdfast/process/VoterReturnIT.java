@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class VoterReturnIT {
 
-    /** Long enough for a channel that is left alone to wait ten seconds and more between two attempts. */
-    private static final Duration ALONE = Duration.ofSeconds(30);
+    /** Long enough for many elections to fail, and for every connection to be given up. */
+    private static final Duration ALONE = Duration.ofSeconds(10);
 
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(5);
 

@@ -13,7 +13,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -25,6 +27,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -64,12 +67,15 @@ class AppendOrderTest {
                 100,
                 null,
                 null);
+        var settings = RatisSettings.properties(tuning, new RatisSettings.Place(directory, 1 << 20, false));
+        // Appends are handed to the server directly, so any transport does; this one needs no parameters.
+        RaftConfigKeys.Rpc.setType(settings, SupportedRpcType.GRPC);
+        GrpcConfigKeys.Server.setHost(settings, "127.0.0.1");
         server = RaftServer.newBuilder()
                 .setServerId(self.getId())
                 .setGroup(members)
                 .setStateMachine(new BaseStateMachine())
-                .setProperties(RatisSettings.properties(
-                        tuning, new RatisSettings.Place(directory, "127.0.0.1", 0, 1 << 20, false)))
+                .setProperties(settings)
                 .setParameters(new Parameters())
                 .setOption(RaftStorage.StartupOption.FORMAT)
                 .build();

@@ -14,13 +14,13 @@ import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +28,11 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.ratis.thirdparty.io.grpc.Attributes;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class ForeignClusterTest {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile long cluster = OURS;
-    private Server server;
+    private PeerServer server;
 
     /** It is n3. */
     @BeforeEach
@@ -60,30 +61,28 @@ class ForeignClusterTest {
                         : new PeerResponse.Pong("n3", "", List.of()),
                 threads,
                 () -> cluster);
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(service.definition())
-                .addTransportFilter(new ServerTransportFilter() {
-                    @Override
-                    public Attributes transportReady(Attributes attributes) {
-                        connections.incrementAndGet();
-                        return attributes;
-                    }
-                })
-                .build()
-                .start();
+        var counting = new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                connections.incrementAndGet();
+                return next.startCall(call, headers);
+            }
+        };
+        server = PeerServer.of(ServerInterceptors.intercept(service.definition(), counting), Ports.free());
     }
 
     @AfterEach
     void close() {
         peerClients.close();
-        server.shutdownNow();
+        server.stop();
         threads.shutdownNow();
     }
 
     private PeerDirectory peerDirectory(String self, String... others) {
         var all = new ArrayList<>(List.of(self + "/127.0.0.1:1/http://127.0.0.1:8081"));
         for (var other : others) {
-            all.add(other + "/127.0.0.1:" + server.getPort() + "/http://127.0.0.1:8082");
+            all.add(other + "/127.0.0.1:" + server.port() + "/http://127.0.0.1:8082");
         }
         return PeerDirectory.of(
                 new NodeProperties(self, null, "127.0.0.1", 0), new ClusterProperties("test", all), 8080);
@@ -91,7 +90,7 @@ class ForeignClusterTest {
 
     private PeerResponse ask(PeerRequest question) {
         return peerClients
-                .ask("127.0.0.1:" + server.getPort(), question, SOON.toMillis())
+                .ask("127.0.0.1:" + server.port(), question, SOON.toMillis())
                 .join();
     }
 

@@ -13,13 +13,12 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +28,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,13 +43,13 @@ class LeaderCallsTest {
     private final int port = Ports.free();
     private final ClusterNode bob =
             new ClusterNode("n2", "n2", "127.0.0.1:" + port, URI.create("http://127.0.0.1:8082"));
-    private Server server;
+    private PeerServer server;
 
     @AfterEach
     void close() {
         peerClients.close();
         if (server != null) {
-            server.shutdownNow();
+            server.stop();
         }
         threads.shutdownNow();
     }
@@ -80,7 +77,7 @@ class LeaderCallsTest {
     void aNodeThatStopsDuringACallMeansAnUnknownOutcome() throws Exception {
         var asking = unansweredCall(0, SOON);
 
-        server.shutdownNow();
+        server.stop();
 
         assertThat(asking)
                 .failsWithin(SOON)
@@ -171,9 +168,6 @@ class LeaderCallsTest {
 
     private void serve(Function<PeerRequest, PeerResponse> answers) throws IOException {
         var service = new PeerService(messages, answers, threads, () -> 0);
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .addService(service.definition())
-                .build()
-                .start();
+        server = PeerServer.of(service.definition(), port);
     }
 }

@@ -21,6 +21,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Condition;
 import io.holdfast.raft.peer.PeerResponse.Executed;
 import io.holdfast.raft.peer.PeerResponse.Failed;
+import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterAnswer.Value;
@@ -30,8 +31,6 @@ import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.testing.counter.CounterResult.Taken;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,8 +39,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,14 +65,11 @@ class LeaderRequestTest {
         private final int port = Ports.free();
         private final Queue<PeerResponse> answers = new ConcurrentLinkedQueue<>();
         private final Queue<PeerRequest> asked = new ConcurrentLinkedQueue<>();
-        private Server server;
+        private PeerServer server;
 
         private void serve() throws IOException {
             var service = new PeerService(messages, this::answer, threads, () -> 0);
-            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                    .addService(service.definition())
-                    .build()
-                    .start();
+            server = PeerServer.of(service.definition(), port);
         }
 
         private PeerResponse answer(PeerRequest question) {
@@ -97,8 +91,8 @@ class LeaderRequestTest {
     @AfterEach
     void close() {
         peerClients.close();
-        bob.server.shutdownNow();
-        carol.server.shutdownNow();
+        bob.server.stop();
+        carol.server.stop();
         threads.shutdownNow();
     }
 

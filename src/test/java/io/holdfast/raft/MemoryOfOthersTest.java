@@ -10,18 +10,15 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.testing.Eventually;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,18 +30,15 @@ class MemoryOfOthersTest {
     private final PeerClients peerClients = new PeerClients(messages);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile PeerResponse.Capacity said = capacity(1, 100);
-    private Server server;
+    private PeerServer server;
     private MemoryLimit memory;
 
     @BeforeEach
     void answer() throws IOException {
         var service = new PeerService(messages, _ -> said, threads, () -> 0);
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(service.definition())
-                .build()
-                .start();
+        server = PeerServer.of(service);
         var nodes = List.of(
-                "n1/127.0.0.1:1/http://127.0.0.1:8081", "n2/127.0.0.1:" + server.getPort() + "/http://127.0.0.1:8082");
+                "n1/127.0.0.1:1/http://127.0.0.1:8081", "n2/127.0.0.1:" + server.port() + "/http://127.0.0.1:8082");
         var peerDirectory = PeerDirectory.of(
                 new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", nodes), 8080);
         memory = new MemoryLimit(peerDirectory, peerClients, List::of, () -> DiskSpace.Room.AMPLE);
@@ -53,7 +47,7 @@ class MemoryOfOthersTest {
     @AfterEach
     void close() {
         peerClients.close();
-        server.shutdownNow();
+        server.stop();
         threads.shutdownNow();
     }
 
@@ -75,7 +69,7 @@ class MemoryOfOthersTest {
         said = capacity(50, 50);
         awaitFull(true);
 
-        server.shutdownNow();
+        server.stop();
 
         awaitFull(false);
         assertThat(memory.refusals()).isZero();

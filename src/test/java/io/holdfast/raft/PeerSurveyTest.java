@@ -12,13 +12,12 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerSurvey;
 import io.holdfast.testing.Eventually;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,8 +27,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,26 +42,23 @@ class PeerSurveyTest {
     private final PeerClients peerClients = new PeerClients(messages);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile Function<PeerRequest, PeerResponse> answers = _ -> new PeerResponse.Figures("n2", FIGURES);
-    private Server server;
+    private PeerServer server;
 
     @BeforeEach
     void answer() throws IOException {
         var service = new PeerService(messages, question -> answers.apply(question), threads, () -> 0);
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(service.definition())
-                .build()
-                .start();
+        server = PeerServer.of(service);
     }
 
     @AfterEach
     void close() {
         peerClients.close();
-        server.shutdownNow();
+        server.stop();
         threads.shutdownNow();
     }
 
     private Map<String, Reply> ask() {
-        var n2 = new ClusterNode("n2", "n2", "127.0.0.1:" + server.getPort(), URI.create("http://127.0.0.1:8082"));
+        var n2 = new ClusterNode("n2", "n2", "127.0.0.1:" + server.port(), URI.create("http://127.0.0.1:8082"));
         return new PeerSurvey("n1", () -> FIGURES, peerClients).ask(List.of(n2));
     }
 

@@ -23,7 +23,6 @@ import io.holdfast.testing.Authority;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,9 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStore;
-import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /** Nodes with certificates made by the launcher, and a peer with a foreign one or none. */
 class PeerTlsTest {
@@ -62,15 +58,7 @@ class PeerTlsTest {
     }
 
     private static SslBundle bundle(String authority, String node) {
-        try {
-            var by = new Authority(directory.resolve(authority));
-            var key = PemSslStore.load(new PemSslStoreDetails(
-                    null, Files.readString(by.certificate(node)), Files.readString(by.key(node))));
-            var trust = PemSslStore.load(PemSslStoreDetails.forCertificate(Files.readString(by.root())));
-            return SslBundle.of(new PemSslStoreBundle(key, trust));
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return new Authority(directory.resolve(authority)).bundle(node);
     }
 
     @Test

@@ -19,7 +19,7 @@ class RatisSettingsTest {
     @ParameterizedTest
     @CsvSource({"true, 10000", "false, 1000"})
     void aNodeWithoutOthersLeadsOnAfterAPauseOfSomeSeconds(boolean alone, long millis) {
-        var place = new RatisSettings.Place(Path.of("unused"), "127.0.0.1", 0, 1 << 20, alone);
+        var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, alone);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);
 
@@ -30,7 +30,7 @@ class RatisSettingsTest {
 
     @Test
     void ratisPurgesNothingByItself() {
-        var place = new RatisSettings.Place(Path.of("unused"), "127.0.0.1", 0, 1 << 20, false);
+        var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, false);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);
 
@@ -40,7 +40,7 @@ class RatisSettingsTest {
 
     @Test
     void everyEntryIsForcedToDiskBeforeItIsAcknowledged() {
-        var place = new RatisSettings.Place(Path.of("unused"), "127.0.0.1", 0, 1 << 20, false);
+        var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, false);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);
 

@@ -11,13 +11,12 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.testing.Eventually;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +25,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,15 +42,12 @@ class UpgradeAgreementTest {
     private final AtomicInteger questions = new AtomicInteger();
     private volatile int level = FeatureBound.FIRST;
     private volatile int agreed = FeatureBound.FIRST;
-    private Server server;
+    private PeerServer server;
 
     @BeforeEach
     void answer() throws IOException {
         var service = new PeerService(messages, this::answer, threads, () -> 0);
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(service.definition())
-                .build()
-                .start();
+        server = PeerServer.of(service);
     }
 
     /** A node of the first version cannot decode the request, and so does not answer. */
@@ -68,14 +62,14 @@ class UpgradeAgreementTest {
     @AfterEach
     void close() {
         peerClients.close();
-        server.shutdownNow();
+        server.stop();
         threads.shutdownNow();
     }
 
     private UpgradeAgreement agreement(String... others) {
         var all = new ArrayList<>(List.of("n1/127.0.0.1:1/http://127.0.0.1:8081"));
         for (var other : others) {
-            all.add(other + "/127.0.0.1:" + server.getPort() + "/http://127.0.0.1:8082");
+            all.add(other + "/127.0.0.1:" + server.port() + "/http://127.0.0.1:8082");
         }
         var node = new NodeProperties("n1", null, "127.0.0.1", 0);
         return new UpgradeAgreement(
@@ -104,7 +98,7 @@ class UpgradeAgreementTest {
         });
 
         var restarted = agreement("n2");
-        server.shutdownNow();
+        server.stop();
         assertThat(restarted.isUndecided()).isTrue();
         Eventually.until(() -> {
             restarted.tick(true);
@@ -152,7 +146,7 @@ class UpgradeAgreementTest {
 
     @Test
     void aNodeThatCannotReadAllMayJoinOnlyWhereNothingIsAgreed() {
-        var address = "127.0.0.1:" + server.getPort();
+        var address = "127.0.0.1:" + server.port();
         var agreement = agreement();
         assertThat(agreement.mayJoin(address)).isTrue();
 

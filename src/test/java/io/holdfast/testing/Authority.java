@@ -14,6 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStore;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /**
  * A private certificate authority in a directory of its own, with the certificates that it signed, all created by the
@@ -55,6 +59,22 @@ public record Authority(Path directory) {
 
     public Path key(String node) {
         return directory.resolve(node + "-key.pem");
+    }
+
+    /** A node's certificate and key, with trust in this authority. */
+    public SslBundle bundle(String node) {
+        return bundle(node, this);
+    }
+
+    public SslBundle bundle(String node, Authority trusted) {
+        try {
+            var key = PemSslStore.load(
+                    new PemSslStoreDetails(null, Files.readString(certificate(node)), Files.readString(key(node))));
+            var trust = PemSslStore.load(PemSslStoreDetails.forCertificate(Files.readString(trusted.root())));
+            return SslBundle.of(new PemSslStoreBundle(key, trust));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A TLS context that trusts only this authority, and has no client certificate. */

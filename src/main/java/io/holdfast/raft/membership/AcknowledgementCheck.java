@@ -59,7 +59,6 @@ final class AcknowledgementCheck {
     String missing() {
         var asked = new HashMap<String, CompletableFuture<PeerResponse>>();
         for (var address : peerDirectory.contactAddresses()) {
-            peerClients.reach(address);
             asked.put(address, peerClients.ask(address, question, ASK_MILLIS));
         }
         String missing = null;

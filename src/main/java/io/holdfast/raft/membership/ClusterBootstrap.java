@@ -98,7 +98,7 @@ public final class ClusterBootstrap {
     List<Introduction> introductions(Identity self) {
         var question = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
         var answers = peerDirectory.contactAddresses().stream()
-                .map(address -> askNow(address, question))
+                .map(address -> peerClients.ask(address, question, ASK_MILLIS))
                 .toList();
         var introductions = new ArrayList<Introduction>();
         for (var answer : answers) {
@@ -110,20 +110,11 @@ public final class ClusterBootstrap {
         return introductions;
     }
 
-    /**
-     * Connects again before asking: nodes that found a cluster start one after the other, so one that was unreachable a
-     * moment ago may be up now.
-     */
-    private CompletableFuture<PeerResponse> askNow(String address, PeerRequest question) {
-        peerClients.reach(address);
-        return peerClients.ask(address, question, ASK_MILLIS);
-    }
-
     private Verdict askFounders(Identity self) {
         var question = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
         var answers = new ArrayList<CompletableFuture<PeerResponse>>();
         for (var other : peerDirectory.others()) {
-            answers.add(askNow(other.address(), question));
+            answers.add(peerClients.ask(other.address(), question, ASK_MILLIS));
         }
         var births = new TreeMap<>(Map.of(self.node(), self.birth()));
         var silent = new ArrayList<String>();

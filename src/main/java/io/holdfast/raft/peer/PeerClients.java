@@ -3,29 +3,15 @@ package io.holdfast.raft.peer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.netty.channel.epoll.Epoll;
-import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollChannelOption;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Clients for requests to other nodes, with one persistent connection to each. */
 public final class PeerClients implements AutoCloseable {
-
-    /** The state of the connection to another node. */
-    public enum Reach {
-        CONNECTED,
-        /** A connection is being established. */
-        OPEN,
-        /** The last attempt to connect failed. */
-        LOST
-    }
 
     /** The request was never sent, so it has had no effect. */
     static final class UnsentException extends RuntimeException {
@@ -54,52 +40,18 @@ public final class PeerClients implements AutoCloseable {
     /** How often requests are checked for timeouts. */
     private static final long LOOK_MILLIS = 50;
 
-    /**
-     * A connection is closed and replaced if data stays unacknowledged for this long. Where packets are dropped
-     * silently, the kernel would retry for a quarter of an hour, while a new connection may work at once.
-     */
-    private static final int UNACKNOWLEDGED_MILLIS = 5_000;
-
-    /** A connection to another node and the stream on it; the stream is opened again after it broke. */
-    private final class Link {
-        private final String address;
-        private final ManagedChannel channel;
-        private volatile @Nullable PeerStream stream;
-
-        private Link(String address, ManagedChannel channel) {
-            this.address = address;
-            this.channel = channel;
-        }
-
-        private PeerStream stream() {
-            var open = stream;
-            return open == null || open.isOver() ? reopened() : open;
-        }
-
-        private synchronized PeerStream reopened() {
-            var open = stream;
-            if (open == null || open.isOver()) {
-                open = PeerStream.open(channel, PeerClients.this::read, cluster, () -> broken(address));
-                stream = open;
-            }
-            return open;
-        }
-
-        private void look() {
-            var open = stream;
-            if (open != null) {
-                open.tick();
-            }
-        }
-    }
-
     private final PeerMessages messages;
     private final PeerTls tls;
     private final LongSupplier cluster;
-    private final Map<String, Link> links = new ConcurrentHashMap<>();
+    private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
     private final Thread watch;
     private volatile Consumer<String> onDisconnect = _ -> {};
     private volatile boolean closed;
+
+    /** Whether a request was made since the last look, and whether the watching thread waits for one. */
+    private volatile boolean busy;
+
+    private volatile boolean resting;
 
     public PeerClients(PeerMessages messages) {
         this(messages, PeerTls.NONE, () -> 0);
@@ -117,8 +69,14 @@ public final class PeerClients implements AutoCloseable {
     private void watch() {
         try {
             while (true) {
+                busy = false;
                 Thread.sleep(LOOK_MILLIS);
-                links.values().forEach(Link::look);
+                streams.values().forEach(PeerStream::tick);
+                resting = true;
+                if (!busy && streams.values().stream().allMatch(PeerStream::isIdle)) {
+                    LockSupport.park();
+                }
+                resting = false;
             }
         } catch (InterruptedException e) {
             LOG.debug("the links to other nodes are closed");
@@ -144,7 +102,15 @@ public final class PeerClients implements AutoCloseable {
             var why = new IllegalArgumentException("a question of " + bytes.length + " bytes is too large");
             return CompletableFuture.failedFuture(new UnsentException(why));
         }
-        return link(address).stream().ask(bytes, timeoutMillis, abandoned);
+        if (closed) {
+            return CompletableFuture.failedFuture(new UnsentException(new IllegalStateException("this node stops")));
+        }
+        var answer = stream(address).ask(bytes, timeoutMillis, abandoned);
+        busy = true;
+        if (resting) {
+            LockSupport.unpark(watch);
+        }
+        return answer;
     }
 
     /** Sets what receives the address of a node when its connection has broken; it must not block. */
@@ -165,57 +131,35 @@ public final class PeerClients implements AutoCloseable {
         throw new NoAnswerException();
     }
 
-    /**
-     * The state of the connection. If there is none, one is attempted now: by itself, a channel waits longer after each
-     * failure, up to two minutes.
-     */
-    public Reach reach(String address) {
-        var channel = link(address).channel;
-        var state = channel.getState(true);
-        if (state == ConnectivityState.TRANSIENT_FAILURE) {
-            channel.resetConnectBackoff();
-            return Reach.LOST;
-        }
-        return state == ConnectivityState.READY ? Reach.CONNECTED : Reach.OPEN;
-    }
-
     /** Closes the connection, because another node has answered on it. The next one resolves the address again. */
     public void renew(String address) {
-        var link = links.remove(address);
-        if (link != null) {
-            link.channel.shutdownNow();
+        var stream = streams.remove(address);
+        if (stream != null) {
+            stream.close();
         }
     }
 
-    private Link link(String address) {
-        var link = links.computeIfAbsent(
-                address,
-                target -> new Link(
-                        target,
-                        tls.on(impatient(NettyChannelBuilder.forTarget(target)))
-                                .maxInboundMessageSize(PeerFrame.MESSAGE_BYTES_MAX)
-                                // A fixed window: to find one by itself, gRPC would send a ping with nearly every
-                                // message.
-                                .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
-                                .directExecutor()
-                                .build()));
+    /** The stream to this address; it is opened again after it broke. */
+    private PeerStream stream(String address) {
+        var open = streams.get(address);
+        if (open != null && !open.isOver()) {
+            return open;
+        }
+        open = streams.compute(address, (_, last) -> last == null || last.isOver() ? open(address) : last);
         if (closed) {
-            link.channel.shutdownNow();
+            open.close();
         }
-        return link;
+        return open;
     }
 
-    /** Sets the timeout for unacknowledged data, where supported: it takes Linux. */
-    private static NettyChannelBuilder impatient(NettyChannelBuilder channel) {
-        return Epoll.isAvailable()
-                ? channel.withOption(EpollChannelOption.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MILLIS)
-                : channel;
+    private PeerStream open(String address) {
+        return PeerStream.open(tls.channelTo(address), this::read, cluster, () -> broken(address));
     }
 
     @Override
     public void close() {
         closed = true;
         watch.interrupt();
-        links.values().forEach(link -> link.channel.shutdownNow());
+        streams.values().forEach(PeerStream::close);
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.raft.peer;
 
+import io.holdfast.raft.transport.PeerChannel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,17 +20,11 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  */
 public record PeerFrame(long call, long cluster, byte[] bytes) {
 
-    /**
-     * The largest message: it has room for the largest log entry, or the largest delivery of messages, with some
-     * overhead. A larger message ends the stream that it arrives on.
-     */
-    public static final int MESSAGE_BYTES_MAX = 16 << 20;
-
     private static final int HEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     /** Whether a message has room for a frame with these bytes. */
     static boolean fits(byte[] bytes) {
-        return bytes.length <= MESSAGE_BYTES_MAX - HEAD_BYTES;
+        return bytes.length <= PeerChannel.MESSAGE_BYTES_MAX - HEAD_BYTES;
     }
 
     int size() {

@@ -1,12 +1,10 @@
 package io.holdfast.raft.peer;
 
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCallStreamObserver;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
@@ -16,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC service for requests of other nodes, on the port that Ratis listens on: it can be reached by the same nodes
+ * The service for requests of other nodes, on the port of Raft: it can be reached by the same nodes
  * as Raft itself, under the same TLS, and by no others.
  */
 public final class PeerService {
@@ -40,7 +38,7 @@ public final class PeerService {
     private final LongSupplier cluster;
 
     /**
-     * Some requests block (an admission, a confirmed index, a group that is being opened), so each one has a thread.
+     * Some requests block (an admission, a confirmed index, a group that is being opened), so they have a thread each.
      *
      * @param cluster the mark of the cluster that this node belongs to, see {@link PeerFrame#cluster}
      */
@@ -61,16 +59,6 @@ public final class PeerService {
                 .build();
     }
 
-    /**
-     * The executor of a call. Requests of this service are read on the network thread, because each is handed to a
-     * thread of its own right away; another executor would only delay that. Ratis' calls keep their default executor.
-     */
-    public static @Nullable Executor executor(ServerCall<?, ?> call) {
-        return call.getMethodDescriptor().getFullMethodName().equals(CONVERSE.getFullMethodName())
-                ? Runnable::run
-                : null;
-    }
-
     private StreamObserver<List<PeerFrame>> converse(StreamObserver<List<PeerFrame>> answers) {
         var stream = (ServerCallStreamObserver<List<PeerFrame>>) answers;
         var sender = new FrameSender(stream);
@@ -79,13 +67,7 @@ public final class PeerService {
         return new StreamObserver<>() {
             @Override
             public void onNext(List<PeerFrame> questions) {
-                for (var question : questions) {
-                    threads.execute(() -> {
-                        var answer = new PeerFrame(question.call(), 0, answer(question));
-                        // Sent in any case: whether the other node still waits for it is not known here.
-                        sender.send(() -> answer);
-                    });
-                }
+                questions.forEach(question -> take(question, sender));
             }
 
             @Override
@@ -101,11 +83,33 @@ public final class PeerService {
         };
     }
 
-    private byte[] answer(PeerFrame frame) {
+    private void take(PeerFrame frame, FrameSender sender) {
+        var question = read(frame);
+        Runnable answering = () -> {
+            var answer = new PeerFrame(frame.call(), 0, question == null ? NONE : answer(question, frame.cluster()));
+            // Sent in any case: whether the other node still waits for it is not known here.
+            sender.send(() -> answer);
+        };
+        if (question instanceof PeerRequest.TermOf) {
+            // It never blocks, and every linearizable read and every keepalive waits for it.
+            answering.run();
+        } else {
+            threads.execute(answering);
+        }
+    }
+
+    private @Nullable PeerRequest read(PeerFrame frame) {
         try {
-            var question = (PeerRequest) messages.decode(frame.bytes());
-            var bytes =
-                    messages.encode((Record) (isForUs(question, frame.cluster()) ? answers.apply(question) : FOREIGN));
+            return (PeerRequest) messages.decode(frame.bytes());
+        } catch (RuntimeException e) {
+            LOG.debug("a question is not understood", e);
+            return null;
+        }
+    }
+
+    private byte[] answer(PeerRequest question, long asking) {
+        try {
+            var bytes = messages.encode((Record) (isForUs(question, asking) ? answers.apply(question) : FOREIGN));
             if (PeerFrame.fits(bytes)) {
                 return bytes;
             }

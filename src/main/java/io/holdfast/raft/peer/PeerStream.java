@@ -26,14 +26,19 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     /** No request is abandoned sooner: its answer may be on the way. */
     private static final long GRACE_NANOS = 100_000_000;
 
+    /** After a failed attempt to connect, requests fail at once for this long. */
+    static final long RECONNECT_MILLIS = 20;
+
     private final Function<byte[], PeerResponse> reader;
     private final LongSupplier cluster;
     private final Runnable onBreak;
     private final Map<Long, Question> asked = new ConcurrentHashMap<>();
     private final AtomicLong calls = new AtomicLong();
     private @Nullable FrameSender sender;
+    private @Nullable ClientCallStreamObserver<List<PeerFrame>> call;
     private volatile @Nullable Throwable end;
     private volatile boolean hasAnswered;
+    private volatile long endNanos;
 
     /** A request that has not been answered. */
     private static final class Question implements FrameSender.Outgoing {
@@ -96,10 +101,24 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
         var frames = new FrameSender(questions);
         questions.setOnReadyHandler(frames::flush);
         sender = frames;
+        call = questions;
     }
 
+    /** Whether it has ended, and a new one is worth an attempt. */
     boolean isOver() {
-        return end != null;
+        return end != null && (hasAnswered || System.nanoTime() - endNanos >= RECONNECT_MILLIS * 1_000_000);
+    }
+
+    /** Whether no request waits for its response. */
+    boolean isIdle() {
+        return asked.isEmpty();
+    }
+
+    /** Ends the stream; its requests fail soon after. */
+    void close() {
+        if (call != null) {
+            call.cancel("closed by this node", null);
+        }
     }
 
     /** See {@link PeerClients#ask}. */
@@ -161,6 +180,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
 
     @Override
     public void onError(Throwable why) {
+        endNanos = System.nanoTime();
         end = why;
         if (sender != null) {
             sender.close();

@@ -1,13 +1,9 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.transport.PeerChannel;
 import io.holdfast.tls.NodeCertificates;
 import java.util.List;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,33 +14,24 @@ public final class PeerTls {
 
     public static final PeerTls NONE = new PeerTls(null);
 
-    private final @Nullable GrpcTlsConfig config;
+    private final @Nullable NodeCertificates certificates;
 
-    private PeerTls(@Nullable GrpcTlsConfig config) {
-        this.config = config;
+    private PeerTls(@Nullable NodeCertificates certificates) {
+        this.certificates = certificates;
     }
 
     public static PeerTls of(NodeCertificates certificates) {
-        return new PeerTls(new GrpcTlsConfig(certificates.keyManager(), certificates.trustManager(), true));
+        return new PeerTls(certificates);
     }
 
-    boolean isOn() {
-        return config != null;
+    /** Null without TLS. */
+    public @Nullable NodeCertificates certificates() {
+        return certificates;
     }
 
-    /** Makes all of Ratis' connections use TLS, if it is on. */
-    public void on(Parameters parameters) {
-        if (config != null) {
-            GrpcConfigKeys.TLS.setConf(parameters, config);
-        }
-    }
-
-    /** Makes the connections for requests beside Ratis use TLS, if it is on. */
-    NettyChannelBuilder on(NettyChannelBuilder channel) {
-        if (config == null) {
-            return channel.usePlaintext();
-        }
-        return channel.useTransportSecurity().sslContext(GrpcUtil.buildSslContextForClient(config));
+    /** Makes calls to the node at this host:port. */
+    public PeerChannel channelTo(String address) {
+        return new PeerChannel(address, certificates);
     }
 
     /**
@@ -53,7 +40,7 @@ public final class PeerTls {
      * @param trusted whether the network itself keeps strangers out
      */
     public void check(PeerDirectory peerDirectory, boolean trusted) {
-        if (isOn() || trusted) {
+        if (certificates != null || trusted) {
             return;
         }
         for (var address : peerDirectory.configuredAddresses()) {

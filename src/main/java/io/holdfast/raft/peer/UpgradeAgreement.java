@@ -125,7 +125,6 @@ public final class UpgradeAgreement implements FeatureLevel {
 
     private void ask(ClusterNode other) {
         if (asked.add(other.node())) {
-            peerClients.reach(other.address());
             var unused = peerClients
                     .ask(other.address(), new PeerRequest.Features(), PATIENCE_MILLIS)
                     .whenComplete((answer, failure) -> {
@@ -196,7 +195,6 @@ public final class UpgradeAgreement implements FeatureLevel {
         if (!current && !noted) {
             return true;
         }
-        peerClients.reach(address);
         return peerClients
                 .ask(address, new PeerRequest.Features(), PATIENCE_MILLIS)
                 .handle((answer, _) -> reads(answer))

@@ -2,70 +2,73 @@ package io.holdfast.raft.ratis;
 
 import io.holdfast.raft.log.FastestFollowers;
 import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.peer.PeerTls;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Ratis' log appender for one follower, woken only when there is something to send. It also announces a commit with a
- * heartbeat if no entry carries the commit index within {@value #NEWS_MILLIS} ms; Ratis would leave that to an extra
- * entry in every member's log, or to the next regular heartbeat. It sends snapshots only to followers that are in contact,
- * and from a few buffers that are used again.
+ * Replicates a leader's log to one follower. A follower that has everything else is sent a new entry by the thread that has
+ * appended it. The appender's own thread does the rest: it connects, helps a follower catch up, and sends heartbeats.
  *
- * <p>A follower that is not among the {@link FastestFollowers} gets its entries every {@value #DELAY_MILLIS} ms. If a
- * faster one stalls, a commit is late by that much, and the two change places.
+ * <p>A heartbeat also announces a commit that no entry carries soon; Ratis would leave that to an extra entry in every
+ * member's log. A follower that is not among the {@link FastestFollowers} gets its entries a few at a time. If a faster one
+ * stalls, a commit is late by that delay, and the two change places. {@link AppendPace} has the times.
  */
-public final class QuietLogAppender extends GrpcLogAppender {
-
-    static final long NEWS_MILLIS = 5;
-    static final long DELAY_MILLIS = 10;
+public final class QuietLogAppender extends LogAppenderBase implements AppendStream.Listener {
 
     /** Every check of whether a peer is in contact counts on it. */
     private static final long HEARTBEAT_MILLIS_MAX = 250;
 
     private static final long CONTACT_MILLIS = 1_000;
-    private static final long NEWS_NANOS = TimeUnit.MILLISECONDS.toNanos(NEWS_MILLIS);
+    private static final Logger LOGGER = LoggerFactory.getLogger(QuietLogAppender.class);
 
-    private final AwaitForSignal stickySignal;
-    private final int chunksUnanswered;
+    private final PeerTls tls;
     private final FastestFollowers<LogAppender> fastestFollowers;
-    /** The highest commit index that was sent; only this appender's thread sends. */
-    private volatile long sentCommit = -1;
+    private final AppendPace pace = new AppendPace(System.nanoTime());
+    private final Semaphore wakeUps = new Semaphore(0);
 
-    private long sentNanos;
+    /** Guards the stream, the pace and the follower's next index. Ratis' server lock is never taken under it. */
+    private final ReentrantLock lock = new ReentrantLock();
 
-    /** When entries were last sent. */
-    private volatile long entriesNanos = System.nanoTime();
+    private volatile @Nullable AppendStream stream;
+    private volatile long nextCall;
+
+    /** Earlier calls were made before the next index was last set anew, so their rejections say nothing. */
+    private long firstValidCall;
 
     /** Whether the thread waits for a few milliseconds only, and then looks by itself for what was not urgent. */
     private volatile boolean looksSoon;
 
-    QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+    QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, PeerTls tls) {
         super(server, leader, follower);
-        this.stickySignal = new StickySignal(this);
+        this.tls = tls;
         this.fastestFollowers = fastestFollowersOf(server);
-        this.chunksUnanswered = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
-                server.getRaftServer().getProperties());
     }
 
     /** Sends what was held back, because a read at a follower waits for it. */
     public static void readAtFollower(RaftServer.Division group) {
-        for (var appender : fastestFollowersOf(group).readAtFollower(System.nanoTime())) {
-            appender.getEventAwaitForSignal().signal();
-        }
+        fastestFollowersOf(group).readAtFollower(System.nanoTime()).forEach(LogAppender::notifyLogAppender);
     }
 
     private static FastestFollowers<LogAppender> fastestFollowersOf(RaftServer.Division group) {
@@ -75,59 +78,168 @@ public final class QuietLogAppender extends GrpcLogAppender {
     }
 
     @Override
+    public void run() throws InterruptedException, IOException {
+        try {
+            while (isRunning()) {
+                if (pace.untilRetry(System.nanoTime()) == 0) {
+                    step();
+                }
+                if (wakeUps.tryAcquire(waitMillis(), TimeUnit.MILLISECONDS)) {
+                    wakeUps.drainPermits();
+                }
+            }
+        } finally {
+            locked(this::disconnect);
+        }
+    }
+
+    private void step() throws InterruptedException, RaftLogIOException {
+        // None for a follower that is silent: if it came back meanwhile, it would hear of no leader.
+        var snapshot = isInContact() ? shouldInstallSnapshot() : null;
+        if (snapshot != null) {
+            install(snapshot);
+            return;
+        }
+        lock.lock();
+        try {
+            sendDue();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         var stopped = super.stopAsync();
         fastestFollowers.remove(this);
         return stopped;
     }
 
-    @Override
-    public AwaitForSignal getEventAwaitForSignal() {
-        return stickySignal;
-    }
-
     /**
-     * Called for each new entry, commit and answer. What is not urgent wakes the thread only if it would not look soon: it
-     * does after it has sent an entry.
+     * Called for each new entry, commit and reply. What is not urgent wakes the thread only if it would not look soon: it
+     * does after an entry was sent.
      */
     @Override
     public void notifyLogAppender() {
-        if (isRunning() && !isNewPeer()) {
-            fastestFollowers.acknowledged(this, getFollower().getMatchIndex());
-            if (!isRunning()) {
-                fastestFollowers.remove(this); // it was stopped meanwhile
+        // Only the newest entry is sure to be in memory.
+        if (getFollower().getNextIndex() + 1 == getRaftLog().getNextIndex() && entriesAreDue() && lock.tryLock()) {
+            try {
+                sendDue();
+            } catch (RaftLogIOException | RuntimeException e) {
+                LOGGER.debug("{}: left to its own thread", this, e);
+            } finally {
+                lock.unlock();
             }
         }
-        if (shouldSendAppendEntries() || (!looksSoon && (super.hasAppendEntries() || hasNews()))) {
-            stickySignal.signal();
+        if (entriesAreDue()
+                || getHeartbeatWaitTimeMs() <= 0
+                || (!looksSoon && ((hasAppendEntries() && takesEntries()) || hasNews()))) {
+            ready();
         }
     }
 
     @Override
-    public boolean hasAppendEntries() {
-        return super.hasAppendEntries() && delayMillis() == 0;
+    public void ready() {
+        if (wakeUps.availablePermits() == 0) {
+            wakeUps.release();
+        }
+    }
+
+    /** Sends one request, if any is due. */
+    private void sendDue() throws RaftLogIOException {
+        long now = System.nanoTime();
+        var open = stream;
+        boolean entries = entriesAreDue();
+        if (open != null && !entries && getHeartbeatWaitTimeMs() > 0 && !(pace.untilNews(now) == 0 && hasNews())) {
+            return;
+        }
+        var made = newAppendEntriesRequest(nextCall, !entries);
+        // Checked last: once this node has stepped down, its log may hold the entries of another leader.
+        if (made == null || !isRunning()) {
+            failed();
+            return;
+        }
+        nextCall = made.getServerRequest().getCallId() + 1;
+        var request = withoutUnsentCommit(made);
+        int count = request.getEntriesCount();
+        if (open == null) {
+            open = new AppendStream(channel(), this);
+            open.open(request);
+            stream = open;
+        } else {
+            open.forgetOverdue(now);
+            open.send(request, now);
+        }
+        resetHeartbeatTrigger();
+        pace.sent(request.getLeaderCommit(), count > 0, now);
+        getFollower().updateLastRpcSendTime(count == 0);
+        if (count > 0) {
+            getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
+        } else if (isNewPeer()) {
+            // Has Ratis check whether the new peer has caught up. In an idle group it would wait for an election
+            // timeout.
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        }
+    }
+
+    private long waitMillis() {
+        // First, so that a commit that comes while this decides to wait for long is not missed.
+        looksSoon = false;
+        long now = System.nanoTime();
+        long retry = pace.untilRetry(now);
+        if (retry > 0 || stream == null || (isInContact() && awaitsSnapshot())) {
+            return Math.max(1, retry);
+        }
+        long heartbeat = getHeartbeatWaitTimeMs();
+        if (!takesEntries()
+                || (!hasAppendEntries() && pace.sentCommit() >= getFollower().getNextIndex() - 1)) {
+            return heartbeat;
+        }
+        looksSoon = true;
+        if (hasAppendEntries()) {
+            return Math.min(heartbeat, delayMillis());
+        }
+        long news = pace.untilNews(now);
+        return Math.min(heartbeat, news > 0 || hasNews() ? news : AppendPace.NEWS_MILLIS);
+    }
+
+    private boolean entriesAreDue() {
+        return hasAppendEntries() && takesEntries() && delayMillis() == 0;
+    }
+
+    private boolean takesEntries() {
+        var open = stream;
+        return open != null && open.takesEntries() && pace.untilRetry(System.nanoTime()) == 0 && !awaitsSnapshot();
     }
 
     /** How long new entries for this follower are still held back. None are while the members change. */
     private long delayMillis() {
         long now = System.nanoTime();
-        long left = DELAY_MILLIS - TimeUnit.NANOSECONDS.toMillis(now - entriesNanos);
+        long left = pace.untilDelayedEntries(now);
         var members = getServer().getRaftConf();
         return left > 0
-                        && members.getPreviousPeers().isEmpty()
                         && fastestFollowers.canWait(
                                 this, members.getCurrentPeers().size(), now)
+                        && members.getPreviousPeers().isEmpty()
                 ? left
                 : 0;
     }
 
-    /** Whether there is a commit to announce: the follower has all entries, and does not know of it yet. */
+    /** Whether there is a commit to announce: the follower has all that was sent, and does not know of it yet. */
     private boolean hasNews() {
         var follower = getFollower();
-        long committed = getRaftLog().getLastCommittedIndex();
-        return committed > sentCommit
-                && committed > follower.getCommitIndex()
-                && follower.getMatchIndex() + 1 == follower.getNextIndex();
+        long match = follower.getMatchIndex();
+        long known = Math.max(pace.sentCommit(), follower.getCommitIndex());
+        return Math.min(match, getRaftLog().getLastCommittedIndex()) > known
+                && match + 1 == follower.getNextIndex()
+                && !hasPendingDataRequests()
+                && takesEntries();
+    }
+
+    @Override
+    public boolean hasPendingDataRequests() {
+        var open = stream;
+        return open != null && open.awaitsReplies();
     }
 
     /** Ratis' own interval is half of the election timeout, however long that is. */
@@ -142,50 +254,131 @@ public final class QuietLogAppender extends GrpcLogAppender {
     }
 
     @Override
-    public long getWaitTimeMs() {
-        // First, so that a commit that comes while this decides to wait for long is not missed.
-        looksSoon = false;
-        if (awaitsSnapshot() && !isInContact()) {
-            return Math.max(1, getHeartbeatWaitTimeMs());
+    public void replied(AppendStream from, AppendEntriesReplyProto reply) {
+        var follower = getFollower();
+        follower.updateLastRpcResponseTime();
+        boolean advanced;
+        lock.lock();
+        try {
+            advanced = from == stream
+                    && count(reply, from.answered(reply.getServerReply().getCallId()));
+        } finally {
+            lock.unlock();
         }
-        long wait = super.getWaitTimeMs();
-        long delay = delayMillis();
-        // Entries without a delay, too: it may have ended since Ratis looked for them.
-        if (delay > 0 || (super.hasAppendEntries() && isInContact())) {
-            looksSoon = true;
-            return Math.min(wait, delay > 0 ? delay : NEWS_MILLIS);
+        if (advanced) {
+            getLeaderState().onFollowerSuccessAppendEntries(follower);
+            rank();
+        } else if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
+            onFollowerTerm(reply.getTerm());
         }
-        if (wait <= 0 || sentCommit >= getFollower().getNextIndex() - 1 || !isInContact()) {
-            return wait;
-        }
-        looksSoon = true;
-        long left = TimeUnit.NANOSECONDS.toMillis(sentNanos + NEWS_NANOS - System.nanoTime() + 999_999);
-        return Math.min(wait, left > 0 ? left : hasNews() ? 0 : NEWS_MILLIS);
+        notifyLogAppender();
     }
 
-    /**
-     * Sends no snapshot to an unreachable follower: Ratis would wait many seconds for the answer to its first chunks,
-     * and a follower that came back meanwhile would hear of no leader. A heartbeat is sent instead, and its answer
-     * starts the snapshot.
-     */
-    @Override
-    public @Nullable SnapshotInfo shouldInstallSnapshot() {
-        return isInContact() ? super.shouldInstallSnapshot() : null;
+    /** Returns whether the follower is now known to have more of the log. */
+    private boolean count(AppendEntriesReplyProto reply, long firstIndex) {
+        var follower = getFollower();
+        if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+            pace.succeeded();
+            follower.updateCommitIndex(reply.getFollowerCommit());
+            follower.updateNextIndex(reply.getMatchIndex() + 1);
+            return follower.updateMatchIndex(reply.getMatchIndex());
+        }
+        if (reply.getServerReply().getCallId() >= firstValidCall) {
+            if (reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY) {
+                continueAt(getNextIndexForInconsistency(firstIndex, reply.getNextIndex()));
+            }
+            failed();
+        }
+        return false;
+    }
+
+    private void rank() {
+        if (!isNewPeer()) {
+            fastestFollowers.acknowledged(this, getFollower().getMatchIndex());
+            if (!isRunning()) {
+                fastestFollowers.remove(this);
+            }
+        }
     }
 
     @Override
-    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String requestId, SnapshotInfo snapshot) {
-        return new SnapshotChunkBuffers(super.newInstallSnapshotRequests(requestId, snapshot), chunksUnanswered);
+    public void broke(AppendStream broken, Status status) {
+        locked(() -> {
+            if (broken == stream) {
+                LOGGER.debug("{}: the connection has ended: {}", this, status.getDescription());
+                long first = broken.firstUnanswered();
+                if (first != RaftLog.INVALID_LOG_INDEX) {
+                    continueAt(Math.max(first, getFollower().getMatchIndex() + 1));
+                }
+                disconnect();
+                failed();
+            }
+        });
+    }
+
+    private void continueAt(long index) {
+        getFollower().setNextIndex(index);
+        firstValidCall = nextCall;
+        var open = stream;
+        if (open != null) {
+            open.forgetAll();
+        }
+    }
+
+    private void failed() {
+        pace.failed(System.nanoTime());
+        ready();
+    }
+
+    private void disconnect() {
+        var open = stream;
+        stream = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private void install(SnapshotInfo snapshot) throws InterruptedException {
+        // So that no entry is sent meanwhile, and no late reply moves the follower's indexes.
+        locked(this::disconnect);
+        try {
+            SnapshotTransfer.run(
+                    this,
+                    channel(),
+                    newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot));
+            locked(() -> {
+                getFollower().setSnapshotIndex(snapshot.getIndex());
+                getFollower().setAttemptedToInstallSnapshot();
+            });
+        } catch (IOException | IllegalStateException e) {
+            LOGGER.debug("{}: snapshot {} was not installed", this, snapshot.getIndex(), e);
+            locked(() -> pace.snapshotFailed(System.nanoTime()));
+        }
+    }
+
+    private void locked(Runnable step) {
+        lock.lock();
+        try {
+            step.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Channel channel() {
+        return tls.channelTo(getFollower().getPeer().getAddress());
     }
 
     private boolean isInContact() {
-        return getFollower().getLastRpcResponseTime().elapsedTimeMs() < CONTACT_MILLIS;
+        var open = stream;
+        return open != null
+                && open.hasAnswered()
+                && getFollower().getLastRpcResponseTime().elapsedTimeMs() < CONTACT_MILLIS;
     }
 
     /**
      * Whether the follower must get no entries before {@link #shouldInstallSnapshot} has been asked. Those that it lacks
-     * may have been purged, and reading them would end this appender. Or it is a new peer: Ratis sends that a snapshot in
-     * any case, and then forgets which entries it has acknowledged.
+     * may have been purged. Or it is a new peer, which Ratis counts as caught up only after a snapshot.
      */
     private boolean awaitsSnapshot() {
         var follower = getFollower();
@@ -198,36 +391,13 @@ public final class QuietLogAppender extends GrpcLogAppender {
     }
 
     @Override
-    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
-            throws RaftLogIOException {
-        if (awaitsSnapshot() && !heartbeat && getHeartbeatWaitTimeMs() > 0) {
-            return null;
-        }
-        if (heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0) {
-            // Ratis asks for one whenever the thread looks and too many requests are unanswered.
-            return null;
-        }
-        if (!heartbeat && getHeartbeatWaitTimeMs() > 0 && delayMillis() > 0) {
-            return null;
-        }
-        var request = super.newAppendEntriesRequest(callId, heartbeat);
-        if (request == null && System.nanoTime() - sentNanos >= NEWS_NANOS && hasNews()) {
-            request = super.newAppendEntriesRequest(callId, true);
-        }
-        if (request == null) {
-            return null;
-        }
-        var safe = withoutUnsentCommit(request);
-        sentCommit = Math.max(sentCommit, safe.getLeaderCommit());
-        sentNanos = System.nanoTime();
-        if (safe.getEntriesCount() > 0) {
-            entriesNanos = sentNanos;
-        } else if (isNewPeer()) {
-            // Has Ratis check whether the new peer has caught up. In an idle group it would wait for an election
-            // timeout.
-            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
-        }
-        return safe;
+    public long getCallId() {
+        return nextCall;
+    }
+
+    @Override
+    public Comparator<Long> getCallIdComparator() {
+        return Comparator.naturalOrder();
     }
 
     /**

@@ -168,11 +168,6 @@ public final class RatisServer implements AutoCloseable {
         interceptor.inTurn(group.toByteString(), () -> call(() -> server.startLeaderElection(request)));
     }
 
-    /** Drops the connection to a peer; the next request opens a new one at once. */
-    public void reconnect(RaftPeerId peer) {
-        server.getServerRpc().handleException(peer, new IOException("the peer can be reached again"), true);
-    }
-
     private interface Call<T> {
         T run() throws IOException;
     }

@@ -1,26 +1,15 @@
 package io.holdfast.raft.ratis;
 
 import io.holdfast.raft.config.ConsensusProperties;
-import io.holdfast.raft.peer.PeerFrame;
-import io.holdfast.raft.peer.PeerService;
-import io.holdfast.raft.peer.PeerTls;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-import org.jspecify.annotations.Nullable;
 
 /** Ratis' settings, each with the reason why it differs from the default. */
 public final class RatisSettings {
@@ -33,24 +22,11 @@ public final class RatisSettings {
     /** Closed segments of the log that a group keeps in memory besides the open one, in case a follower needs them. */
     private static final int SEGMENTS_CACHED = 2;
 
-    /**
-     * How long a leader waits between attempts to reach a follower: short delays at first, then a constant one without
-     * end.
-     */
-    private static final String FOLLOWER_RETRIES = "1ms,10, 100ms,20, 250ms," + Integer.MAX_VALUE;
-
     /** How long a leader that stepped down for lack of answers waits before it stands for election again. */
     private static final long STAND_AGAIN_MILLIS = 1_000;
 
     /** A single-node cluster keeps its leader through pauses shorter than this. */
     private static final long PAUSE_ALONE_MILLIS = 10_000;
-
-    private static final ServerCallExecutorSupplier PER_CALL = new ServerCallExecutorSupplier() {
-        @Override
-        public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-            return PeerService.executor(call);
-        }
-    };
 
     private RatisSettings() {}
 
@@ -60,14 +36,12 @@ public final class RatisSettings {
      * @param segmentBytes the size of a log segment
      * @param isAlone whether this node makes up its cluster
      */
-    public record Place(Path storage, String bindHost, int bindPort, long segmentBytes, boolean isAlone) {}
+    public record Place(Path storage, long segmentBytes, boolean isAlone) {}
 
     public static RaftProperties properties(ConsensusProperties tuning, Place place) {
         var settings = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(settings, List.of(place.storage().toFile()));
-        RaftConfigKeys.Rpc.setType(settings, new GrpcTransport());
-        GrpcConfigKeys.Server.setHost(settings, place.bindHost());
-        GrpcConfigKeys.Server.setPort(settings, place.bindPort());
+        RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
         timing(settings, tuning, place.isAlone());
         log(settings, place.segmentBytes());
         snapshots(settings);
@@ -80,7 +54,6 @@ public final class RatisSettings {
                 settings, millis(tuning.electionTimeoutMin().toMillis()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(
                 settings, millis(tuning.electionTimeoutMax().toMillis()));
-        RaftServerConfigKeys.Rpc.setRequestTimeout(settings, millis(3_000));
         // Ten seconds by default: after a network partition heals, the cluster would wait that long for its leader to
         // stand again. It is also the pause after which a leader steps down, which in a single-node cluster would only
         // interrupt its clients.
@@ -104,12 +77,6 @@ public final class RatisSettings {
                 settings, bytes(Runtime.getRuntime().maxMemory() / 32));
         RaftServerConfigKeys.Log.setCorruptionPolicy(settings, CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(settings, APPENDER_BUFFER);
-        GrpcConfigKeys.setMessageSizeMax(settings, bytes(PeerFrame.MESSAGE_BYTES_MAX));
-        // Up to five seconds by default, and half as much again: a follower that came back would hear of no leader for
-        // that long.
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(settings, FOLLOWER_RETRIES);
-        // One millisecond by default, which would be added to every entry.
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(settings, millis(0));
         // On by default: an extra entry after each commit that only announces it, synced to disk by every member.
         // QuietLogAppender announces commits without one.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(settings, false);
@@ -132,9 +99,6 @@ public final class RatisSettings {
         RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(settings, false);
         // 16 MB by default, which is the limit for a whole message; and several chunks are on the heap at a time.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(settings, SizeInBytes.valueOf("2MB"));
-        // Ratis waits eight times as long for the answer to a chunk, and during that time ignores a follower that died
-        // meanwhile.
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(settings, millis(1_500));
     }
 
     /** Fails on any property that would let Ratis acknowledge entries before they are on disk. */
@@ -144,25 +108,6 @@ public final class RatisSettings {
                 || RaftServerConfigKeys.Log.asyncFlushEnabled(settings)) {
             throw new IllegalStateException("the log must be forced to disk before an entry is acknowledged");
         }
-    }
-
-    /**
-     * Ratis' parameters. They add the {@link PeerService} to Ratis' own gRPC server, which accepts only Raft requests
-     * that are addressed to this peer.
-     */
-    public static Parameters parameters(
-            PeerService service, PeerTls tls, ConsensusRequestInterceptor requests, DurableReplyInterceptor replies) {
-        var parameters = new Parameters();
-        tls.on(parameters);
-        GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters,
-                (builder, types) -> types.contains(GrpcServices.Type.SERVER)
-                        ? builder.addService(service.definition())
-                                .intercept(requests)
-                                .intercept(replies)
-                                .callExecutor(PER_CALL)
-                        : builder);
-        return parameters;
     }
 
     private static TimeDuration millis(long value) {

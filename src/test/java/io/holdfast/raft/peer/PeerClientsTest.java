@@ -4,37 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Payload;
 import io.holdfast.lock.LockPrimitive;
-import io.holdfast.raft.peer.PeerClients.Reach;
 import io.holdfast.testing.Ports;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PeerClientsTest {
 
-    private static final Duration LOOK = Duration.ofMillis(50);
-
-    /** After this many failures, a channel by itself waits four seconds and more. */
-    private static final Duration AWAY = Duration.ofSeconds(6);
-
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration SOON = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS)));
@@ -50,38 +37,37 @@ class PeerClientsTest {
     }
 
     @Test
-    void aNodeThatComesBackAfterALongTimeIsReachedAtOnce() throws IOException, InterruptedException {
-        assertThat(lookFor(AWAY)).contains(Reach.LOST).doesNotContain(Reach.CONNECTED);
+    void aNodeThatComesBackAfterManyAttemptsIsReachedAtOnce() throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < 30; attempt++) {
+            whyFailed(ask("coordination"), PATIENCE).isInstanceOf(PeerClients.UnsentException.class);
+            Thread.sleep(PeerStream.RECONNECT_MILLIS + 1);
+        }
 
         var back = serve();
-        assertThat(lookFor(SOON)).contains(Reach.CONNECTED);
 
-        back.shutdownNow().awaitTermination();
-        assertThat(lookFor(SOON)).contains(Reach.LOST);
+        assertThat(ask("coordination")).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term("n1", 7));
+        back.stop();
     }
 
     @Test
-    void aNodeThatComesBackIsReachedWithTheSameClient() throws IOException, InterruptedException {
-        lookFor(SOON);
+    void aTermIsToldWithoutAnotherThread() throws IOException {
         var back = serve();
-        lookFor(SOON);
+        threads.shutdownNow();
 
-        assertThat(links.ask(address, new PeerRequest.TermOf("coordination"), SOON.toMillis()))
-                .succeedsWithin(SOON)
-                .isEqualTo(new PeerResponse.Term("n1", 7));
-        back.shutdownNow();
+        assertThat(links.ask(address, new PeerRequest.TermOf("coordination"), PATIENCE.toMillis()))
+                .succeedsWithin(PATIENCE);
+        back.stop();
     }
 
     @Test
     void everyRequestGetsItsOwnResponseInAnyOrder() throws Exception {
         var gate = new CountDownLatch(1);
         var back = serve(question -> {
-            if (((PeerRequest.TermOf) question).group().equals("0")) {
+            if (((PeerRequest.AskReadiness) question).group().equals("0")) {
                 await(gate);
             }
-            return new PeerResponse.Term(((PeerRequest.TermOf) question).group(), 1);
+            return new PeerResponse.Term(((PeerRequest.AskReadiness) question).group(), 1);
         });
-        lookFor(SOON);
 
         var first = ask("0");
         for (int number = 1; number <= 2_000; number++) {
@@ -91,7 +77,7 @@ class PeerClientsTest {
         assertThat(first).isNotDone();
         gate.countDown();
         assertThat(first).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term("0", 1));
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
@@ -100,7 +86,6 @@ class PeerClientsTest {
                 question instanceof PeerRequest.ComponentMessage componentMessage
                         ? componentMessage.question()
                         : Payload.NONE));
-        lookFor(SOON);
         var large = new Payload(new byte[2 << 20]);
         large.bytes()[large.bytes().length - 1] = 7;
 
@@ -110,7 +95,7 @@ class PeerClientsTest {
                     .succeedsWithin(PATIENCE);
             assertThat(big).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Carried(large));
         }
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
@@ -121,26 +106,24 @@ class PeerClientsTest {
             }
             return new PeerResponse.Term("n1", 7);
         });
-        lookFor(SOON);
 
         whyFailed(links.ask(address, new PeerRequest.Ping(), PATIENCE.toMillis()), SOON)
                 .isInstanceOf(IllegalStateException.class);
         assertThat(ask("coordination")).succeedsWithin(SOON);
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
     void aSilentNodeIsWaitedForUntilTheTimeout() throws Exception {
         var gate = new CountDownLatch(1);
         var back = serve(_ -> nodeOfPeer(gate));
-        lookFor(SOON);
 
         var asked = links.ask(address, new PeerRequest.Ping(), 200);
 
         whyFailed(asked, SOON).isInstanceOf(TimeoutException.class);
         gate.countDown();
         assertThat(ask("coordination")).succeedsWithin(SOON);
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
@@ -156,24 +139,22 @@ class PeerClientsTest {
             arrived.countDown();
             return nodeOfPeer(gate);
         });
-        lookFor(SOON);
         var asked = ask("coordination");
         arrived.await();
 
-        back.shutdownNow().awaitTermination();
+        back.stop();
 
         whyFailed(asked, PATIENCE).isNotInstanceOf(PeerClients.UnsentException.class);
         var again = serve(_ -> new PeerResponse.Term("n1", 8));
-        lookFor(SOON);
+        Thread.sleep(PeerStream.RECONNECT_MILLIS + 1);
         assertThat(ask("coordination")).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term("n1", 8));
-        again.shutdownNow();
+        again.stop();
     }
 
     @Test
     void aRequestThatIsTooLargeIsUnsentAndFailsAlone() throws Exception {
         var gate = new CountDownLatch(1);
         var back = serve(_ -> nodeOfPeer(gate));
-        lookFor(SOON);
         var asked = ask("coordination");
 
         whyFailed(
@@ -185,7 +166,7 @@ class PeerClientsTest {
                 .isInstanceOf(PeerClients.UnsentException.class);
         gate.countDown();
         assertThat(asked).succeedsWithin(PATIENCE);
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
@@ -197,14 +178,13 @@ class PeerClientsTest {
             }
             return nodeOfPeer(gate);
         });
-        lookFor(SOON);
         var asked = ask("coordination");
 
         whyFailed(links.ask(address, new PeerRequest.Ping(), PATIENCE.toMillis()), PATIENCE)
                 .isInstanceOf(IllegalStateException.class);
         gate.countDown();
         assertThat(asked).succeedsWithin(PATIENCE);
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
@@ -216,19 +196,15 @@ class PeerClientsTest {
         whyFailed(links.ask(address, new PeerRequest.Ping(), SOON.toMillis()), PATIENCE)
                 .isInstanceOf(PeerClients.UnsentException.class);
         gate.countDown();
-        back.shutdownNow();
+        back.stop();
     }
 
     @Test
     void anUnreadableResponseFailsWhateverIsThrown() throws Exception {
         var back = serve();
-        var channel = NettyChannelBuilder.forTarget(address)
-                .usePlaintext()
-                .directExecutor()
-                .build();
         try {
             var stream = PeerStream.open(
-                    channel,
+                    PeerTls.NONE.channelTo(address),
                     _ -> {
                         throw new AssertionError("unreadable");
                     },
@@ -237,8 +213,7 @@ class PeerClientsTest {
             whyFailed(stream.ask(messages.encode(new PeerRequest.Ping()), SOON.toMillis(), () -> false), PATIENCE)
                     .isInstanceOf(AssertionError.class);
         } finally {
-            channel.shutdownNow();
-            back.shutdownNow();
+            back.stop();
         }
     }
 
@@ -261,28 +236,15 @@ class PeerClientsTest {
     }
 
     private CompletableFuture<PeerResponse> ask(String group) {
-        return links.ask(address, new PeerRequest.TermOf(group), PATIENCE.toMillis());
+        return links.ask(address, new PeerRequest.AskReadiness(group), PATIENCE.toMillis());
     }
 
-    private Set<Reach> lookFor(Duration time) throws InterruptedException {
-        var seen = EnumSet.noneOf(Reach.class);
-        for (long looked = 0; looked < time.toMillis(); looked += LOOK.toMillis()) {
-            seen.add(links.reach(address));
-            Thread.sleep(LOOK);
-        }
-        return seen;
-    }
-
-    private Server serve() throws IOException {
+    private PeerServer serve() throws IOException {
         return serve(_ -> new PeerResponse.Term("n1", 7));
     }
 
-    private Server serve(Function<PeerRequest, PeerResponse> answers) throws IOException {
+    private PeerServer serve(Function<PeerRequest, PeerResponse> answers) throws IOException {
         var service = new PeerService(messages, answers, threads, () -> 0);
-        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .maxInboundMessageSize(16 << 20)
-                .addService(service.definition())
-                .build()
-                .start();
+        return PeerServer.of(service.definition(), port);
     }
 }

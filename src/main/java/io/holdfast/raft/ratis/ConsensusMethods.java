@@ -1,0 +1,122 @@
+package io.holdfast.raft.ratis;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.function.CheckedFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the Raft requests of other nodes to Ratis' server. */
+final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConsensusMethods.class);
+
+    private final RaftServer server;
+
+    ConsensusMethods(RaftServer server) {
+        this.server = server;
+    }
+
+    @Override
+    public void requestVote(RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {
+        var call = blocking(server::requestVote, replies);
+        call.onNext(request);
+        call.onCompleted();
+    }
+
+    @Override
+    public void startLeaderElection(
+            StartLeaderElectionRequestProto request, StreamObserver<StartLeaderElectionReplyProto> replies) {
+        var call = blocking(server::startLeaderElection, replies);
+        call.onNext(request);
+        call.onCompleted();
+    }
+
+    @Override
+    public StreamObserver<AppendEntriesRequestProto> appendEntries(StreamObserver<AppendEntriesReplyProto> replies) {
+        return new Requests<>(server::appendEntriesAsync, replies);
+    }
+
+    @Override
+    public StreamObserver<InstallSnapshotRequestProto> installSnapshot(
+            StreamObserver<InstallSnapshotReplyProto> replies) {
+        return blocking(server::installSnapshot, replies);
+    }
+
+    private static <Q, A> StreamObserver<Q> blocking(
+            CheckedFunction<Q, A, IOException> method, StreamObserver<A> replies) {
+        return new Requests<Q, A>(request -> CompletableFuture.completedFuture(method.apply(request)), replies);
+    }
+
+    /** The requests of one call. Each is answered when it is done, in any order; the first failure ends the call. */
+    private static final class Requests<Q, A> implements StreamObserver<Q> {
+
+        private final CheckedFunction<Q, CompletableFuture<A>, IOException> method;
+        private final StreamObserver<A> replies;
+        private volatile boolean ended;
+
+        private Requests(CheckedFunction<Q, CompletableFuture<A>, IOException> method, StreamObserver<A> replies) {
+            this.method = method;
+            this.replies = replies;
+        }
+
+        @Override
+        public void onNext(Q request) {
+            if (ended) {
+                return;
+            }
+            try {
+                var unused = method.apply(request).whenComplete(this::reply);
+            } catch (IOException | RuntimeException e) {
+                fail(e);
+            }
+        }
+
+        private synchronized void reply(A reply, @Nullable Throwable failure) {
+            if (failure != null) {
+                fail(failure);
+            } else if (!ended) {
+                try {
+                    replies.onNext(reply);
+                } catch (RuntimeException e) {
+                    fail(e);
+                }
+            }
+        }
+
+        private synchronized void fail(Throwable failure) {
+            if (!ended) {
+                ended = true;
+                LOG.debug("a request of Raft failed", failure);
+                replies.onError(
+                        Status.INTERNAL.withDescription(failure.toString()).asRuntimeException());
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            ended = true;
+        }
+
+        @Override
+        public synchronized void onCompleted() {
+            if (!ended) {
+                ended = true;
+                replies.onCompleted();
+            }
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.holdfast.raft.ratis;
+
+import io.holdfast.raft.transport.PeerPort;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptors;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the node's port for Ratis, and makes the calls of an election. Each of these has a new connection, so a node that
+ * has come back is reached at once.
+ */
+final class SocketServerRpc implements RaftServerRpc {
+
+    private static final long CALL_MILLIS = 3_000;
+
+    private final RaftServer server;
+    private final SocketTransport.Endpoint endpoint;
+    private volatile @Nullable PeerPort port;
+
+    SocketServerRpc(RaftServer server, SocketTransport.Endpoint endpoint) {
+        this.server = server;
+        this.endpoint = endpoint;
+    }
+
+    @Override
+    public void start() throws IOException {
+        var consensus = ServerInterceptors.intercept(new ConsensusMethods(server), endpoint.interceptors());
+        port = PeerPort.open(
+                endpoint.address(),
+                List.of(consensus, endpoint.service().definition()),
+                endpoint.tls().certificates());
+    }
+
+    @Override
+    public void close() throws IOException {
+        var open = port;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return call(RaftServerProtocolServiceGrpc.getRequestVoteMethod(), request.getServerRequest(), request);
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return call(RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod(), request.getServerRequest(), request);
+    }
+
+    private <Q, A> A call(MethodDescriptor<Q, A> method, RaftRpcRequestProto header, Q request) throws IOException {
+        var id = RaftPeerId.valueOf(header.getReplyId());
+        var peer = server.getDivision(
+                        RaftGroupId.valueOf(header.getRaftGroupId().getId()))
+                .getRaftConf()
+                .getPeer(id);
+        if (peer == null) {
+            throw new IOException(id + " is not a member of the group");
+        }
+        var call = endpoint.tls().channelTo(peer.getAddress()).newCall(method, CallOptions.DEFAULT);
+        var reply = ClientCalls.futureUnaryCall(call, request);
+        try {
+            return reply.get(CALL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(id + " does not answer", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while asking " + id);
+        } finally {
+            reply.cancel(true);
+        }
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
+        throw new UnsupportedOperationException("a log appender has a stream of its own");
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+        throw new UnsupportedOperationException("a log appender has a stream of its own");
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return endpoint.address();
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return new SocketTransport();
+    }
+
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        // Addresses are looked up in the group's configuration.
+    }
+
+    @Override
+    public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
+        // No connection outlives its call.
+    }
+}

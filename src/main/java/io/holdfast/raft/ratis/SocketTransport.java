@@ -1,0 +1,68 @@
+package io.holdfast.raft.ratis;
+
+import io.holdfast.raft.peer.PeerService;
+import io.holdfast.raft.peer.PeerTls;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+
+/** Plugs {@link io.holdfast.raft.transport} into Ratis, which creates this class by its name. */
+public final class SocketTransport implements RpcType {
+
+    /**
+     * What a node listens at, and with.
+     *
+     * @param service answers on the same port as Raft
+     * @param interceptors see each request of Raft, the last one first
+     */
+    public record Endpoint(
+            InetSocketAddress address, PeerTls tls, PeerService service, List<ServerInterceptor> interceptors) {
+
+        /** The parameters for Ratis' server. */
+        public Parameters parameters() {
+            var parameters = new Parameters();
+            parameters.put(Endpoint.class.getName(), this, Endpoint.class);
+            return parameters;
+        }
+    }
+
+    private record Factory(Endpoint endpoint) implements ServerFactory {
+
+        @Override
+        public RpcType getRpcType() {
+            return new SocketTransport();
+        }
+
+        @Override
+        public RaftServerRpc newRaftServerRpc(RaftServer server) {
+            return new SocketServerRpc(server, endpoint);
+        }
+
+        @Override
+        public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+            return new QuietLogAppender(server, leader, follower, endpoint.tls());
+        }
+    }
+
+    SocketTransport() {}
+
+    @Override
+    public String name() {
+        return SocketTransport.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new Factory(Objects.requireNonNull(parameters.get(Endpoint.class.getName(), Endpoint.class)));
+    }
+}

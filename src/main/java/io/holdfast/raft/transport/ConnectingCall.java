@@ -1,0 +1,126 @@
+package io.holdfast.raft.transport;
+
+import io.holdfast.tls.NodeCertificates;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A call that connects in the background, and then goes on as a {@link SocketCall} or, with a node of the first version,
+ * by gRPC. What is sent before that is kept.
+ */
+final class ConnectingCall<Q, A> extends ClientCall<Q, A> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectingCall.class);
+
+    private final String address;
+    private final MethodDescriptor<Q, A> method;
+    private final @Nullable NodeCertificates certificates;
+    private final Queue<Consumer<ClientCall<Q, A>>> early = new ArrayDeque<>();
+    private volatile @Nullable Socket socket;
+    private volatile @Nullable ClientCall<Q, A> connected;
+    private volatile boolean cancelled;
+
+    ConnectingCall(String address, MethodDescriptor<Q, A> method, @Nullable NodeCertificates certificates) {
+        this.address = address;
+        this.method = method;
+        this.certificates = certificates;
+    }
+
+    @Override
+    public void start(Listener<A> listener, Metadata headers) {
+        // A platform thread: virtual ones wait their turn behind the requests of clients.
+        Thread.ofPlatform().daemon().name("peer-caller").start(() -> run(listener, headers));
+    }
+
+    private void run(Listener<A> listener, Metadata headers) {
+        ClientCall<Q, A> call;
+        try {
+            var connection = Handshake.connect(this::newSocket, address, method.getFullMethodName(), certificates);
+            if (connection == null) {
+                Handshake.close(socket);
+                call = GrpcClient.newCall(address, method, certificates);
+            } else {
+                call = new SocketCall<>(connection, method, listener);
+            }
+            call.start(listener, headers);
+        } catch (IOException | RuntimeException | Error e) {
+            LOG.debug("cannot call {}: {}", address, e.toString());
+            Handshake.close(socket);
+            listener.onClose(Status.UNAVAILABLE.withDescription(e.toString()).withCause(e), new Metadata());
+            return;
+        }
+        synchronized (early) {
+            early.forEach(step -> step.accept(call));
+            early.clear();
+            connected = call;
+        }
+        if (call.isReady()) {
+            listener.onReady();
+        }
+        if (call instanceof SocketCall<Q, A> own) {
+            own.receiveAll();
+        }
+    }
+
+    private Socket newSocket() {
+        var fresh = new Socket(Proxy.NO_PROXY);
+        socket = fresh;
+        if (cancelled) {
+            Handshake.close(fresh);
+        }
+        return fresh;
+    }
+
+    private void whenConnected(Consumer<ClientCall<Q, A>> step) {
+        var call = connected;
+        if (call == null) {
+            synchronized (early) {
+                call = connected;
+                if (call == null) {
+                    early.add(step);
+                    return;
+                }
+            }
+        }
+        step.accept(call);
+    }
+
+    @Override
+    public boolean isReady() {
+        var call = connected;
+        return call != null && call.isReady();
+    }
+
+    @Override
+    public void request(int count) {
+        whenConnected(call -> call.request(count));
+    }
+
+    @Override
+    public void sendMessage(Q message) {
+        whenConnected(call -> call.sendMessage(message));
+    }
+
+    @Override
+    public void halfClose() {
+        whenConnected(ClientCall::halfClose);
+    }
+
+    @Override
+    public void cancel(@Nullable String message, @Nullable Throwable cause) {
+        cancelled = true;
+        Handshake.close(socket);
+        whenConnected(call -> call.cancel(message, cause));
+    }
+}

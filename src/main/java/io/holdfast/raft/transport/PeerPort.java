@@ -1,0 +1,121 @@
+package io.holdfast.raft.transport;
+
+import io.holdfast.tls.NodeCertificates;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The port on which a node answers other nodes. Each connection carries one call, and has a thread that handles it. */
+public final class PeerPort implements AutoCloseable {
+
+    /**
+     * So many connections have a platform thread, which does not wait its turn behind the requests of clients. Further
+     * ones, which can only be those of strangers, get a virtual thread.
+     */
+    private static final int PLATFORM_THREADS_MAX = 256;
+
+    private static final int BACKLOG = 256;
+    private static final long PAUSE_NANOS = 100_000_000;
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPort.class);
+
+    private final ServerSocket listener = new ServerSocket();
+    private final List<ServerServiceDefinition> services;
+    private final @Nullable NodeCertificates certificates;
+    private final GrpcRelay relay;
+    private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    private final Thread acceptor =
+            Thread.ofPlatform().daemon().name("peer-port").unstarted(this::acceptAll);
+
+    private PeerPort(List<ServerServiceDefinition> services, @Nullable NodeCertificates certificates)
+            throws IOException {
+        this.services = services;
+        this.certificates = certificates;
+        this.relay = new GrpcRelay(services, certificates);
+    }
+
+    /** @param certificates null for plain text */
+    public static PeerPort open(
+            InetSocketAddress address, List<ServerServiceDefinition> services, @Nullable NodeCertificates certificates)
+            throws IOException {
+        var port = new PeerPort(services, certificates);
+        try {
+            port.listener.bind(address, BACKLOG);
+        } catch (IOException e) {
+            port.close();
+            throw new IOException("cannot listen for other nodes at " + address + ": " + e.getMessage(), e);
+        }
+        port.acceptor.start();
+        return port;
+    }
+
+    private void acceptAll() {
+        while (!listener.isClosed()) {
+            try {
+                accept(listener.accept());
+            } catch (IOException | OutOfMemoryError e) {
+                if (!listener.isClosed()) {
+                    LOG.warn("cannot accept a connection from another node: {}", e.toString());
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
+            }
+        }
+    }
+
+    private void accept(Socket socket) {
+        connections.add(socket);
+        var threads =
+                connections.size() <= PLATFORM_THREADS_MAX ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+        threads.name("peer-server").start(() -> serve(socket));
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            switch (Handshake.accept(socket, certificates)) {
+                case Handshake.Call(var connection, var name) -> {
+                    var call = new SocketServerCall<>(connection, method(name));
+                    Handshake.greet(connection);
+                    call.receiveAll();
+                }
+                case Handshake.GrpcCaller(var consumed) -> relay.carry(socket, consumed);
+            }
+        } catch (IOException e) {
+            LOG.debug("the connection from {} has ended: {}", socket.getRemoteSocketAddress(), e.toString());
+        } catch (RuntimeException e) {
+            LOG.warn("a call from {} failed: {}", socket.getRemoteSocketAddress(), e.toString());
+        } finally {
+            connections.remove(socket);
+        }
+    }
+
+    private ServerMethodDefinition<?, ?> method(String name) throws IOException {
+        return services.stream()
+                .map(service -> service.getMethod(name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow(() -> new IOException("the caller names an unknown method"));
+    }
+
+    /** Ends all calls. The port is free when this returns. */
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        connections.forEach(Handshake::close);
+        relay.close();
+    }
+}
