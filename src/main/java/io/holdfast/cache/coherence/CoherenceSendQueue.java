@@ -15,8 +15,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -186,8 +184,7 @@ final class CoherenceSendQueue implements AutoCloseable {
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
-        var unused = answer.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((_, _) -> queue.unanswered().release());
+        var unused = answer.whenComplete((_, _) -> queue.unanswered().release());
     }
 
     private void sendAndAwait(String node, CoherenceMessage coherenceMessage) throws InterruptedException {
@@ -199,17 +196,17 @@ final class CoherenceSendQueue implements AutoCloseable {
                     && answer instanceof CoherenceMessage.Done done) {
                 listener.done(node, orders, done, System.nanoTime() - asked);
             }
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException e) {
             LOG.debug("node {} could not be reached", node, e);
             Thread.sleep(PAUSE);
         }
     }
 
     private CoherenceMessage ask(String node, CoherenceMessage coherenceMessage)
-            throws InterruptedException, ExecutionException, TimeoutException {
+            throws InterruptedException, ExecutionException {
         return messageCodec.read(nodeMessenger
                 .ask(node, messageCodec.write(coherenceMessage), TIMEOUT)
-                .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+                .get());
     }
 
     @Override

@@ -72,12 +72,14 @@ public final class ReadIndex implements AutoCloseable {
     long confirm() {
         var arrival = new CompletableFuture<Long>();
         arrivals.add(arrival);
+        if (closed) {
+            arrival.completeExceptionally(stopping());
+        }
         try {
-            return arrival.get(2 * timeoutMillis, TimeUnit.MILLISECONDS);
+            // Without a timeout of its own, since each round has one: a timer would wake another thread twice.
+            return arrival.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ClusterException known ? known : unconfirmed();
-        } catch (TimeoutException e) {
-            throw unconfirmed();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NoLeaderException("interrupted");
@@ -86,6 +88,10 @@ public final class ReadIndex implements AutoCloseable {
 
     private static NoLeaderException unconfirmed() {
         return new NoLeaderException("no majority of the cluster confirmed in time that the answer is current");
+    }
+
+    private static NoLeaderException stopping() {
+        return new NoLeaderException("this node is stopping");
     }
 
     private void run() {
@@ -97,8 +103,9 @@ public final class ReadIndex implements AutoCloseable {
                 long index = round();
                 served.forEach(arrival -> arrival.complete(index));
             } catch (InterruptedException e) {
+                served.forEach(arrival -> arrival.completeExceptionally(stopping()));
                 return;
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 served.forEach(arrival -> arrival.completeExceptionally(e));
             }
             served.clear();
@@ -185,6 +192,6 @@ public final class ReadIndex implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        arrivals.forEach(arrival -> arrival.completeExceptionally(new NoLeaderException("this node is stopping")));
+        arrivals.forEach(arrival -> arrival.completeExceptionally(stopping()));
     }
 }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.springframework.util.unit.DataSize;
@@ -86,7 +87,9 @@ final class CoherentCluster implements AutoCloseable {
 
         @Override
         public CompletableFuture<Payload> ask(String node, Payload question, Duration timeout) {
-            return deaf.contains(node) ? new CompletableFuture<>() : nodeMessenger.ask(node, question, timeout);
+            return deaf.contains(node)
+                    ? new CompletableFuture<Payload>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    : nodeMessenger.ask(node, question, timeout);
         }
 
         @Override
