@@ -50,6 +50,10 @@ final class FrameSender {
     void send(Outgoing frame) {
         if (!closed) {
             waiting.add(frame);
+            if (Thread.currentThread().isVirtual()) {
+                // Requests come in bursts. The others that are ready to run add their frames, and all share one write.
+                Thread.yield();
+            }
             flush();
         }
     }

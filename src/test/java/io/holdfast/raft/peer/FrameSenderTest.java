@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 import org.apache.ratis.thirdparty.io.grpc.stub.CallStreamObserver;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameSenderTest {
 
@@ -154,11 +156,12 @@ class FrameSenderTest {
         }
     }
 
-    @Test
-    void framesOfManyThreadsAllGoInOneMessageAtATime() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void framesOfManyThreadsAllGoInOneMessageAtATime(boolean virtual) {
         var pipe = new Pipe(Integer.MAX_VALUE);
         var sender = new FrameSender(pipe);
-        try (var threads = Executors.newFixedThreadPool(8)) {
+        try (var threads = virtual ? Executors.newVirtualThreadPerTaskExecutor() : Executors.newFixedThreadPool(8)) {
             IntStream.range(0, 20_000).forEach(call -> threads.execute(() -> sender.send(new Sheet(call, 1))));
         }
 

@@ -254,6 +254,24 @@ class PeerChannelTest {
                 .isTrue();
     }
 
+    /** A request that is cancelled must not end the connection that it shares with others. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptedThreadSendsLikeAnyOther(boolean tls) throws Exception {
+        serve(tls);
+        var call = call(address, certificates(tls, "n2"));
+        call.assertEcho();
+
+        Thread.startVirtualThread(() -> {
+                    Thread.currentThread().interrupt();
+                    call.call.sendMessage(new byte[] {7, 7});
+                })
+                .join();
+
+        assertThat(call.next()).containsExactly(7, 7);
+        call.assertEcho();
+    }
+
     @Test
     void aSilentNodeEndsItsCallAndAnIdleOneDoesNot() throws Exception {
         serve(true);
