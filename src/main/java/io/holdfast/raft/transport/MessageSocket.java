@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,7 +60,7 @@ final class MessageSocket {
     private long written;
     private volatile long sentNanos = System.nanoTime();
     private volatile long acknowledged;
-    private volatile long received;
+    private final AtomicLong received = new AtomicLong();
 
     /**
      * @param silentMillis after this much silence of the other end, {@link #receive} fails
@@ -130,7 +131,7 @@ final class MessageSocket {
                     WRITERS.execute(() -> write(true));
                     return;
                 }
-                ByteBuffer.wrap(frame).putLong(Integer.BYTES, received);
+                ByteBuffer.wrap(frame).putLong(Integer.BYTES, received.get());
                 out.write(frame);
                 written += frame.length;
                 if (removeFirst()) {
@@ -167,7 +168,7 @@ final class MessageSocket {
         do {
             length = in.readInt();
             acknowledged = in.readLong();
-            received += HEAD_BYTES;
+            received.addAndGet(HEAD_BYTES);
         } while (length == EMPTY);
         if (length == END) {
             return null;
@@ -177,7 +178,7 @@ final class MessageSocket {
         }
         var bytes = new byte[length];
         in.readFully(bytes);
-        received += length;
+        received.addAndGet(length);
         return new Message(bytes);
     }
 

@@ -10,8 +10,8 @@ class AppendPaceTest {
 
     private static final long MILLI = 1_000_000;
 
-    /** Just before the clock wraps around. */
-    private static final long START = Long.MAX_VALUE - MILLI;
+    /** The clock has no fixed origin. */
+    private static final long START = -2 * MILLI;
 
     private final AppendPace pace = new AppendPace(START);
 
