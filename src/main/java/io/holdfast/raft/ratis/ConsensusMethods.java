@@ -6,11 +6,13 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -47,13 +49,28 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     @Override
     public StreamObserver<AppendEntriesRequestProto> appendEntries(StreamObserver<AppendEntriesReplyProto> replies) {
-        return new Requests<>(server::appendEntriesAsync, replies);
+        return new Requests<>(this::append, replies);
     }
 
     @Override
     public StreamObserver<InstallSnapshotRequestProto> installSnapshot(
             StreamObserver<InstallSnapshotReplyProto> replies) {
-        return blocking(server::installSnapshot, replies);
+        return blocking(this::install, replies);
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        requireStoredTerm(request.getServerRequest());
+        return server.appendEntriesAsync(request);
+    }
+
+    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+        requireStoredTerm(request.getServerRequest());
+        return server.installSnapshot(request);
+    }
+
+    private void requireStoredTerm(RaftRpcRequestProto header) throws IOException {
+        StoredTerm.require(
+                server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId())));
     }
 
     private static <Q, A> StreamObserver<Q> blocking(
