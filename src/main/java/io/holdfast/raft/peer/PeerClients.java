@@ -48,9 +48,10 @@ public final class PeerClients implements AutoCloseable {
     private volatile Consumer<String> onDisconnect = _ -> {};
     private volatile boolean closed;
 
-    /** Whether a request was made since the last look, and whether the watching thread waits for one. */
+    /** Whether a request was made since the last look for timeouts. */
     private volatile boolean busy;
 
+    /** Whether the thread that looks may be parked, because no request is in flight. */
     private volatile boolean resting;
 
     public PeerClients(PeerMessages messages) {

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service for requests of other nodes, on the port of Raft: it can be reached by the same nodes
- * as Raft itself, under the same TLS, and by no others.
+ * The service for requests of other nodes, on the port of Raft: it can be reached by the same nodes as Raft itself,
+ * under the same TLS, and by no others.
  */
 public final class PeerService {
 

@@ -54,8 +54,6 @@ public final class SocketTransport implements RpcType {
         }
     }
 
-    SocketTransport() {}
-
     @Override
     public String name() {
         return SocketTransport.class.getName();
