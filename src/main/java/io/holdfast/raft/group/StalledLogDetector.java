@@ -46,7 +46,8 @@ public final class StalledLogDetector {
         if (isStalled(flushed, flushed < log.getNextIndex() - 1 && isMajorityAhead(here, flushed))) {
             stalls = 0;
             sharedStorage.stalled();
-            Thread.ofVirtual().name("stalled-log").start(() -> handOver(group));
+            // Not a virtual thread: requests that wait for the same disk may hold all of their carriers.
+            Thread.ofPlatform().daemon().name("stalled-log").start(() -> handOver(group));
         }
     }
 

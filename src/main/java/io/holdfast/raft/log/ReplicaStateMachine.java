@@ -362,7 +362,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         if (durableIndex.isStoredAtOnce()) {
             storeDurableIndex();
         } else {
-            Thread.ofVirtual().name("durable-index").start(() -> {
+            // Not a virtual thread: on a disk that hangs, it would hold a carrier that requests need.
+            Thread.ofPlatform().daemon().name("durable-index").start(() -> {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(STORE_MILLIS));
                 storeDurableIndex();
             });
