@@ -31,6 +31,10 @@ public final class DisconnectDetection extends Http11NioProtocol {
      */
     private static final int NOTE = 20;
 
+    public DisconnectDetection() {
+        super(new PromptlyClosingEndpoint());
+    }
+
     @Override
     protected Processor createProcessor() {
         return new Noting(this, getAdapter());

@@ -2,21 +2,41 @@ package io.holdfast.web.server;
 
 import io.holdfast.cluster.ShutdownPhases;
 import java.time.Duration;
+import org.apache.catalina.connector.Connector;
+import org.apache.coyote.ProtocolHandler;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Drains client connections at shutdown, between the transfer of leadership and the stop of the web server. Every response in
- * that time has {@code Connection: close}, so that clients reconnect to another node instead of sending a request into a
- * connection that is being closed.
+ * Drains client connections at shutdown, between the transfer of leadership and the stop of the web server.
+ *
+ * <p>At first every response has {@code Connection: close}, so that clients do not send a request into a connection that is
+ * being closed. Then the port closes, and the connections that it has accepted are still served. Spring Boot's graceful shutdown
+ * would drop those whose request has not been read yet, and their clients could not tell whether it took effect.
  */
 public final class ConnectionDraining implements SmartLifecycle {
 
-    private final Duration time;
+    /** Enough for a request to follow its connection. An idle connection holds up the shutdown for this long. */
+    private static final Duration LAST_REQUESTS = Duration.ofMillis(250);
+
+    private final Duration whileOpen;
+    private final Duration afterClose;
+    private volatile @Nullable ProtocolHandler server;
     private volatile boolean running;
     private volatile boolean draining;
 
-    public ConnectionDraining(Duration time) {
-        this.time = time;
+    /** @param whileOpen how long new connections are still accepted; with zero, nothing is waited for */
+    public ConnectionDraining(Duration whileOpen) {
+        this(whileOpen, whileOpen.isZero() ? Duration.ZERO : LAST_REQUESTS);
+    }
+
+    ConnectionDraining(Duration whileOpen, Duration afterClose) {
+        this.whileOpen = whileOpen;
+        this.afterClose = afterClose;
+    }
+
+    void attach(Connector connector) {
+        server = connector.getProtocolHandler();
     }
 
     boolean isDraining() {
@@ -34,9 +54,14 @@ public final class ConnectionDraining implements SmartLifecycle {
         draining = true;
         running = false;
         try {
-            Thread.sleep(time);
+            Thread.sleep(whileOpen);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+        var attached = server;
+        if (attached != null) {
+            attached.closeServerSocketGraceful();
+            attached.awaitConnectionsClose(afterClose.toMillis());
         }
     }
 

@@ -39,6 +39,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -113,6 +114,11 @@ class WebConfiguration {
     @Bean
     ConnectionDraining connectionDraining(EdgeProperties properties) {
         return new ConnectionDraining(properties.farewell());
+    }
+
+    @Bean
+    TomcatConnectorCustomizer drainedConnector(ConnectionDraining connectionDraining) {
+        return connectionDraining::attach;
     }
 
     @Bean
