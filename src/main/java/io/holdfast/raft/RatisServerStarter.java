@@ -3,7 +3,6 @@ package io.holdfast.raft;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
-import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
 import io.holdfast.raft.ratis.DurableReplyInterceptor;
@@ -13,6 +12,7 @@ import io.holdfast.raft.ratis.SocketTransport;
 import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.raft.transport.PeerAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +72,7 @@ final class RatisServerStarter {
         var node = setup.node();
         int port = node.peerPort() != 0
                 ? node.peerPort()
-                : PeerDirectory.portOf(setup.members().self().address());
+                : PeerAddress.parse(setup.members().self().address()).port();
         return node.peerHost().isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(node.peerHost(), port);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
+import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -59,6 +60,12 @@ class LeaderLossDetectorTest {
             proxy.join();
         }
         assertThat(LeaderLossDetector.isGone(address)).as("it refuses").isTrue();
+    }
+
+    /** Like a name with an underscore, this form of the loopback address is no host of a URI. */
+    @Test
+    void anyHostThatResolvesIsProbed() {
+        assertThat(LeaderLossDetector.isGone("127.1:" + Ports.free())).isTrue();
     }
 
     @Test

@@ -5,12 +5,12 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest.AskLeaderLoss;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
+import io.holdfast.raft.transport.PeerAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -114,9 +114,9 @@ public final class LeaderLossDetector {
      * at once; a node that is there sends something, or waits for its peer to begin.
      */
     public static boolean isGone(String address) {
-        var target = URI.create("tcp://" + address);
+        var target = PeerAddress.parse(address);
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(target.getHost(), target.getPort()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(target.host(), target.port()), CONNECT_MILLIS);
             socket.setSoTimeout(LISTEN_MILLIS);
             return isEnded(socket);
         } catch (ConnectException e) {

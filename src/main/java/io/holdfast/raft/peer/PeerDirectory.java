@@ -6,6 +6,7 @@ import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.transport.PeerAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class PeerDirectory {
 
     private static void checkJoinAddress(String address) {
         try {
-            portOf(address);
+            PeerAddress.parse(address);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationRefusedException("holdfast.cluster.join has '" + address
                     + "'; write PEER_HOST:PEER_PORT of nodes of the cluster, for example 10.0.0.1:7080,10.0.0.2:7080");
@@ -121,7 +122,7 @@ public final class PeerDirectory {
         var parts = text.split("/", 3);
         try {
             if (parts.length == 3 && !parts[0].isEmpty()) {
-                portOf(parts[1]);
+                PeerAddress.parse(parts[1]);
                 var urls = parts[2].split("\\|", 2);
                 return new ClusterNode(parts[0], parts[0], parts[1], url(urls[0]), url(urls[urls.length - 1]));
             }
@@ -142,15 +143,6 @@ public final class PeerDirectory {
     private static ConfigurationRefusedException refused(String text) {
         return new ConfigurationRefusedException("holdfast.cluster.members has '" + text
                 + "'; write ID/PEER_HOST:PEER_PORT/CLIENT_URL, for example n1/10.0.0.1:7080/http://10.0.0.1:8080");
-    }
-
-    public static int portOf(String address) {
-        int colon = address.lastIndexOf(':');
-        int port = colon <= 0 ? -1 : Integer.parseInt(address, colon + 1, address.length(), 10);
-        if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("no port in " + address);
-        }
-        return port;
     }
 
     public ClusterNode self() {

@@ -66,13 +66,10 @@ final class Handshake {
     static @Nullable Connection connect(
             Supplier<Socket> sockets, String address, String method, @Nullable NodeCertificates certificates)
             throws IOException {
-        int colon = address.lastIndexOf(':');
-        var host = address.substring(0, colon).replace("[", "").replace("]", "");
-        int port = Integer.parseInt(address.substring(colon + 1));
-        var socket = connectToAny(sockets, InetAddress.getAllByName(host), port);
+        var peer = PeerAddress.parse(address);
+        var socket = connectToAny(sockets, InetAddress.getAllByName(peer.host()), peer.port());
         prepare(socket);
-        var connection =
-                new Connection(socket, certificates == null ? socket : asClient(socket, host, port, certificates));
+        var connection = new Connection(socket, certificates == null ? socket : asClient(socket, peer, certificates));
 
         var bytes = new ByteArrayOutputStream();
         bytes.write(GREETING);
@@ -138,9 +135,9 @@ final class Handshake {
 
     // Each connection has a context of its own, so that no session is resumed after the authority has changed.
 
-    private static Socket asClient(Socket socket, String host, int port, NodeCertificates certificates)
-            throws IOException {
-        var secured = (SSLSocket) certificates.context().getSocketFactory().createSocket(socket, host, port, true);
+    private static Socket asClient(Socket socket, PeerAddress peer, NodeCertificates certificates) throws IOException {
+        var secured = (SSLSocket)
+                certificates.context().getSocketFactory().createSocket(socket, peer.host(), peer.port(), true);
         var parameters = parameters(secured, PROTOCOL, "h2");
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secured.setSSLParameters(parameters);
