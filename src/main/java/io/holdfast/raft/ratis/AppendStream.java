@@ -1,7 +1,7 @@
 package io.holdfast.raft.ratis;
 
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -43,8 +43,7 @@ final class AppendStream {
 
     private final Channel channel;
     private final Listener listener;
-    private final Deque<Append> unanswered = new ArrayDeque<>();
-    private volatile int unansweredCount;
+    private final Deque<Append> unanswered = new ConcurrentLinkedDeque<>();
     private final ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> main;
     private @Nullable ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> side;
     private volatile boolean hasAnswered;
@@ -78,7 +77,6 @@ final class AppendStream {
                     request.getServerRequest().getCallId(),
                     request.getEntries(0).getIndex(),
                     nowNanos));
-            unansweredCount = unanswered.size();
             main.sendMessage(request);
             return;
         }
@@ -99,12 +97,12 @@ final class AppendStream {
 
     /** Whether the follower is there, and there is room for another append; on any thread. */
     boolean takesEntries() {
-        return hasAnswered && unansweredCount < UNANSWERED_MAX && main.isReady();
+        return hasAnswered && unanswered.size() < UNANSWERED_MAX && main.isReady();
     }
 
     /** Whether an append is unanswered; on any thread. */
     boolean awaitsReplies() {
-        return unansweredCount > 0;
+        return !unanswered.isEmpty();
     }
 
     /** Stops waiting for this call, and returns the index of its first entry, if it has any. */
@@ -113,7 +111,6 @@ final class AppendStream {
             var append = appends.next();
             if (append.call() == call) {
                 appends.remove();
-                unansweredCount = unanswered.size();
                 return append.firstIndex();
             }
         }
@@ -129,12 +126,10 @@ final class AppendStream {
 
     void forgetOverdue(long nowNanos) {
         unanswered.removeIf(append -> nowNanos - append.sentNanos() >= UNANSWERED_NANOS);
-        unansweredCount = unanswered.size();
     }
 
     void forgetAll() {
         unanswered.clear();
-        unansweredCount = 0;
     }
 
     void close() {

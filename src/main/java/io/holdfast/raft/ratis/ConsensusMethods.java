@@ -34,17 +34,13 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     @Override
     public void requestVote(RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {
-        var call = blocking(server::requestVote, replies);
-        call.onNext(request);
-        call.onCompleted();
+        answerOnce(server::requestVote, request, replies);
     }
 
     @Override
     public void startLeaderElection(
             StartLeaderElectionRequestProto request, StreamObserver<StartLeaderElectionReplyProto> replies) {
-        var call = blocking(server::startLeaderElection, replies);
-        call.onNext(request);
-        call.onCompleted();
+        answerOnce(server::startLeaderElection, request, replies);
     }
 
     @Override
@@ -71,6 +67,13 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     private void requireStoredTerm(RaftRpcRequestProto header) throws IOException {
         StoredTerm.require(
                 server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId())));
+    }
+
+    private static <Q, A> void answerOnce(
+            CheckedFunction<Q, A, IOException> method, Q request, StreamObserver<A> replies) {
+        var call = blocking(method, replies);
+        call.onNext(request);
+        call.onCompleted();
     }
 
     private static <Q, A> StreamObserver<Q> blocking(
