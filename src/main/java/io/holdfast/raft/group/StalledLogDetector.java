@@ -46,8 +46,7 @@ public final class StalledLogDetector {
         if (isStalled(flushed, flushed < log.getNextIndex() - 1 && isMajorityAhead(here, flushed))) {
             stalls = 0;
             sharedStorage.stalled();
-            // Not a virtual thread: requests that wait for the same disk may hold all of their carriers.
-            Thread.ofPlatform().daemon().name("stalled-log").start(() -> handOver(group));
+            startHandOver(group);
         }
     }
 
@@ -70,6 +69,11 @@ public final class StalledLogDetector {
         flushIndex = flushed;
         wasWaiting = isWaiting;
         return Integer.bitCount(stalls) >= STALLS_MAX;
+    }
+
+    /** Not on a virtual thread: requests that wait for the same disk may hold all of their carriers. */
+    void startHandOver(LocalGroup group) {
+        Thread.ofPlatform().daemon().name("stalled-log").start(() -> handOver(group));
     }
 
     private void handOver(LocalGroup group) {
