@@ -75,7 +75,8 @@ final class BenchOptions {
 
     /** The collector of the image, and the heap that ZooKeeper has. */
     private static final String NODE_JAVA_OPTIONS =
-            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseG1GC -XX:MaxGCPauseMillis=30"
+            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "
+                    + String.join(" ", JvmTuning.G1)
                     + " -Xmx1000m "
                     + String.join(" ", JvmTuning.options());
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.process.RequestFlood.Shot;
 import io.holdfast.process.RequestFlood.Toll;
+import io.holdfast.testing.JvmTuning;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -72,7 +73,8 @@ class OverloadIT {
         var options = new ArrayList<>(plan.jvmOptions());
         options.addAll(SMALL_HEAP);
         // The collector of the image, which needs more room than the serial one of the other tests.
-        options.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=30"));
+        options.add("-XX:-UseSerialGC");
+        options.addAll(JvmTuning.G1);
         // What else the machine does must not be taken for an election that the load has caused.
         cluster = EVIDENCE.of(ProcessCluster.open(
                 new ClusterPlan(plan.name(), plan.nodes(), plan.jar(), List.copyOf(options), plan.properties())

@@ -9,6 +9,9 @@ import java.util.List;
 /** The options for speed that the launcher and the image give the JVM of a node. */
 public final class JvmTuning {
 
+    /** The collector of the image and the packages. */
+    public static final List<String> G1 = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=30");
+
     private JvmTuning() {}
 
     public static List<String> options() {
