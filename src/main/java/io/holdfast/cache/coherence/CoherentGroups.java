@@ -36,6 +36,9 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     private static final Logger LOG = LoggerFactory.getLogger(CoherentGroups.class);
     private static final long TICK_MILLIS = 50;
 
+    /** While no node keeps copies. The first reads after that go to the home for up to this long. */
+    private static final long IDLE_TICK_MILLIS = 250;
+
     /** The components for one data group. */
     record Part(LocalCopies node, HomeGate home, LeaseRenewal leaseRenewal) {}
 
@@ -93,7 +96,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             while (!closed) {
                 parts.forEach(CoherentGroups::tick);
                 try {
-                    Thread.sleep(TICK_MILLIS);
+                    Thread.sleep(isInUse() ? TICK_MILLIS : IDLE_TICK_MILLIS);
                 } catch (InterruptedException e) {
                     return;
                 }
@@ -116,6 +119,15 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean isInUse() {
+        for (var part : parts) {
+            if (part.leaseRenewal().isInUse() || !part.home().leases().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void tick(Part part) {

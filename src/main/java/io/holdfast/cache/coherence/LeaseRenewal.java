@@ -56,14 +56,22 @@ final class LeaseRenewal {
         return lapses.get();
     }
 
+    /** Whether this node has a lease, or needs one. */
+    boolean isInUse() {
+        return localCopies.incarnation() != 0 || isWanted(clock.millis());
+    }
+
+    private boolean isWanted(long nowMillis) {
+        return localCopies.lastReadMillis() != Long.MIN_VALUE && nowMillis - localCopies.lastReadMillis() < idleMillis;
+    }
+
     /** Starts what is due on another thread, one request at a time. */
     void tick() {
         if (givenUp || !keepsCopies) {
             return;
         }
         long now = clock.millis();
-        boolean isWanted =
-                localCopies.lastReadMillis() != Long.MIN_VALUE && now - localCopies.lastReadMillis() < idleMillis;
+        boolean isWanted = isWanted(now);
         boolean isOpen = localCopies.incarnation() != 0;
         if (isOpen && !isWanted && now >= localCopies.leaseUntilMillis()) {
             localCopies.lost();
