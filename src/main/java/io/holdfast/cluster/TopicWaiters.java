@@ -4,8 +4,8 @@ import io.holdfast.core.Event;
 import io.holdfast.core.Topic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 
 /**
  * The threads of this node that wait for an event on a topic (Request Waiting List). Places in a queue are replicated
@@ -15,11 +15,11 @@ public final class TopicWaiters {
 
     /** A waiter for the next event on a topic. It serves for one event; register a new one for the next. */
     public static final class Parked {
-        private final CountDownLatch woken = new CountDownLatch(1);
+        private final CompletableFuture<Boolean> woken = new CompletableFuture<>();
 
         /** Waits at most this many nanoseconds; false if no event came. */
         public boolean await(long nanos) throws InterruptedException {
-            return woken.await(nanos, java.util.concurrent.TimeUnit.NANOSECONDS);
+            return Timeouts.await(woken, nanos);
         }
     }
 
@@ -51,7 +51,7 @@ public final class TopicWaiters {
         for (var event : events) {
             var waiters = parked.remove(event.topic());
             if (waiters != null) {
-                waiters.forEach(waiter -> waiter.woken.countDown());
+                waiters.forEach(waiter -> waiter.woken.complete(true));
             }
         }
     }
@@ -61,7 +61,7 @@ public final class TopicWaiters {
         for (var topic : List.copyOf(parked.keySet())) {
             var waiters = parked.remove(topic);
             if (waiters != null) {
-                waiters.forEach(waiter -> waiter.woken.countDown());
+                waiters.forEach(waiter -> waiter.woken.complete(true));
             }
         }
     }

@@ -16,6 +16,7 @@ import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
+import io.holdfast.cluster.Timeouts;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Payload;
@@ -23,9 +24,6 @@ import io.holdfast.core.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -283,16 +281,15 @@ final class HomeGate implements ProposalGate {
     private void await(ChangePass pass, CompletableFuture<Boolean> waiter) {
         var why = "interrupted while copies were invalidated";
         try {
-            if (waiter.get(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!Timeouts.await(waiter, timeout.toNanos())) {
+                why = "a node that may have a copy does not answer, and its lease has not expired yet";
+            } else if (waiter.resultNow()) {
                 return;
+            } else {
+                why = "this node has stopped leading " + group.name();
             }
-            why = "this node has stopped leading " + group.name();
-        } catch (TimeoutException e) {
-            why = "a node that may have a copy does not answer, and its lease has not expired yet";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
         }
         pass.end(() -> {
             pass.leadership.waiting.remove(pass.number);

@@ -4,9 +4,9 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CachedCopy;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.Timeouts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,10 @@ record RemoteRead(CacheAgent.Read read, long number, CompletableFuture<@Nullable
 
     static @Nullable Outcome await(CompletableFuture<@Nullable Outcome> outcome, long nanos) throws TimeoutException {
         try {
-            return outcome.get(nanos, TimeUnit.NANOSECONDS);
+            if (!Timeouts.await(outcome, nanos)) {
+                throw new TimeoutException();
+            }
+            return outcome.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {

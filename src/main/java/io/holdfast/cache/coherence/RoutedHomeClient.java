@@ -10,8 +10,6 @@ import io.holdfast.core.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /** Sends requests to the home of a data group's entries: directly if this node leads the group, else to the leader. */
@@ -76,13 +74,13 @@ final class RoutedHomeClient implements HomeClient {
         try {
             var answer = nodeMessenger
                     .ask(leader.node(), messageCodec.write(read), timeout)
-                    .get(timeout.toMillis() + 1, TimeUnit.MILLISECONDS);
+                    .get();
             return switch (messageCodec.read(answer)) {
                 case CoherenceMessage.Shown shown -> shown;
                 case CoherenceMessage.Elsewhere elsewhere -> throw new NoLeaderException(elsewhere.reason());
                 default -> throw new NoLeaderException("node " + leader.node() + " sent an unexpected answer");
             };
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException e) {
             throw new NoLeaderException("the home of the entry, node " + leader.node() + ", does not answer");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,6 +2,7 @@ package io.holdfast.queue.web;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.Timeouts;
 import io.holdfast.queue.QueueEvent.QueueTopic;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
@@ -14,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
@@ -74,7 +75,7 @@ final class ReceiveWaiters {
 
         private final long ticket;
         private final WaitQueue waitQueue;
-        private final Condition woken = lock.newCondition();
+        private CompletableFuture<Boolean> woken = new CompletableFuture<>();
         private boolean checking = true;
 
         private Waiter(long ticket, WaitQueue waitQueue) {
@@ -85,34 +86,41 @@ final class ReceiveWaiters {
 
         /** Waits until there may be a message, the time is over, or the node stops. */
         void await(long nanos) {
-            lock.lock();
+            var signal = sleep();
             try {
-                sleep();
-                long left = nanos;
-                while (!checking && !closed && left > 0) {
-                    left = woken.awaitNanos(left);
-                }
+                var unused = Timeouts.await(signal, nanos);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } finally {
                 wakeUp();
+            }
+        }
+
+        /** Starts to sleep, after the waiter has checked the shards without finding a message; returns what ends the sleep. */
+        private CompletableFuture<Boolean> sleep() {
+            lock.lock();
+            try {
+                woken = closed ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
+                checking = false;
+                waitQueue.checking--;
+                waitQueue.sleeping.put(ticket, this);
+                recheckMissed(waitQueue);
+                return woken;
+            } finally {
                 lock.unlock();
             }
         }
 
-        /** Starts to sleep, after the waiter has checked the shards without finding a message. */
-        private void sleep() {
-            checking = false;
-            waitQueue.checking--;
-            waitQueue.sleeping.put(ticket, this);
-            recheckMissed(waitQueue);
-        }
-
         private void wakeUp() {
-            if (!checking) {
-                waitQueue.sleeping.remove(ticket);
-                checking = true;
-                waitQueue.checking++;
+            lock.lock();
+            try {
+                if (!checking) {
+                    waitQueue.sleeping.remove(ticket);
+                    checking = true;
+                    waitQueue.checking++;
+                }
+            } finally {
+                lock.unlock();
             }
         }
 
@@ -269,7 +277,7 @@ final class ReceiveWaiters {
         var first = waitQueue.sleeping.pollFirstEntry().getValue();
         first.checking = true;
         waitQueue.checking++;
-        first.woken.signal();
+        first.woken.complete(true);
     }
 
     /** Whether the node is stopping. */
@@ -335,7 +343,7 @@ final class ReceiveWaiters {
             closed = true;
             waitQueues
                     .values()
-                    .forEach(waitQueue -> waitQueue.sleeping.values().forEach(waiter -> waiter.woken.signal()));
+                    .forEach(waitQueue -> waitQueue.sleeping.values().forEach(waiter -> waiter.woken.complete(true)));
         } finally {
             lock.unlock();
         }

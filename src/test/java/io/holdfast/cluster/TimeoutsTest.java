@@ -1,0 +1,94 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.testing.Eventually;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class TimeoutsTest {
+
+    private static final long HOUR = Duration.ofHours(1).toNanos();
+
+    private final CompletableFuture<String> future = new CompletableFuture<>();
+
+    @Test
+    void aWaitEndsWithItsFuture() throws Exception {
+        var wait = waiting(Long.MAX_VALUE);
+
+        future.complete("done");
+
+        assertThat(wait.get()).isTrue();
+    }
+
+    @Test
+    void aFutureThatFailsIsComplete() throws Exception {
+        var wait = waiting(HOUR);
+
+        future.cancel(false);
+
+        assertThat(wait.get()).isTrue();
+    }
+
+    @Test
+    void withoutTimeNothingIsWaitedFor() throws Exception {
+        assertThat(Timeouts.await(future, 0)).isFalse();
+        assertThat(Timeouts.await(CompletableFuture.completedFuture(1), -1)).isTrue();
+    }
+
+    @Test
+    void aShortWaitTimesOutBesideALongOneAndLeavesTheFutureAlone() throws Exception {
+        var longWait = waiting(HOUR);
+
+        assertThat(Timeouts.await(future, 1_000_000)).isFalse();
+
+        assertThat(future).isNotDone();
+        assertThat(longWait).isNotDone();
+        future.complete("done");
+        assertThat(longWait.get()).isTrue();
+    }
+
+    @Test
+    void everyWaitTimesOutAndNoneEarly() throws Exception {
+        var random = new Random(19);
+        var lateness = new ArrayList<Future<Long>>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 2_000; i++) {
+                long nanos = 1 + random.nextLong(200_000_000);
+                lateness.add(threads.submit(() -> {
+                    long start = System.nanoTime();
+                    assertThat(Timeouts.await(future, nanos)).isFalse();
+                    return System.nanoTime() - start - nanos;
+                }));
+            }
+        }
+
+        for (var late : lateness) {
+            assertThat(late.get()).isNotNegative();
+        }
+    }
+
+    @Test
+    void aWaitCanBeInterrupted() {
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(() -> Timeouts.await(future, HOUR)).isInstanceOf(InterruptedException.class);
+    }
+
+    /** Returns when another thread waits for the future. */
+    private Future<Boolean> waiting(long nanos) {
+        var wait = new FutureTask<>(() -> Timeouts.await(future, nanos));
+        var thread = Thread.startVirtualThread(wait);
+        Eventually.until(() -> thread.getState() == Thread.State.WAITING);
+        return wait;
+    }
+}
