@@ -16,6 +16,7 @@ import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
+import io.holdfast.core.RowCodec;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionAware;
@@ -102,20 +103,23 @@ public final class Replica {
     private final Map<Class<?>, PrimitiveBinding<?, ?>> byCommand = new LinkedHashMap<>();
     private final Map<Class<?>, PrimitiveBinding<?, ?>> byQuery = new LinkedHashMap<>();
     private final SessionMachine sessions;
-    private final IdempotencyTable idempotencyTable = new IdempotencyTable();
+    private final IdempotencyTable idempotencyTable;
     private Stamp last = Stamp.ZERO;
 
     /** Creates an empty replica of a group with sessions and these primitives, with all state on the heap. */
-    public Replica(List<? extends Primitive<?, ?>> primitives) {
-        this(primitives, _ -> new InMemoryKeyValueStore());
+    public Replica(List<? extends Primitive<?, ?>> primitives, RowCodec codec) {
+        this(primitives, codec, _ -> new InMemoryKeyValueStore());
     }
 
     /**
      * Creates an empty replica of a group with sessions and these primitives.
      *
+     * @param codec must know the results of these primitives
      * @param stores the key-value store of the primitive with this number
      */
-    public Replica(List<? extends Primitive<?, ?>> primitives, IntFunction<? extends KeyValueStore> stores) {
+    public Replica(
+            List<? extends Primitive<?, ?>> primitives, RowCodec codec, IntFunction<? extends KeyValueStore> stores) {
+        idempotencyTable = new IdempotencyTable(codec);
         var sessionBinding =
                 PrimitiveBinding.of(SessionPrimitive.SESSIONS, stores.apply(SessionPrimitive.SESSIONS.number()));
         sessions = sessionBinding.machine();

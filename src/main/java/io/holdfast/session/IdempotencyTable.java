@@ -2,12 +2,10 @@ package io.holdfast.session;
 
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Result;
+import io.holdfast.core.RowCodec;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +32,6 @@ public final class IdempotencyTable {
 
     public static final long KEPT_MILLIS = 300_000;
 
-    /** The heap size of an entry without the characters of its key. */
-    private static final int ROW_HEAP_BYTES = 210;
-
-    private static final int PART_HEAP_BYTES = 60;
-
     /**
      * The result of one request.
      *
@@ -46,16 +39,15 @@ public final class IdempotencyTable {
      */
     public record Answered(IdempotencyKey key, long fingerprint, long sequence, long atMillis, Result result) {}
 
-    private final Map<IdempotencyKey, Answered> answers = new LinkedHashMap<>();
+    private final AnswerQueue answers;
 
-    /** The same answers, oldest first. A snapshot copies this array; a walk through the map would stop the group. */
-    private final ArrayDeque<Answered> byAge = new ArrayDeque<>();
-
-    private long keyChars;
-    private int parts;
+    /** @param codec must know every result */
+    public IdempotencyTable(RowCodec codec) {
+        this.answers = new AnswerQueue(codec);
+    }
 
     public @Nullable Answered find(IdempotencyKey key) {
-        return answers.get(key);
+        return answers.find(key);
     }
 
     /** @param key must not be in the table */
@@ -65,37 +57,28 @@ public final class IdempotencyTable {
     }
 
     private void put(Answered answered) {
-        if (answers.putIfAbsent(answered.key(), answered) != null) {
+        if (find(answered.key()) != null) {
             throw new IllegalStateException("answered twice: " + answered.key());
         }
-        byAge.addLast(answered);
-        keyChars += chars(answered.key());
-        parts += answered.result().parts();
-    }
-
-    private static int chars(IdempotencyKey key) {
-        return key.principal().length() + key.key().length();
+        answers.addLast(answered);
     }
 
     /**
      * Removes entries that are too old or too many. They are in order of time, so only the oldest need to be checked.
      */
     private void forget(long beforeMillis) {
-        while (!byAge.isEmpty() && (!isWithinBounds() || byAge.getFirst().atMillis() < beforeMillis)) {
-            var answered = byAge.removeFirst();
-            answers.remove(answered.key());
-            keyChars -= chars(answered.key());
-            parts -= answered.result().parts();
+        while (answers.size() > 0 && (!isWithinBounds() || answers.firstMillis() < beforeMillis)) {
+            answers.removeFirst();
         }
     }
 
     private boolean isWithinBounds() {
-        return answers.size() <= ROWS_MAX && parts <= PARTS_MAX && keyChars <= KEY_CHARS_MAX;
+        return answers.size() <= ROWS_MAX && answers.parts() <= PARTS_MAX && answers.keyChars() <= KEY_CHARS_MAX;
     }
 
     /** The estimated heap size of the table. */
     public long heapBytes() {
-        return (long) answers.size() * ROW_HEAP_BYTES + (long) parts * PART_HEAP_BYTES + keyChars;
+        return answers.heapBytes();
     }
 
     public int size() {
@@ -103,7 +86,7 @@ public final class IdempotencyTable {
     }
 
     public void save(RowSink rows) {
-        rows.putAll(byAge);
+        rows.putAll(answers.snapshot());
     }
 
     public void load(RowSource rows) {

@@ -4,6 +4,7 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
+import io.holdfast.core.RowCodec;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.replica.LogEntry;
@@ -27,7 +28,7 @@ import java.util.function.IntConsumer;
  *
  * <p>A codec is immutable and may be shared by threads.
  */
-public final class Codec {
+public final class Codec implements RowCodec {
 
     /** The format of log entries, the first number in each. */
     public static final int FORMAT = 1;
@@ -160,10 +161,12 @@ public final class Codec {
     }
 
     /** Encodes a single record, such as a message between nodes. */
+    @Override
     public byte[] encodeRecord(Record value) {
         return typeCodecs.encode(value);
     }
 
+    @Override
     public <T extends Record> T decodeRecord(Class<T> type, byte[] bytes) {
         return typeCodecs.decode(type, bytes);
     }

@@ -21,6 +21,7 @@ import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Snapshot;
 import io.holdfast.testing.UsedHeap;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ class LongBacklogTest {
         try (var opened = stores.open(null)) {
             var saved = new AtomicReference<Snapshot>();
             long heap = UsedHeap.keptBy(() -> {
-                var replica = new Replica(List.of(QUEUES), GroupStorage.of(opened));
+                var replica = Replicas.of(List.of(QUEUES), GroupStorage.of(opened));
                 fill(replica);
                 saved.set(Snapshot.of(replica));
                 return replica;
@@ -122,7 +123,7 @@ class LongBacklogTest {
             assertThat(heap).isLessThan(HEAP_BYTES_MAX);
 
             long begun = System.nanoTime();
-            var restarted = saved.get().restore(new Replica(List.of(QUEUES), GroupStorage.of(opened)));
+            var restarted = saved.get().restore(Replicas.of(List.of(QUEUES), GroupStorage.of(opened)));
             System.out.printf(
                     "%d messages: %d KB of heap, %d ms to load%n",
                     MESSAGES, heap >> 10, (System.nanoTime() - begun) / 1_000_000);

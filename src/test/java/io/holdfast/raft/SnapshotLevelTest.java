@@ -19,6 +19,7 @@ import io.holdfast.replica.Replica;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.store.SnapshotFile;
 import io.holdfast.store.SnapshotHeader;
+import io.holdfast.testing.Replicas;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class SnapshotLevelTest {
     }
 
     private static Replica holding(String lock) {
-        var replica = new Replica(List.of(LOCKS));
+        var replica = Replicas.of(List.of(LOCKS));
         apply(replica, new OpenSession(WORKER, "worker", 60_000, Map.of()));
         apply(replica, new Acquire(new LockName(lock), new Owner(WORKER, "w"), LockMode.X, 0, 0));
         return replica;
@@ -83,7 +84,7 @@ class SnapshotLevelTest {
         var digest = snapshots.write(snapshots.capture(replica, at), at, List.of());
         var contents = SnapshotFile.read(snapshots.fileOf(at));
         assertThat(contents.digest()).isEqualTo(digest);
-        var copy = new Replica(List.of(LOCKS));
+        var copy = Replicas.of(List.of(LOCKS));
         assertThat(snapshots.read(snapshots.fileOf(at), copy)).isEqualTo(at);
         assertThat(copy.machine(LOCKS).lockCount()).isOne();
         return contents.header().featureLevel();
@@ -95,7 +96,7 @@ class SnapshotLevelTest {
         SnapshotFile.write(
                 file, new SnapshotHeader(SnapshotFile.FORMAT, 7, 1, 7, FeatureBound.CURRENT + 1, 0), _ -> {});
 
-        assertThatThrownBy(() -> snapshots.read(file, new Replica(List.of(LOCKS))))
+        assertThatThrownBy(() -> snapshots.read(file, Replicas.of(List.of(LOCKS))))
                 .hasMessageContaining("run the version that wrote it, or a later one");
     }
 }

@@ -15,6 +15,7 @@ import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.store.DurableIndex;
+import io.holdfast.testing.Replicas;
 import io.holdfast.wire.Codec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +82,7 @@ class TruncationTest {
         durableIndex = DurableIndex.open(directory.resolve("durable"));
         machine = new ReplicaStateMachine(
                 new Codec(List.of(LARDER)),
-                new AppliedState(List.of(LARDER), GroupStorage.onHeap()),
+                new AppliedState(List.of(LARDER), Replicas.codec(List.of(LARDER)), GroupStorage.onHeap()),
                 new Deaf(),
                 new ReplicaStateMachine.Disk(
                         LocalCluster.SMALL, new LogBudget(1_000, 1_000, 1), durableIndex, _ -> {}));

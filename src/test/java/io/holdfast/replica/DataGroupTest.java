@@ -19,6 +19,7 @@ import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Snapshot;
 import io.holdfast.testing.WireSnapshot;
 import io.holdfast.wire.Codec;
@@ -35,7 +36,7 @@ class DataGroupTest {
     private static final Guard NEW = new Guard("printer", 9);
 
     private final KeyValueStore keyValueStore = new InMemoryKeyValueStore();
-    private final Replica replica = new Replica(PRIMITIVES, _ -> keyValueStore);
+    private final Replica replica = Replicas.of(PRIMITIVES, _ -> keyValueStore);
 
     DataGroupTest() {
         ask(null, null, new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT));
@@ -87,7 +88,7 @@ class DataGroupTest {
         ask(null, null, new QueueCommand.Receive(JOBS, 10, 1_000, 0, "worker", 5));
 
         var restored =
-                WireSnapshot.of(new Codec(PRIMITIVES), replica).restore(new Replica(PRIMITIVES, _ -> keyValueStore));
+                WireSnapshot.of(new Codec(PRIMITIVES), replica).restore(Replicas.of(PRIMITIVES, _ -> keyValueStore));
 
         assertThat(Snapshot.of(restored)).isEqualTo(Snapshot.of(replica));
     }

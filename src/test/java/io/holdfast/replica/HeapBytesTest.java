@@ -39,6 +39,7 @@ import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.semaphore.SemaphorePrimitive;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.testing.DiscardingKeyValueStore;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.UsedHeap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -174,7 +175,7 @@ class HeapBytesTest {
     }
 
     private static Replica replica(Load load) {
-        var replica = new Replica(List.of(load.primitive()), _ -> new DiscardingKeyValueStore());
+        var replica = Replicas.of(List.of(load.primitive()), _ -> new DiscardingKeyValueStore());
         if (load.primitive() == QueuePrimitive.QUEUES) {
             apply(replica, plain(new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT)));
         } else if (load.primitive() == CachePrimitive.CACHE) {
@@ -208,7 +209,7 @@ class HeapBytesTest {
 
     @Test
     void removedStateDoesNotCount() {
-        var replica = new Replica(List.of(LockPrimitive.LOCKS), _ -> new DiscardingKeyValueStore());
+        var replica = Replicas.of(List.of(LockPrimitive.LOCKS), _ -> new DiscardingKeyValueStore());
         apply(replica, plain(new SessionCommand.OpenSession(ALICE, "alice", 30_000, Collections.emptyMap())));
         long before = replica.heapBytes();
         for (int i = 0; i < 100; i++) {

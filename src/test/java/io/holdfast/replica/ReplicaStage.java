@@ -17,6 +17,7 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Snapshot;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +32,7 @@ final class ReplicaStage {
     static final long TTL = 15_000;
     static final long WAIT = 1_000;
 
-    private Replica replica = new Replica(List.of(LOCKS));
+    private Replica replica = Replicas.of(List.of(LOCKS));
     private long now;
 
     Replica replica() {
@@ -66,7 +67,7 @@ final class ReplicaStage {
 
     /** Restarts the replica from a snapshot. */
     void restart() {
-        replica = Snapshot.of(replica).restore(new Replica(List.of(LOCKS)));
+        replica = Snapshot.of(replica).restore(Replicas.of(List.of(LOCKS)));
     }
 
     List<SessionId> holders() {

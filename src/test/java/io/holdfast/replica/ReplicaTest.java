@@ -35,6 +35,7 @@ import io.holdfast.session.SessionEvent;
 import io.holdfast.session.SessionEvent.Cause;
 import io.holdfast.session.SessionLimits;
 import io.holdfast.session.SessionResult;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Rows;
 import io.holdfast.testing.Snapshot;
 import java.util.List;
@@ -257,13 +258,13 @@ class ReplicaTest {
 
     @Test
     void primitivesHaveDifferentNumbers() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new Replica(List.of(LOCKS, LOCKS)));
-        assertThatIllegalArgumentException().isThrownBy(() -> new Replica(List.of(SESSIONS)));
+        assertThatIllegalArgumentException().isThrownBy(() -> Replicas.of(List.of(LOCKS, LOCKS)));
+        assertThatIllegalArgumentException().isThrownBy(() -> Replicas.of(List.of(SESSIONS)));
     }
 
     @Test
     void onlyPrimitivesOfTheGroupCanBeRead() {
-        var sessionsOnly = new Replica(List.of());
+        var sessionsOnly = Replicas.of(List.of());
 
         assertThat(sessionsOnly.machine(SESSIONS)).isSameAs(sessionsOnly.sessions());
         assertThatIllegalArgumentException().isThrownBy(() -> sessionsOnly.machine(LOCKS));

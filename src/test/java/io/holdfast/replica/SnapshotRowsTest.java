@@ -12,6 +12,7 @@ import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.testing.Replicas;
 import io.holdfast.wire.Codec;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class SnapshotRowsTest {
     private static final Shard JOBS = new Shard(new QueueName("jobs"), 0);
 
     private final Codec codec = new Codec(List.of(QueuePrimitive.QUEUES));
-    private final Replica replica = new Replica(List.of(QueuePrimitive.QUEUES));
+    private final Replica replica = Replicas.of(List.of(QueuePrimitive.QUEUES));
     private int requests;
 
     @Test

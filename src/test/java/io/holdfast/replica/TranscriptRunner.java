@@ -28,6 +28,7 @@ import io.holdfast.lock.LockRequest;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.session.SessionCommand.ExpireSession;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +59,7 @@ final class TranscriptRunner {
     private static final long TTL_MILLIS = 15_000;
 
     private final TranscriptFormatter formatter = new TranscriptFormatter();
-    private Replica replica = new Replica(List.of(LOCKS));
+    private Replica replica = Replicas.of(List.of(LOCKS));
     private long now;
 
     /** Runs these lines and returns the results and events, line by line. */
@@ -72,7 +73,7 @@ final class TranscriptRunner {
                     now += Long.parseLong(words.at(1));
                     append(replica.apply(new LogEntry(now, List.of())), output);
                 }
-                case "restart" -> replica = Snapshot.of(replica).restore(new Replica(List.of(LOCKS)));
+                case "restart" -> replica = Snapshot.of(replica).restore(Replicas.of(List.of(LOCKS)));
                 case "show" ->
                     output.add(formatter.format(replica.machine(LOCKS).queries().inspect(words.lock())));
                 case "ticket" -> output.add(ticket(words));

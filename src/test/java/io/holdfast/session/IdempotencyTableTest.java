@@ -11,16 +11,20 @@ import io.holdfast.core.Result;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.queue.QueueResult;
+import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.testing.Rows;
+import io.holdfast.wire.Codec;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class IdempotencyTableTest {
 
+    private static final Codec CODEC = new Codec(List.of(QueuePrimitive.QUEUES));
     private static final IdempotencyKey FIRST = key("first");
     private static final Result DONE = new SessionResult.Ended(new SessionId(0, 1));
 
-    private final IdempotencyTable memo = new IdempotencyTable();
+    private final IdempotencyTable memo = new IdempotencyTable(CODEC);
     private long sequence;
 
     @Test
@@ -123,7 +127,7 @@ class IdempotencyTableTest {
         }
         var rowsOnDisk = new Rows();
         memo.save(rowsOnDisk);
-        var loaded = new IdempotencyTable();
+        var loaded = new IdempotencyTable(CODEC);
         loaded.load(rowsOnDisk.source());
 
         loaded.remember(new Stamp(++sequence, 0), longKey(longest, rows), 42, DONE);
@@ -139,7 +143,7 @@ class IdempotencyTableTest {
         var rows = new Rows();
         memo.save(rows);
 
-        var loaded = new IdempotencyTable();
+        var loaded = new IdempotencyTable(CODEC);
         loaded.load(rows.source());
 
         var again = new Rows();

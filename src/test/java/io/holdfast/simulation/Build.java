@@ -116,7 +116,7 @@ record Build(
     }
 
     Replica newReplica() {
-        return new Replica(primitives);
+        return new Replica(primitives, CODEC);
     }
 
     Build withDisk(Function<Replica, SavedState> other) {

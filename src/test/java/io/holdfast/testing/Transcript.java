@@ -61,7 +61,7 @@ public final class Transcript<M extends Machine<?>> {
     private Transcript(Primitive<?, M> primitive, Look<M> look) {
         this.primitive = primitive;
         this.look = look;
-        this.replica = new Replica(List.of(primitive));
+        this.replica = Replicas.of(List.of(primitive));
     }
 
     /** One test for each transcript in the folder of the primitive. */
@@ -121,7 +121,7 @@ public final class Transcript<M extends Machine<?>> {
                 }
                 case "restart" -> {
                     flush(requests, told);
-                    replica = Snapshot.of(replica).restore(new Replica(List.of(primitive)));
+                    replica = Snapshot.of(replica).restore(Replicas.of(List.of(primitive)));
                 }
                 case "show", "ticket" -> {
                     flush(requests, told);

@@ -27,6 +27,7 @@ import io.holdfast.lock.LockPrimitive;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
 import io.holdfast.replica.RequestOutcome;
+import io.holdfast.testing.Replicas;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -68,7 +69,7 @@ public final class ReplicaConsensus implements CoordinationGroup, SessionLeases 
     }
 
     public ReplicaConsensus(List<Primitive<?, ?>> primitives) {
-        replica = new Replica(primitives);
+        replica = Replicas.of(primitives);
     }
 
     /** Sets the id of the cluster. */

@@ -18,6 +18,7 @@ import io.holdfast.core.Scope;
 import io.holdfast.core.Topic;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
+import io.holdfast.testing.Replicas;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ public final class ReplicaDataGroups implements DataGroups {
             this.name = name;
             this.primitives = primitives;
             this.desks = desks;
-            replica = new Replica(primitives);
+            replica = Replicas.of(primitives);
         }
 
         public void lead(boolean whether) {
@@ -106,7 +107,7 @@ public final class ReplicaDataGroups implements DataGroups {
         /** After so many queries, makes this node a follower with a new, empty replica. */
         public synchronized void beginAnewAfter(int questions) {
             questionsLeft = questions;
-            afterwards = new Replica(primitives);
+            afterwards = Replicas.of(primitives);
         }
 
         /** Makes the next client request fail before it changes anything. */

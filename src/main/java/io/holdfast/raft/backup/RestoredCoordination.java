@@ -37,7 +37,7 @@ final class RestoredCoordination {
      */
     static void rewrite(
             Path snapshot, SnapshotHeader position, List<? extends Primitive<?, ?>> primitives, Codec codec) {
-        var replica = new Replica(primitives);
+        var replica = new Replica(primitives, codec);
         replica.restore(new Stamp(position.sequence(), position.millis()));
         for (var section : SnapshotFile.read(snapshot).sections()) {
             if (section.number() != NodePrimitive.ROSTER.number() && section.number() != Replica.IDEMPOTENCY_SECTION) {

@@ -211,7 +211,7 @@ final class RestoredDataGroups implements AutoCloseable {
     private IdempotencyTable newestAnswers() {
         var byKey = new LinkedHashMap<IdempotencyKey, Answered>();
         answers.forEach(answer -> byKey.putLast(answer.key(), answer));
-        var table = new IdempotencyTable();
+        var table = new IdempotencyTable(codec);
         for (var answer : byKey.values()) {
             table.remember(
                     new Stamp(answer.sequence(), answer.atMillis()),
@@ -226,7 +226,7 @@ final class RestoredDataGroups implements AutoCloseable {
     /** Loads the state of a new group, which verifies it, and writes its snapshot as the group itself would. */
     private void write(int group, SnapshotHeader position, IdempotencyTable answered) throws IOException {
         var stored = stores.get(group);
-        var replica = new Replica(primitives, stored::of);
+        var replica = new Replica(primitives, codec, stored::of);
         replica.restore(last);
         for (var primitive : primitives) {
             var rows = new Rows();

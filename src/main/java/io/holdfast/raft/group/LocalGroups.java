@@ -136,7 +136,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     private LocalGroup make(String name, RaftGroupId id, DurableIndex durableIndex) {
         var scope = name.equals(COORDINATION) ? Scope.COORDINATION : Scope.DATA;
         var living = living(scope, setup.primitives());
-        var state = new AppliedState(living, sharedStorage.of(living));
+        var state = new AppliedState(living, groupDependencies.codec(), sharedStorage.of(living));
         var group = new LocalGroup(name, id, state, groupDependencies, onChange);
         machines.put(
                 id,

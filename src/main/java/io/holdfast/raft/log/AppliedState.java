@@ -4,6 +4,7 @@ import io.holdfast.cluster.EventFeed;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.TopicWaiters;
 import io.holdfast.core.Primitive;
+import io.holdfast.core.RowCodec;
 import io.holdfast.core.Stamp;
 import io.holdfast.raft.storage.GroupStorage;
 import io.holdfast.replica.EntryOutcome;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class AppliedState {
 
     private final List<? extends Primitive<?, ?>> primitives;
+    private final RowCodec codec;
     private final GroupStorage stores;
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private final Condition advanced = lock.writeLock().newCondition();
@@ -47,15 +49,16 @@ public final class AppliedState {
     }
 
     /** A state that is kept on the heap. */
-    public AppliedState(List<? extends Primitive<?, ?>> primitives) {
-        this(primitives, GroupStorage.onHeap());
+    public AppliedState(List<? extends Primitive<?, ?>> primitives, RowCodec codec) {
+        this(primitives, codec, GroupStorage.onHeap());
     }
 
     /** @param stores the key-value stores in which the replicas keep large data */
-    public AppliedState(List<? extends Primitive<?, ?>> primitives, GroupStorage stores) {
+    public AppliedState(List<? extends Primitive<?, ?>> primitives, RowCodec codec, GroupStorage stores) {
         this.primitives = primitives;
+        this.codec = codec;
         this.stores = stores;
-        this.replica = new Replica(primitives);
+        this.replica = new Replica(primitives, codec);
         this.stamped = Stamped.of(replica);
     }
 
@@ -64,7 +67,7 @@ public final class AppliedState {
     }
 
     public Replica newReplica(@Nullable RocksStorage opened) {
-        return new Replica(primitives, GroupStorage.of(opened));
+        return new Replica(primitives, codec, GroupStorage.of(opened));
     }
 
     /** Starts with an empty replica whose stores are open; nothing has been applied. */
@@ -86,7 +89,7 @@ public final class AppliedState {
     public void release() {
         lock.writeLock().lock();
         try {
-            replica = new Replica(primitives);
+            replica = new Replica(primitives, codec);
             isAway = true;
         } finally {
             lock.writeLock().unlock();

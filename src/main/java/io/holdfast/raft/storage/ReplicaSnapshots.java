@@ -12,7 +12,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -36,16 +35,34 @@ public final class ReplicaSnapshots {
     /** The heap state of a replica at one point of the log, in immutable rows. */
     public record Capture(SnapshotHeader header, List<Section> sections) {
 
-        record Section(int number, int version, List<Record> rows) implements RowSink {
+        /** Collects the rows of one section without visiting those that come in bulk. */
+        static final class Section implements RowSink {
 
-            @Override
-            public void put(Record row) {
-                rows.add(row);
+            private final int number;
+            private final int version;
+            private final List<Iterable<? extends Record>> runs = new ArrayList<>();
+            private List<Record> lastRun = new ArrayList<>();
+
+            private Section(int number, int version) {
+                this.number = number;
+                this.version = version;
             }
 
             @Override
-            public void putAll(Collection<? extends Record> more) {
-                rows.addAll(more);
+            public void put(Record row) {
+                lastRun.add(row);
+            }
+
+            @Override
+            public void putAll(Iterable<? extends Record> rows) {
+                runs.add(lastRun);
+                runs.add(rows);
+                lastRun = new ArrayList<>();
+            }
+
+            private void writeTo(RowSink sink) {
+                runs.forEach(sink::putAll);
+                sink.putAll(lastRun);
             }
         }
     }
@@ -54,7 +71,7 @@ public final class ReplicaSnapshots {
     public Capture capture(Replica replica, TermIndex at) {
         var sections = new ArrayList<Capture.Section>();
         replica.save((number, version) -> {
-            var section = new Capture.Section(number, version, new ArrayList<>());
+            var section = new Capture.Section(number, version);
             sections.add(section);
             return section;
         });
@@ -63,8 +80,7 @@ public final class ReplicaSnapshots {
 
     private void write(Capture capture, SnapshotFile.SectionWriter sections) {
         for (var section : capture.sections()) {
-            var sink = codec.rowSink(sections.section(section.number(), section.version()), sections::needs);
-            section.rows().forEach(sink::put);
+            section.writeTo(codec.rowSink(sections.section(section.number, section.version), sections::needs));
         }
     }
 

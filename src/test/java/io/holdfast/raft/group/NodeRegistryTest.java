@@ -11,12 +11,13 @@ import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.replica.LogEntry;
+import io.holdfast.testing.Replicas;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NodeRegistryTest {
 
-    private final AppliedState state = new AppliedState(List.of(ROSTER));
+    private final AppliedState state = new AppliedState(List.of(ROSTER), Replicas.codec(List.of(ROSTER)));
     private final PeerDirectory peerDirectory = PeerDirectory.of(
             new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", List.of()), 8080);
     private final NodeRegistry nodeRegistry = new NodeRegistry(peerDirectory, () -> null, true, 3);

@@ -10,13 +10,14 @@ import io.holdfast.core.SessionId;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Replicas;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AppliedStateTest {
 
-    private final AppliedState state = new AppliedState(List.of(LOCKS));
+    private final AppliedState state = new AppliedState(List.of(LOCKS), Replicas.codec(List.of(LOCKS)));
 
     /**
      * The old state is freed before a snapshot is loaded, as both may not fit into memory, and reads must not take the

@@ -18,6 +18,7 @@ import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.session.SessionResult;
+import io.holdfast.testing.Replicas;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ class LeaderTasksTest {
     private static final LockName PRINTER = new LockName("printer");
     private static final int TTL = 2_000;
 
-    private final AppliedState state = new AppliedState(List.of(LOCKS));
+    private final AppliedState state = new AppliedState(List.of(LOCKS), Replicas.codec(List.of(LOCKS)));
     private final HeldLog log = new HeldLog();
     private long nanos;
     private long index;

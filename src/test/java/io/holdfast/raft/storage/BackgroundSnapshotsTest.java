@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.core.Primitive;
-import io.holdfast.replica.Replica;
+import io.holdfast.testing.Replicas;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ class BackgroundSnapshotsTest {
         try (var opened = stores.open(null)) {
             snapshots.loaded(-1);
             snapshots.applied(
-                    opened, new Replica(List.of(QUEUES), GroupStorage.of(opened)), TermIndex.valueOf(1, 5), 9);
+                    opened, Replicas.of(List.of(QUEUES), GroupStorage.of(opened)), TermIndex.valueOf(1, 5), 9);
             await(begun);
             Thread.startVirtualThread(() -> {
                 pause();
@@ -82,7 +82,7 @@ class BackgroundSnapshotsTest {
             var snapshots = snapshots(LOCKS, storage, (_, _) -> await(goOn));
             snapshots.loaded(-1);
 
-            snapshots.applied(null, new Replica(List.of(LOCKS)), TermIndex.valueOf(1, 5), 9);
+            snapshots.applied(null, Replicas.of(List.of(LOCKS)), TermIndex.valueOf(1, 5), 9);
 
             assertThat(snapshots.isUnderWay()).isTrue();
             goOn.countDown();
@@ -108,7 +108,7 @@ class BackgroundSnapshotsTest {
 
             try (var opened = stores.open(null)) {
                 snapshots.applied(
-                        opened, new Replica(List.of(QUEUES), GroupStorage.of(opened)), TermIndex.valueOf(1, 5), 9);
+                        opened, Replicas.of(List.of(QUEUES), GroupStorage.of(opened)), TermIndex.valueOf(1, 5), 9);
                 snapshots.close();
 
                 assertThat(snapshots.last()).isEqualTo(-1);

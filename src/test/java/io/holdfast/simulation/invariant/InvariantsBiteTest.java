@@ -40,7 +40,6 @@ import io.holdfast.lock.LockView;
 import io.holdfast.lock.LockWaiter;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
-import io.holdfast.replica.Replica;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.semaphore.SemaphoreEvent;
 import io.holdfast.semaphore.SemaphoreEvent.Defined;
@@ -53,6 +52,7 @@ import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.session.SessionEvent.Cause;
 import io.holdfast.session.SessionEvent.Ended;
 import io.holdfast.session.SessionView;
+import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Snapshot;
 import java.util.Collections;
 import java.util.List;
@@ -232,20 +232,20 @@ class InvariantsBiteTest {
     @Test
     void replicasThatDisagree() {
         var steps = new ReplicasAgree(Snapshot::of);
-        steps.applied(new Replica(List.of(LOCKS)), 1, NOTHING);
+        steps.applied(Replicas.of(List.of(LOCKS)), 1, NOTHING);
         violates(() -> steps.applied(
-                new Replica(List.of(LOCKS)),
+                Replicas.of(List.of(LOCKS)),
                 1,
                 new EntryOutcome(List.of(new RequestOutcome(new Released(0), 1, false)), List.of())));
 
         var states = new ReplicasAgree(Snapshot::of);
-        states.agree(new Replica(List.of(LOCKS)), 1);
-        var other = new Replica(List.of(LOCKS));
+        states.agree(Replicas.of(List.of(LOCKS)), 1);
+        var other = Replicas.of(List.of(LOCKS));
         other.apply(new LogEntry(
                 0,
                 List.of(new Request(
                         null, 0, null, new OpenSession(ALICE.session(), "", 9_000, Collections.emptyMap())))));
-        assertThatCode(() -> states.agree(new Replica(List.of(LOCKS)), 1)).doesNotThrowAnyException();
+        assertThatCode(() -> states.agree(Replicas.of(List.of(LOCKS)), 1)).doesNotThrowAnyException();
         violates(() -> states.agree(other, 1));
     }
 
