@@ -38,8 +38,7 @@ final class PromptlyClosingEndpoint extends NioEndpoint {
             if (!closing) {
                 throw e;
             }
-            // Stands in for the connection that Tomcat expects, and closes unread. An exception would be logged as an
-            // error.
+            // In place of the connection that Tomcat expects and closes: it would log an exception as an error.
             return SocketChannel.open();
         }
     }

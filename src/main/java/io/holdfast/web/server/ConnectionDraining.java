@@ -70,6 +70,12 @@ public final class ConnectionDraining implements SmartLifecycle {
         return running;
     }
 
+    /** A context that is only paused keeps its web server, whose port would not open again. */
+    @Override
+    public boolean isPauseable() {
+        return false;
+    }
+
     @Override
     public int getPhase() {
         return ShutdownPhases.FAREWELL;
