@@ -25,7 +25,7 @@ final class BenchOptions {
     /** Workloads of many measurements take shorter ones. */
     private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
             "all", Map.of("--warmup", "1s", "--measure", "4s", "--burn-in", "80s", "--rounds", "2"),
-            "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "60s"),
+            "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
             "waiters", Map.of("--burn-in", "60s"));
 
     private static final List<String> WORKLOADS =

@@ -11,12 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Measures the time of an operation and the heap with 1, 10 and 100 times the usual number of items. */
+/**
+ * Measures the time of an operation and the heap with 1, 10 and 100 times the usual number of items. A control cluster that
+ * keeps the usual number is measured in turns with it: the machine and the JIT change the time more than the number does.
+ */
 final class GrowthBench {
 
     private static final List<Integer> FACTORS = List.of(1, 10, 100);
-    private static final int BURN_IN_CLIENTS = 24;
+    private static final int BURN_IN_CLIENTS = 48;
+    private static final int TURNS = 7;
     private static final Duration DELETION_TIME = Duration.ofSeconds(2);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
@@ -28,68 +33,107 @@ final class GrowthBench {
         this.out = out;
     }
 
-    /** Returns whether every measurement is valid. */
-    boolean run() throws IOException, InterruptedException {
-        var file = new ResultFile(Instant.now(), options, MachineDescription.look(options.directory()), Map.of());
-        var populations = Population.all().stream()
-                .filter(it -> List.of("growth", it.name()).contains(options.workload()))
-                .toList();
-        try (var nodes = new Nodes(options.directory(), "holdfast-growth", options.keepsFiles())) {
-            Runtime.getRuntime().addShutdownHook(new Thread(nodes::close));
-            var cluster = options.holdfast().start(nodes);
-            burnIn(cluster, populations);
-            out.print(GrowthRow.HEAD);
-            var rows = new ArrayList<GrowthRow>();
-            for (var population : populations) {
-                try {
-                    rows.add(measure(cluster, population));
-                    out.print(rows.getLast().text());
-                } catch (IOException e) {
-                    out.println("| " + population.name() + " | INVALID: " + e.getMessage() + " |");
-                }
-            }
-            var json = rows.stream().map(GrowthRow::json).toList();
-            out.println("Results: " + file.write(Map.of("version", cluster.version(), "growth", json)));
-            return rows.size() == populations.size();
-        }
-    }
+    /** One kind of items in one cluster. */
+    private record Side(Cluster cluster, Population population) {
 
-    private void burnIn(Cluster cluster, List<Population> populations) throws IOException, InterruptedException {
-        out.println("  ... burning in holdfast " + cluster.version());
-        var clients = new ArrayList<ClosedLoop.Client>();
-        for (var population : populations) {
-            population.grow(cluster, FACTORS.getFirst());
-            for (int number = 1; number <= BURN_IN_CLIENTS / populations.size(); number++) {
-                clients.add(population.client(cluster, number));
-            }
-        }
-        BurnIn.run(
-                options.burnIn(),
-                time -> new ClosedLoop(cluster.pids(), Duration.ZERO, time)
-                        .run(clients)
-                        .cpuSecondsPer1000());
-    }
-
-    private GrowthRow measure(Cluster cluster, Population population) throws IOException, InterruptedException {
-        var follower = follower(cluster);
-        var levels = new ArrayList<GrowthRow.Level>();
-        for (int factor : FACTORS) {
+        void grow(int factor) throws IOException, InterruptedException {
             population.grow(cluster, factor);
-            var outcome = new ClosedLoop(cluster.pids(), options.warmup(), options.measure())
-                    .run(List.of(population.client(cluster, 0)));
+        }
+
+        void delete() throws IOException, InterruptedException {
+            population.delete(cluster);
+        }
+
+        double p50Millis(Duration warmup, Duration time) throws IOException, InterruptedException {
+            var outcome = new ClosedLoop(cluster.pids(), warmup, time).run(List.of(population.client(cluster, 0)));
             if (!outcome.isValid()) {
                 throw new IOException(
                         "with " + population.size() + ": " + outcome.trouble().firstError());
             }
-            levels.add(new GrowthRow.Level(
-                    population.size(),
-                    outcome.all().percentileNanos(50) / 1e6,
-                    outcome.cpuSecondsPer1000(),
-                    liveHeap(follower)));
+            return outcome.all().percentileNanos(50) / 1e6;
         }
-        population.delete(cluster);
+    }
+
+    /** Returns whether every measurement is valid. */
+    boolean run() throws IOException, InterruptedException {
+        var file = new ResultFile(Instant.now(), options, MachineDescription.look(options.directory()), Map.of());
+        try (var growingNodes = new Nodes(options.directory(), "holdfast-growth", options.keepsFiles());
+                var controlNodes = new Nodes(options.directory(), "holdfast-control", options.keepsFiles())) {
+            var growing = start(growingNodes);
+            // A running cluster has no twin.
+            var controls = options.urls().isEmpty() ? start(controlNodes) : List.<Side>of();
+            burnIn(Stream.concat(growing.stream(), controls.stream()).toList());
+            out.print(GrowthRow.HEAD);
+            var rows = new ArrayList<GrowthRow>();
+            for (int i = 0; i < growing.size(); i++) {
+                try {
+                    rows.add(measure(growing.get(i), controls.stream().skip(i).findFirst()));
+                    out.print(rows.getLast().text());
+                } catch (IOException e) {
+                    out.println("| " + growing.get(i).population().name() + " | INVALID: " + e.getMessage() + " |");
+                }
+            }
+            var version = growing.getFirst().cluster().version();
+            var json = rows.stream().map(GrowthRow::json).toList();
+            out.println("Results: " + file.write(Map.of("version", version, "growth", json)));
+            return rows.size() == growing.size();
+        }
+    }
+
+    private List<Side> start(Nodes nodes) throws IOException, InterruptedException {
+        Runtime.getRuntime().addShutdownHook(new Thread(nodes::close));
+        var cluster = options.holdfast().start(nodes);
+        return Population.all().stream()
+                .filter(it -> List.of("growth", it.name()).contains(options.workload()))
+                .map(population -> new Side(cluster, population))
+                .toList();
+    }
+
+    private void burnIn(List<Side> sides) throws IOException, InterruptedException {
+        out.println("  ... burning in holdfast " + sides.getFirst().cluster().version());
+        var clients = new ArrayList<ClosedLoop.Client>();
+        for (var side : sides) {
+            side.grow(FACTORS.getFirst());
+            for (int number = 1; number <= BURN_IN_CLIENTS / sides.size(); number++) {
+                clients.add(side.population().client(side.cluster(), number));
+            }
+        }
+        var pids = sides.stream()
+                .flatMap(side -> side.cluster().pids().stream())
+                .distinct()
+                .toList();
+        BurnIn.run(
+                options.burnIn(),
+                time -> new ClosedLoop(pids, Duration.ZERO, time).run(clients).cpuSecondsPer1000());
+    }
+
+    private GrowthRow measure(Side growing, Optional<Side> control) throws IOException, InterruptedException {
+        var follower = follower(growing.cluster());
+        var levels = new ArrayList<GrowthRow.Level>();
+        for (int factor : FACTORS) {
+            growing.grow(factor);
+            var turns = turns(growing, control);
+            levels.add(new GrowthRow.Level(growing.population().size(), turns, liveHeap(follower)));
+        }
+        growing.delete();
+        if (control.isPresent()) {
+            control.get().delete();
+        }
         Thread.sleep(DELETION_TIME);
+        var population = growing.population();
         return new GrowthRow(population.name(), population.operation(), levels, liveHeap(follower));
+    }
+
+    private List<GrowthRow.Turn> turns(Side growing, Optional<Side> control) throws IOException, InterruptedException {
+        var time = options.measure().dividedBy(TURNS);
+        var turns = new ArrayList<GrowthRow.Turn>();
+        for (int turn = 0; turn < TURNS; turn++) {
+            var warmup = turn == 0 ? options.warmup() : Duration.ZERO;
+            turns.add(new GrowthRow.Turn(
+                    growing.p50Millis(warmup, time),
+                    control.isPresent() ? control.get().p50Millis(warmup, time) : Double.NaN));
+        }
+        return turns;
     }
 
     /** The process whose heap is measured: a full collection at a leader could cause an election. */

@@ -3,6 +3,7 @@ package io.holdfast.bench;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,15 +15,30 @@ import java.util.stream.Stream;
 record GrowthRow(String name, String operation, List<Level> levels, double heapAfter) {
 
     static final String HEAD = """
-            | items | numbers | operation | p50 ms | last / first | CPU ms | bytes an item: added | freed |
-            |---|---|---|---|---|---|---|---|
+            | items | numbers | operation | p50 ms | against the control | bytes an item: added | freed |
+            |---|---|---|---|---|---|---|
             """;
 
+    /** The median time of an operation, and right after that in the cluster with the usual number of items. */
+    record Turn(double p50Millis, double controlMillis) {}
+
     /** The time of an operation and the live heap of a node with so many items. */
-    record Level(int items, double p50Millis, double cpuMillis, double heapBytes) {
+    record Level(int items, List<Turn> turns, double heapBytes) {
+
+        double p50Millis() {
+            return median(Turn::p50Millis);
+        }
+
+        double ratio() {
+            return median(turn -> turn.p50Millis() / turn.controlMillis());
+        }
+
+        private double median(ToDoubleFunction<Turn> figure) {
+            return turns.stream().mapToDouble(figure).sorted().toArray()[turns.size() / 2];
+        }
 
         Map<String, Object> json() {
-            return Map.of("items", items, "p50Millis", p50Millis, "cpuMillis", cpuMillis, "heapBytes", heapBytes);
+            return Map.of("items", items, "p50Millis", p50Millis(), "ratio", ratio(), "heapBytes", heapBytes);
         }
     }
 
@@ -35,8 +51,7 @@ record GrowthRow(String name, String operation, List<Level> levels, double heapA
                         each("%.0f", Level::items),
                         operation,
                         each("%.2f", Level::p50Millis),
-                        ResultTable.known("%.2f", last.p50Millis() / first.p50Millis()),
-                        each("%.2f", Level::cpuMillis),
+                        each("%.2f", Level::ratio),
                         ResultTable.known(
                                 "%.0f", (last.heapBytes() - first.heapBytes()) / (last.items() - first.items())),
                         ResultTable.known("%.0f", (last.heapBytes() - heapAfter) / last.items())));

@@ -9,11 +9,14 @@ import org.junit.jupiter.api.Test;
 class GrowthRowTest {
 
     @Test
-    void heapIsDividedByTheItemsThatCameOrWent() {
-        var levels = List.of(new GrowthRow.Level(10, 2, 3, 5_000), new GrowthRow.Level(110, 3, Double.NaN, 25_000));
+    void timesAreMediansAndHeapIsDividedByTheItemsThatCameOrWent() {
+        var turns = List.of(new GrowthRow.Turn(9, 9), new GrowthRow.Turn(3, 2), new GrowthRow.Turn(2, 1));
+        var levels = List.of(
+                new GrowthRow.Level(10, List.of(new GrowthRow.Turn(2, 2)), 5_000),
+                new GrowthRow.Level(110, turns, 25_000));
 
         assertThat(new GrowthRow("locks", "cycle", levels, 8_500).text())
-                .isEqualTo("| locks | 10, 110 | cycle | 2.00, 3.00 | 1.50 | 3.00, - | 200 | 150 |\n");
+                .isEqualTo("| locks | 10, 110 | cycle | 2.00, 3.00 | 1.00, 1.50 | 200 | 150 |\n");
     }
 
     @Test

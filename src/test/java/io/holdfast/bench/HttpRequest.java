@@ -11,6 +11,7 @@ final class HttpRequest {
     private final String path;
     private final String contentType;
     private final byte[] body;
+    private String headers = "";
     private Endpoint builtFor = NOWHERE;
     private String builtWith = "";
     private byte[] built = {};
@@ -28,6 +29,13 @@ final class HttpRequest {
 
     static HttpRequest get(String path) {
         return new HttpRequest("GET", path, "");
+    }
+
+    /** A read that no copy in a node's memory may answer. */
+    static HttpRequest getUncached(String path) {
+        var request = get(path);
+        request.headers = "Cache-Control: no-cache\r\n";
+        return request;
     }
 
     static HttpRequest post(String path, String json) {
@@ -67,7 +75,8 @@ final class HttpRequest {
                 .append(path)
                 .append(" HTTP/1.1\r\nHost: ")
                 .append(authority)
-                .append("\r\n");
+                .append("\r\n")
+                .append(headers);
         if (!key.isEmpty()) {
             head.append("Authorization: Bearer ").append(key).append("\r\n");
         }

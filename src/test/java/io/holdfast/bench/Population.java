@@ -279,7 +279,8 @@ abstract class Population {
         @Override
         void operate(HttpConnection connection, int client) throws IOException {
             var entry = CACHE + "/entries/k" + anyItem();
-            HoldfastRequests.ask(connection, HttpRequest.get(entry), 200);
+            // Else the share of hits would be measured, which falls with the number of entries.
+            HoldfastRequests.ask(connection, HttpRequest.getUncached(entry), 200);
             HoldfastRequests.ask(connection, HttpRequest.put(entry, "text/plain", CacheStage.VALUE), 204);
         }
     }
