@@ -6,7 +6,7 @@ import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderC
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Gives the Redis client a timer that starts when it is first used. Its own ticks ten times a second, even without Redis. */
+/** Gives the Redis client a timer that starts on first use. The default one ticks ten times a second, even without Redis. */
 @Configuration(proxyBeanMethods = false)
 class RedisTimerConfiguration {
 

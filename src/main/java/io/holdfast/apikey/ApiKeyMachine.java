@@ -14,6 +14,7 @@ import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Deadlines;
 import io.holdfast.core.Event;
 import io.holdfast.core.Machine;
+import io.holdfast.core.Ranges;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
@@ -121,7 +122,7 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
     /** Up to {@code limit} keys whose principal starts with the prefix, in order of id, after {@code after}. */
     public List<ApiKeyView> list(String prefix, @Nullable ApiKeyId after, int limit) {
         var rest = after == null ? keys : keys.tailMap(after, false);
-        return rest.values().stream()
+        return Ranges.stream(rest.values())
                 .filter(key -> key.principal().startsWith(prefix))
                 .limit(limit)
                 .toList();

@@ -19,7 +19,7 @@ public final class PrefixScan {
      */
     public static <K extends ResourceName<K>, V> Stream<V> of(
             NavigableMap<K, V> byName, String prefix, @Nullable K after, Function<String, K> newName) {
-        return startingAt(byName, prefix, after, newName).entrySet().stream()
+        return Ranges.stream(startingAt(byName, prefix, after, newName).entrySet())
                 .takeWhile(entry -> entry.getKey().value().startsWith(prefix))
                 .map(Map.Entry::getValue);
     }

@@ -1,8 +1,8 @@
 package io.holdfast.election;
 
+import io.holdfast.core.RankedSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Election {
 
     final ElectionName name;
-    final TreeSet<ElectionWaiter> queue = new TreeSet<>();
+    final RankedSet<ElectionWaiter> queue = new RankedSet<>();
     private final Map<Candidate, ElectionWaiter> waiters = new LinkedHashMap<>();
 
     @Nullable
@@ -31,7 +31,7 @@ final class Election {
     }
 
     void remove(ElectionWaiter waiter) {
-        queue.remove(waiter);
+        queue.discard(waiter);
         waiters.remove(waiter.candidate());
     }
 

@@ -77,7 +77,7 @@ public final class ElectionQueries {
                 ElectionTicketState.WAITING,
                 election.name,
                 waiter.candidate(),
-                election.queue.headSet(waiter).size() + 1,
+                election.queue.before(waiter).size() + 1,
                 election.leader);
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.group;
 
 import io.holdfast.core.PrefixScan;
+import io.holdfast.core.Ranges;
 import io.holdfast.core.SessionId;
 import java.util.List;
 import java.util.TreeMap;
@@ -33,7 +34,7 @@ public final class MemberGroupQueries {
                 : new MemberGroupView(
                         name,
                         group.version,
-                        group.byAge.tailMap(after, false).values().stream()
+                        Ranges.stream(group.byAge.tailMap(after, false).values())
                                 .limit(limit)
                                 .toList(),
                         group.size());

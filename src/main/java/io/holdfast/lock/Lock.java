@@ -4,6 +4,7 @@ import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,14 @@ final class Lock {
     /** The waiters with sort keys from {@code from} on and below {@code to}, in order. */
     Collection<LockWaiter> queueBefore(long from, long to) {
         return queue.before(from, to);
+    }
+
+    int countReservedBefore(LockWaiter waiter) {
+        return queue.countReservedBefore(waiter.sortKey());
+    }
+
+    List<LockWaiter> firstReservedBefore(LockWaiter waiter, int limit) {
+        return queue.firstReservedBefore(waiter.sortKey(), limit);
     }
 
     boolean isWaitedForBehind(long sortKey) {

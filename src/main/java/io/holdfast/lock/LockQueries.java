@@ -113,17 +113,12 @@ public final class LockQueries {
             var lock = table.named(lockRequest.lock());
             holders.addAll(holders(lock));
             delayedUntilMillis = Math.max(delayedUntilMillis, lock.delayedUntilMillis(lockRequest.mode()));
-            int before = 0;
-            for (var earlier : lock.queueBefore(Long.MIN_VALUE, waiter.sortKey())) {
-                if (!earlier.reserves()) {
-                    continue;
-                }
-                before++;
+            for (var earlier : lock.firstReservedBefore(waiter, SHOWN_MAX)) {
                 if (ahead.size() < SHOWN_MAX) {
                     ahead.put(earlier.ticket(), earlier);
                 }
             }
-            position = Math.max(position, before + 1);
+            position = Math.max(position, lock.countReservedBefore(waiter) + 1);
         }
         return new LockTicketView(
                 waiter.ticket(),

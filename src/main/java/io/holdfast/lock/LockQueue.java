@@ -1,9 +1,12 @@
 package io.holdfast.lock;
 
+import io.holdfast.core.RankedSet;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The waiters of one lock: conversions first, then all others, each in order of arrival. */
@@ -16,7 +19,7 @@ final class LockQueue {
      * By mode, the keys of the waiters that may not be overtaken, to find a conflict without a walk through the queue. Null until the first one
      * arrives: most locks never have a queue, and there may be a million locks.
      */
-    private @Nullable EnumMap<LockMode, TreeSet<Long>> reserved;
+    private @Nullable EnumMap<LockMode, RankedSet<Long>> reserved;
 
     Collection<LockWaiter> all() {
         return waiters.values();
@@ -25,6 +28,25 @@ final class LockQueue {
     /** The waiters with sort keys from {@code from} on and below {@code to}, in order. */
     Collection<LockWaiter> before(long from, long to) {
         return waiters.subMap(from, to).values();
+    }
+
+    /** How many waiters with a lower sort key may not be overtaken. */
+    int countReservedBefore(long sortKey) {
+        return reservedBefore(sortKey).mapToInt(List::size).sum();
+    }
+
+    /** The first of the waiters with a lower sort key that may not be overtaken. */
+    List<LockWaiter> firstReservedBefore(long sortKey, int limit) {
+        return reservedBefore(sortKey)
+                .flatMap(keys -> keys.stream().limit(limit))
+                .sorted()
+                .limit(limit)
+                .map(key -> Objects.requireNonNull(waiters.get(key)))
+                .toList();
+    }
+
+    private Stream<List<Long>> reservedBefore(long sortKey) {
+        return reserved == null ? Stream.empty() : reserved.values().stream().map(keys -> keys.before(sortKey));
     }
 
     boolean isWaitedInBehind(long sortKey) {
@@ -57,7 +79,7 @@ final class LockQueue {
             if (reserved == null) {
                 reserved = new EnumMap<>(LockMode.class);
             }
-            reserved.computeIfAbsent(mode, _ -> new TreeSet<>()).add(waiter.sortKey());
+            reserved.computeIfAbsent(mode, _ -> new RankedSet<>()).add(waiter.sortKey());
         }
     }
 
@@ -65,7 +87,7 @@ final class LockQueue {
         waiters.remove(waiter.sortKey());
         var keys = reserved == null ? null : reserved.get(mode);
         if (keys != null) {
-            keys.remove(waiter.sortKey());
+            keys.discard(waiter.sortKey());
         }
     }
 }

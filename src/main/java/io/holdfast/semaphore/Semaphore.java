@@ -2,6 +2,8 @@ package io.holdfast.semaphore;
 
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
+import io.holdfast.core.Ranges;
+import io.holdfast.core.RankedSet;
 import io.holdfast.core.TicketId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ final class Semaphore {
     private int held;
     private final TreeMap<SemaphoreHold.Key, SemaphoreHold> holds = new TreeMap<>();
     private final Map<TicketId, SemaphoreWaiter> queue = new LinkedHashMap<>();
+    private final RankedSet<TicketId> order = new RankedSet<>();
     private final Map<Owner, TicketId> tickets = new LinkedHashMap<>();
 
     Semaphore(SemaphoreName name, int permits, boolean drained) {
@@ -38,7 +41,8 @@ final class Semaphore {
 
     /** The holds of a session with this token, one for each of its owners that has one. */
     List<SemaphoreHold> holds(Owner first, FencingToken token) {
-        return holds.tailMap(new SemaphoreHold.Key(name, token, first)).values().stream()
+        var from = new SemaphoreHold.Key(name, token, first);
+        return Ranges.stream(holds.tailMap(from).values())
                 .takeWhile(hold -> hold.key.token().equals(token)
                         && hold.key.owner().session().equals(first.session()))
                 .toList();
@@ -59,6 +63,11 @@ final class Semaphore {
             throw new IllegalStateException("no such waiter on " + name + ": " + ticket);
         }
         return waiter;
+    }
+
+    /** How many waiters came before this one. */
+    int countBefore(TicketId ticket) {
+        return order.before(ticket).size();
     }
 
     /** The one ticket with which the owner waits for this semaphore; null if it does not wait. */
@@ -84,11 +93,13 @@ final class Semaphore {
 
     void add(SemaphoreWaiter waiter) {
         queue.put(waiter.ticket(), waiter);
+        order.add(waiter.ticket());
         tickets.put(waiter.owner(), waiter.ticket());
     }
 
     void remove(SemaphoreWaiter waiter) {
         queue.remove(waiter.ticket());
+        order.discard(waiter.ticket());
         tickets.remove(waiter.owner());
     }
 

@@ -3,11 +3,11 @@ package io.holdfast.semaphore;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
 import io.holdfast.core.PrefixScan;
+import io.holdfast.core.Ranges;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.TicketId;
 import io.holdfast.semaphore.SemaphoreCommand.Acquire;
 import io.holdfast.semaphore.SemaphoreCommand.Release;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,8 @@ public final class SemaphoreQueries {
      */
     public @Nullable TicketId unclaimed(Acquire asked) {
         var first = new SemaphoreHold.Key(asked.semaphore(), new FencingToken(0), Owner.FIRST);
-        return table.sessionIndex.holds(asked.owner().session()).tailMap(first).values().stream()
+        var holds = table.sessionIndex.holds(asked.owner().session());
+        return Ranges.stream(holds.tailMap(first).values())
                 .takeWhile(hold -> hold.key.semaphore().equals(asked.semaphore()))
                 .map(SemaphoreHold::view)
                 .filter(holder -> !holder.claimed()
@@ -112,17 +113,7 @@ public final class SemaphoreQueries {
 
     private static SemaphoreTicketView waiting(Semaphore semaphore, TicketId ticket) {
         var mine = semaphore.waiter(ticket);
-        var ahead = new ArrayList<SemaphoreWaiter>();
-        int position = 1;
-        for (var waiter : semaphore.queue()) {
-            if (waiter.equals(mine)) {
-                break;
-            }
-            position++;
-            if (ahead.size() < SHOWN_MAX) {
-                ahead.add(waiter);
-            }
-        }
+        int before = semaphore.countBefore(ticket);
         return new SemaphoreTicketView(
                 ticket,
                 SemaphoreTicketState.WAITING,
@@ -130,9 +121,9 @@ public final class SemaphoreQueries {
                 mine.owner(),
                 mine.permits(),
                 null,
-                position,
+                before + 1,
                 semaphore.available(),
-                List.copyOf(ahead));
+                semaphore.queue().stream().limit(Math.min(before, SHOWN_MAX)).toList());
     }
 
     /** Lists semaphores by name, after {@code after}. */

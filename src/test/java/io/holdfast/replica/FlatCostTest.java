@@ -1,0 +1,219 @@
+package io.holdfast.replica;
+
+import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
+import static io.holdfast.election.ElectionPrimitive.ELECTIONS;
+import static io.holdfast.group.MemberGroupPrimitive.GROUPS;
+import static io.holdfast.lock.LockPrimitive.LOCKS;
+import static io.holdfast.semaphore.SemaphorePrimitive.SEMAPHORES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.apikey.ApiKeyCommand;
+import io.holdfast.apikey.ApiKeyHash;
+import io.holdfast.apikey.ApiKeyId;
+import io.holdfast.core.Access;
+import io.holdfast.core.AccessRole;
+import io.holdfast.core.Command;
+import io.holdfast.core.FencingToken;
+import io.holdfast.core.ImplicitSession;
+import io.holdfast.core.Owner;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.core.TicketId;
+import io.holdfast.election.Candidate;
+import io.holdfast.election.ElectionCommand;
+import io.holdfast.election.ElectionName;
+import io.holdfast.group.MemberGroupCommand;
+import io.holdfast.group.MemberGroupName;
+import io.holdfast.group.MemberName;
+import io.holdfast.lock.LockCommand;
+import io.holdfast.lock.LockMode;
+import io.holdfast.lock.LockName;
+import io.holdfast.semaphore.SemaphoreCommand;
+import io.holdfast.semaphore.SemaphoreName;
+import io.holdfast.session.SessionCommand;
+import io.holdfast.testing.Replicas;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Operations take about as long with 9,900 items as with 99. */
+class FlatCostTest {
+
+    private static final long WAIT = 60_000;
+    private static final long CLAIM = 5_000;
+    private static final int PAGE = 10;
+    private static final SemaphoreName PRINTERS = new SemaphoreName("printers");
+
+    /** Each creates so many items, and returns the operation. */
+    static Stream<Named<IntFunction<Runnable>>> operations() {
+        return Stream.of(
+                Named.of("wait for a lock", FlatCostTest::waitForLock),
+                Named.of("wait for a permit", FlatCostTest::waitForPermit),
+                Named.of("wait to be elected", FlatCostTest::waitToBeElected),
+                Named.of("find the permits to release", FlatCostTest::findPermits),
+                Named.of("find an unclaimed permit", FlatCostTest::findUnclaimed),
+                Named.of("list by name", FlatCostTest::listByName),
+                Named.of("list members", FlatCostTest::listMembers),
+                Named.of("list API keys", FlatCostTest::listKeys));
+    }
+
+    /** By the best of many short rounds, so that pauses of the machine do not count. */
+    @ParameterizedTest
+    @MethodSource("operations")
+    void aHundredTimesTheItemsCostLessThanFourTimesAsMuch(IntFunction<Runnable> operation) {
+        var few = operation.apply(99);
+        var many = operation.apply(9_900);
+        long fewNanos = Long.MAX_VALUE;
+        long manyNanos = Long.MAX_VALUE;
+
+        for (int round = 0; round < 200; round++) {
+            fewNanos = Math.min(fewNanos, timeOfTen(few));
+            manyNanos = Math.min(manyNanos, timeOfTen(many));
+        }
+
+        assertThat((double) manyNanos / fewNanos).isLessThan(4);
+    }
+
+    private static long timeOfTen(Runnable operation) {
+        long start = System.nanoTime();
+        for (int i = 0; i < 10; i++) {
+            operation.run();
+        }
+        return System.nanoTime() - start;
+    }
+
+    private static Runnable waitForLock(int waiters) {
+        return moveUp(
+                waiters,
+                session ->
+                        new LockCommand.Acquire(new LockName("printer"), new Owner(session, "a"), LockMode.X, WAIT, 0),
+                (replica, ticket) ->
+                        replica.machine(LOCKS).queries().ticket(ticket).position());
+    }
+
+    private static Runnable waitForPermit(int waiters) {
+        return moveUp(
+                waiters,
+                session -> permit(PRINTERS, session),
+                (replica, ticket) ->
+                        replica.machine(SEMAPHORES).queries().ticket(ticket).position());
+    }
+
+    private static Runnable waitToBeElected(int waiters) {
+        return moveUp(
+                waiters,
+                session -> new ElectionCommand.Campaign(
+                        new ElectionName("office"), new Candidate(session, "c" + session), "", 0, WAIT, CLAIM),
+                (replica, ticket) ->
+                        replica.machine(ELECTIONS).queries().ticket(ticket).position());
+    }
+
+    /** The holder leaves, and a newcomer joins the queue and learns its position. */
+    private static Runnable moveUp(
+            int waiters, Function<SessionId, Command> join, ToIntBiFunction<Replica, TicketId> position) {
+        var stage = new Stage();
+        stage.apply(new SemaphoreCommand.Define(PRINTERS, 1));
+        while (stage.sessions <= waiters) {
+            stage.inNewSession(join);
+        }
+        return () -> {
+            stage.apply(new SessionCommand.EndSession(session(stage.sessions - waiters - 1)));
+            var ticket = new TicketId(stage.inNewSession(join));
+            assertThat(position.applyAsInt(stage.replica, ticket)).isEqualTo(waiters);
+        };
+    }
+
+    private static Runnable findPermits(int holders) {
+        var stage = new Stage();
+        stage.apply(new SemaphoreCommand.Define(PRINTERS, holders));
+        var oldest = new FencingToken(stage.inNewSession(session -> permit(PRINTERS, session)));
+        while (stage.sessions < holders) {
+            stage.inNewSession(session -> permit(PRINTERS, session));
+        }
+        var release = new SemaphoreCommand.Release(PRINTERS, session(0), "a", oldest, 1);
+        return () -> assertThat(stage.replica.machine(SEMAPHORES).queries().holder(release))
+                .isNotNull();
+    }
+
+    private static Runnable findUnclaimed(int semaphores) {
+        var stage = new Stage();
+        stage.apply(new SessionCommand.OpenSession(session(0), "", 30_000, Map.of()));
+        for (int i = 0; i < semaphores; i++) {
+            stage.apply(new SemaphoreCommand.Define(new SemaphoreName("s" + i), 1));
+            stage.apply(permit(new SemaphoreName("s" + i), session(0)));
+        }
+        var asked = permit(new SemaphoreName("s0"), session(0));
+        return () -> assertThat(stage.replica.machine(SEMAPHORES).queries().unclaimed(asked))
+                .isNull();
+    }
+
+    private static Runnable listByName(int semaphores) {
+        var stage = new Stage();
+        for (int i = 0; i < semaphores; i++) {
+            stage.apply(new SemaphoreCommand.Define(new SemaphoreName("s" + i), 1));
+        }
+        return () -> assertThat(stage.replica.machine(SEMAPHORES).queries().list("s", null, PAGE))
+                .hasSize(PAGE);
+    }
+
+    private static Runnable listMembers(int members) {
+        var stage = new Stage();
+        var group = new MemberGroupName("workers");
+        while (stage.sessions < members) {
+            stage.inNewSession(
+                    session -> new MemberGroupCommand.Join(group, new MemberName("m" + session), session, ""));
+        }
+        return () -> assertThat(stage.replica
+                        .machine(GROUPS)
+                        .queries()
+                        .inspect(group, 0, PAGE)
+                        .members())
+                .hasSize(PAGE);
+    }
+
+    private static Runnable listKeys(int keys) {
+        var stage = new Stage();
+        for (int i = 0; i < keys; i++) {
+            stage.apply(new ApiKeyCommand.Create(
+                    new ApiKeyId(i), "p" + i, new ApiKeyHash(1, 2, 3, 4), new Access(AccessRole.READER, List.of()), 0));
+        }
+        return () -> assertThat(stage.replica.machine(KEYS).list("", new ApiKeyId(0), PAGE))
+                .hasSize(PAGE);
+    }
+
+    private static SemaphoreCommand.Acquire permit(SemaphoreName semaphore, SessionId session) {
+        return new SemaphoreCommand.Acquire(semaphore, new Owner(session, "a"), 1, WAIT, 0, CLAIM);
+    }
+
+    private static SessionId session(int number) {
+        return new SessionId(1, number);
+    }
+
+    /** A replica whose steps return their sequence, which is also the token or ticket that they make. */
+    private static final class Stage {
+
+        private final Replica replica = Replicas.of(List.of(LOCKS, SEMAPHORES, ELECTIONS, GROUPS, KEYS));
+        private int sessions;
+
+        private long inNewSession(Function<SessionId, Command> command) {
+            var session = session(sessions++);
+            return step(new ImplicitSession(session, "", 30_000), command.apply(session));
+        }
+
+        private void apply(Command command) {
+            step(null, command);
+        }
+
+        private long step(@Nullable ImplicitSession session, Command command) {
+            var entry = new LogEntry(1, List.of(new Request(null, 0, session, command)));
+            return replica.apply(entry).outcomes().getFirst().sequence();
+        }
+    }
+}
