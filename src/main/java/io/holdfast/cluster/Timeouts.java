@@ -1,16 +1,16 @@
 package io.holdfast.cluster;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Timed waits that share one timer, for requests that nearly always end in time. A timed wait of a virtual thread sets a timer
- * of its own and cancels it, which wakes the JDK's scheduler thread twice. Here one thread sleeps until the earliest deadline, and
- * a wait that ends in time does not disturb it.
+ * of its own and cancels it, which wakes the JDK's scheduler thread twice. Here the timer is set for the earliest deadline, and a
+ * wait that ends in time leaves it alone.
  */
 public final class Timeouts {
 
@@ -18,66 +18,68 @@ public final class Timeouts {
     private static final long PAUSE_NANOS = 5_000_000;
 
     private static final long NEVER = Long.MAX_VALUE;
-    private static final long ORIGIN = System.nanoTime();
-    private static final Map<CompletableFuture<Boolean>, Long> DEADLINES = new ConcurrentHashMap<>();
 
-    /** No wait times out before this. Lowered after a wait was added. */
-    private static final AtomicLong NEXT_CHECK = new AtomicLong(NEVER);
+    private final long origin = System.nanoTime();
+    private final Map<CompletableFuture<Boolean>, Long> deadlines = new ConcurrentHashMap<>();
 
-    private static final Thread TIMER =
-            Thread.ofPlatform().daemon().name("timeouts").start(Timeouts::run);
+    /** When the timer checks the waits. Lowered after a wait was added. */
+    private volatile long nextCheck = NEVER;
 
-    private Timeouts() {}
+    private @Nullable Thread timer;
 
     /** Waits until the future is complete, normally or not; false if it is not within the time. */
-    public static boolean await(CompletableFuture<?> future, long nanos) throws InterruptedException {
+    public boolean await(CompletableFuture<?> future, long nanos) throws InterruptedException {
         if (future.isDone() || nanos <= 0) {
             return future.isDone();
         }
         var wait = future.handle((_, _) -> true);
         long now = now();
         long deadline = now + Math.min(nanos, NEVER - now);
-        DEADLINES.put(wait, deadline);
+        deadlines.put(wait, deadline);
         try {
-            if (checkBy(deadline)) {
-                LockSupport.unpark(TIMER);
+            if (deadline < nextCheck) {
+                checkBy(deadline);
             }
             return wait.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("a wait cannot fail", e);
         } finally {
-            DEADLINES.remove(wait);
+            deadlines.remove(wait);
         }
     }
 
-    /** Returns whether the next check had to be brought forward. */
-    private static boolean checkBy(long deadline) {
-        return deadline < NEXT_CHECK.get() && deadline < NEXT_CHECK.getAndAccumulate(deadline, Math::min);
-    }
-
-    private static void run() {
-        while (true) {
-            long left = NEXT_CHECK.get() - now();
-            if (left <= 0) {
-                check();
+    private synchronized void checkBy(long time) {
+        if (time < nextCheck) {
+            nextCheck = time;
+            if (timer != null) {
+                timer.interrupt();
             }
-            LockSupport.parkNanos(left <= 0 ? PAUSE_NANOS : left);
+            timer = Thread.ofVirtual().name("timeouts").start(() -> checkAt(time));
         }
     }
 
-    private static void check() {
-        NEXT_CHECK.set(NEVER);
+    private void checkAt(long time) {
+        try {
+            Thread.sleep(Duration.ofNanos(time - now()));
+        } catch (InterruptedException _) {
+            return; // an earlier timer has replaced this one
+        }
+        synchronized (this) {
+            nextCheck = NEVER;
+        }
         long now = now();
-        DEADLINES.forEach((wait, deadline) -> {
-            if (deadline <= now) {
-                wait.complete(false);
+        long earliest = NEVER;
+        for (var wait : deadlines.entrySet()) {
+            if (wait.getValue() <= now) {
+                wait.getKey().complete(false);
             } else {
-                var unused = checkBy(deadline);
+                earliest = Math.min(earliest, wait.getValue());
             }
-        });
+        }
+        checkBy(Math.max(earliest, now + PAUSE_NANOS));
     }
 
-    private static long now() {
-        return System.nanoTime() - ORIGIN;
+    private long now() {
+        return System.nanoTime() - origin;
     }
 }

@@ -14,15 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TopicWaiters {
 
     /** A waiter for the next event on a topic. It serves for one event; register a new one for the next. */
-    public static final class Parked {
+    public final class Parked {
         private final CompletableFuture<Boolean> woken = new CompletableFuture<>();
 
         /** Waits at most this many nanoseconds; false if no event came. */
         public boolean await(long nanos) throws InterruptedException {
-            return Timeouts.await(woken, nanos);
+            return timeouts.await(woken, nanos);
         }
     }
 
+    private final Timeouts timeouts = new Timeouts();
     private final ConcurrentHashMap<Topic, List<Parked>> parked = new ConcurrentHashMap<>();
 
     /** Registers a waiter. Call this before reading the state, so that no later event is missed. */

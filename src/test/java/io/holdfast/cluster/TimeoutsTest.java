@@ -19,6 +19,7 @@ class TimeoutsTest {
 
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
+    private final Timeouts timeouts = new Timeouts();
     private final CompletableFuture<String> future = new CompletableFuture<>();
 
     @Test
@@ -41,15 +42,17 @@ class TimeoutsTest {
 
     @Test
     void withoutTimeNothingIsWaitedFor() throws Exception {
-        assertThat(Timeouts.await(future, 0)).isFalse();
-        assertThat(Timeouts.await(CompletableFuture.completedFuture(1), -1)).isTrue();
+        assertThat(timeouts.await(future, 0)).isFalse();
+        assertThat(timeouts.await(CompletableFuture.completedFuture(1), -1)).isTrue();
     }
 
     @Test
     void aShortWaitTimesOutBesideALongOneAndLeavesTheFutureAlone() throws Exception {
         var longWait = waiting(HOUR);
 
-        assertThat(Timeouts.await(future, 1_000_000)).isFalse();
+        for (int i = 0; i < 20; i++) {
+            assertThat(timeouts.await(future, 1_000_000)).isFalse();
+        }
 
         assertThat(future).isNotDone();
         assertThat(longWait).isNotDone();
@@ -66,7 +69,7 @@ class TimeoutsTest {
                 long nanos = 1 + random.nextLong(200_000_000);
                 lateness.add(threads.submit(() -> {
                     long start = System.nanoTime();
-                    assertThat(Timeouts.await(future, nanos)).isFalse();
+                    assertThat(timeouts.await(future, nanos)).isFalse();
                     return System.nanoTime() - start - nanos;
                 }));
             }
@@ -81,12 +84,12 @@ class TimeoutsTest {
     void aWaitCanBeInterrupted() {
         Thread.currentThread().interrupt();
 
-        assertThatThrownBy(() -> Timeouts.await(future, HOUR)).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> timeouts.await(future, HOUR)).isInstanceOf(InterruptedException.class);
     }
 
     /** Returns when another thread waits for the future. */
     private Future<Boolean> waiting(long nanos) {
-        var wait = new FutureTask<>(() -> Timeouts.await(future, nanos));
+        var wait = new FutureTask<>(() -> timeouts.await(future, nanos));
         var thread = Thread.startVirtualThread(wait);
         Eventually.until(() -> thread.getState() == Thread.State.WAITING);
         return wait;

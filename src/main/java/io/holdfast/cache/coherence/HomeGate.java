@@ -46,6 +46,7 @@ final class HomeGate implements ProposalGate {
     private final HomeMeters meters;
     private final CoherenceMessage.MessageCodec messageCodec;
     private final Duration timeout;
+    private final Timeouts timeouts = new Timeouts();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable Leadership current;
 
@@ -281,7 +282,7 @@ final class HomeGate implements ProposalGate {
     private void await(ChangePass pass, CompletableFuture<Boolean> waiter) {
         var why = "interrupted while copies were invalidated";
         try {
-            if (!Timeouts.await(waiter, timeout.toNanos())) {
+            if (!timeouts.await(waiter, timeout.toNanos())) {
                 why = "a node that may have a copy does not answer, and its lease has not expired yet";
             } else if (waiter.resultNow()) {
                 return;

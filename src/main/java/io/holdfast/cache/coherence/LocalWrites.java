@@ -6,6 +6,7 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
+import io.holdfast.cluster.Timeouts;
 import io.holdfast.core.Request;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ final class LocalWrites {
     private final SuspendAwareClock clock;
     private final HomeClient homeClient;
     private final ReentrantLock lock;
+    private final Timeouts timeouts = new Timeouts();
     /**
      * Changes in flight of entries that no other node has a copy of. A change whose result is kept is removed in the
      * same critical section: the copy may be invalidated right after, and must not be returned to later readers.
@@ -60,7 +62,9 @@ final class LocalWrites {
         }
         try {
             var outcome = RemoteRead.await(
-                    change, Math.min(deadlineNanos - System.nanoTime(), RemoteReads.REFRESH_TIMEOUT.toNanos()));
+                    change,
+                    timeouts,
+                    Math.min(deadlineNanos - System.nanoTime(), RemoteReads.REFRESH_TIMEOUT.toNanos()));
             return outcome == null || !outcome.isKept() ? null : outcome.seen();
         } catch (TimeoutException e) {
             return null;

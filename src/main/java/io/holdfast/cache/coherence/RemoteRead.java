@@ -35,13 +35,14 @@ record RemoteRead(CacheAgent.Read read, long number, CompletableFuture<@Nullable
 
     /** Waits for the result; null if there is none. */
     @Nullable
-    Outcome await(long nanos) throws TimeoutException {
-        return await(outcome, nanos);
+    Outcome await(Timeouts timeouts, long nanos) throws TimeoutException {
+        return await(outcome, timeouts, nanos);
     }
 
-    static @Nullable Outcome await(CompletableFuture<@Nullable Outcome> outcome, long nanos) throws TimeoutException {
+    static @Nullable Outcome await(CompletableFuture<@Nullable Outcome> outcome, Timeouts timeouts, long nanos)
+            throws TimeoutException {
         try {
-            if (!Timeouts.await(outcome, nanos)) {
+            if (!timeouts.await(outcome, nanos)) {
                 throw new TimeoutException();
             }
             return outcome.get();

@@ -6,6 +6,7 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.Timeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ final class RemoteReads {
     private final HomeClient homeClient;
     private final RefreshMeters refreshMeters;
     private final ReentrantLock lock;
+    private final Timeouts timeouts = new Timeouts();
     private final Map<CacheKey, RemoteRead> remoteReads = new HashMap<>();
     private long arrivals;
 
@@ -89,7 +91,7 @@ final class RemoteReads {
         long left = deadlineNanos - System.nanoTime();
         boolean isRefresh = remoteRead.read().isRefresh();
         try {
-            return remoteRead.await(isRefresh ? Math.min(left, REFRESH_TIMEOUT.toNanos()) : left);
+            return remoteRead.await(timeouts, isRefresh ? Math.min(left, REFRESH_TIMEOUT.toNanos()) : left);
         } catch (TimeoutException e) {
             if (!isRefresh) {
                 throw new NoLeaderException("the home of the entry has not answered in time");

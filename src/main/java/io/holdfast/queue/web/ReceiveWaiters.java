@@ -50,6 +50,7 @@ final class ReceiveWaiters {
 
     private final Function<Shard, DataGroup> groups;
     private final int waitersMax;
+    private final Timeouts timeouts = new Timeouts();
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<WaitKey, WaitQueue> waitQueues = new HashMap<>();
     private long tickets;
@@ -88,7 +89,7 @@ final class ReceiveWaiters {
         void await(long nanos) {
             var signal = sleep();
             try {
-                var unused = Timeouts.await(signal, nanos);
+                var unused = timeouts.await(signal, nanos);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } finally {
