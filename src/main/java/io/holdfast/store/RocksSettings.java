@@ -22,6 +22,9 @@ final class RocksSettings implements AutoCloseable {
      */
     private static final long BODY_FILE_BYTES = 32L << 20;
 
+    /** A compaction reads this much of each blob file at once. Without it, every value that is moved is a disk read. */
+    private static final long BODY_READ_AHEAD_BYTES = 64L << 10;
+
     /** The size of a write buffer: small, so that a snapshot does not wait long for its flush. */
     private static final long BUFFER_BYTES = 8L << 20;
 
@@ -38,6 +41,12 @@ final class RocksSettings implements AutoCloseable {
     private static final long BLOCK_BYTES = 16L << 10;
     private static final long TABLE_BYTES = 16L << 20;
     private static final int OPEN_FILES_MAX = 256;
+
+    /**
+     * A table ends where it would overlap more than this in the next level. The deletions at the head of a queue lie at
+     * both ends of its headers; in one table, they would make every compaction copy the headers of the whole backlog.
+     */
+    private static final long OVERLAP_BYTES_MAX = 3 * TABLE_BYTES;
 
     /** A table with this many deletions within a window of rows is compacted early. */
     private static final long REMOVALS_WINDOW = 4_096;
@@ -70,6 +79,7 @@ final class RocksSettings implements AutoCloseable {
         options.setMemtableMaxRangeDeletions(REMOVED_RANGES_MAX);
         options.setTargetFileSizeBase(TABLE_BYTES);
         options.setMaxBytesForLevelBase(4 * TABLE_BYTES);
+        options.setMaxCompactionBytes(OVERLAP_BYTES_MAX);
         options.setLevel0FileNumCompactionTrigger(UNMERGED);
         options.setLevel0SlowdownWritesTrigger(UNMERGED_SLOW);
         options.setLevel0StopWritesTrigger(UNMERGED_MAX);
@@ -83,6 +93,8 @@ final class RocksSettings implements AutoCloseable {
         options.setMinBlobSize(BODY_BYTES_MIN);
         options.setBlobFileSize(BODY_FILE_BYTES);
         options.setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
+        options.setBlobCompactionReadaheadSize(BODY_READ_AHEAD_BYTES);
+        // Until the BlobGarbagePolicy turns it off.
         options.setEnableBlobGarbageCollection(true);
         // Compactions move the values out of the oldest blob files, so this decides how often a long-lived value is
         // rewritten.

@@ -61,6 +61,7 @@ public final class RocksStorage implements AutoCloseable {
     private final RocksDB database;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final RemovedRanges removed = new RemovedRanges();
+    private final BlobGarbagePolicy blobGarbage = new BlobGarbagePolicy();
     private final Consumer<UncheckedIOException> alarm;
     private final String remedy;
 
@@ -376,8 +377,8 @@ public final class RocksStorage implements AutoCloseable {
     }
 
     /**
-     * Flushes deletions that have waited for a while, because disk space is freed only after that, and compacts deleted
-     * ranges. Called on a thread of its own.
+     * Flushes deletions that have waited for a while, because disk space is freed only after that, compacts deleted
+     * ranges, and applies the {@link BlobGarbagePolicy}. Called on a thread of its own.
      *
      * @return whether no work on deletions is left
      */
@@ -393,6 +394,7 @@ public final class RocksStorage implements AutoCloseable {
                 }
             }
             removed.compact(opened);
+            blobGarbage.adjust(opened);
             return opened.getLongProperty("rocksdb.num-running-compactions") == 0
                     && opened.getLongProperty("rocksdb.compaction-pending") == 0;
         });
