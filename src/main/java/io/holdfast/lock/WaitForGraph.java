@@ -78,12 +78,19 @@ final class WaitForGraph {
                 return true;
             }
         }
-        for (var hold : table.sessionIndex.holds(waiter.owner().session()).values()) {
-            if (hold.owner().equals(waiter.owner()) && isAwaitedByAnother(hold, waiter)) {
-                return true;
-            }
-        }
-        return false;
+        // Both ways give the same answer; the shorter list decides what it costs.
+        var holds = table.sessionIndex.holds(waiter.owner().session()).values();
+        var waiters = table.tickets.waiting();
+        return holds.size() <= waiters.size()
+                ? holds.stream()
+                        .anyMatch(hold -> hold.owner().equals(waiter.owner()) && isAwaitedByAnother(hold, waiter))
+                : waiters.stream().anyMatch(other -> wantsLockHeldBy(other, waiter));
+    }
+
+    private boolean wantsLockHeldBy(LockWaiter other, LockWaiter waiter) {
+        return !other.ticket().equals(waiter.ticket())
+                && other.wants().stream()
+                        .anyMatch(wanted -> table.named(wanted.lock()).holdOf(waiter.owner()) != null);
     }
 
     private static boolean isAwaitedByAnother(LockHold hold, LockWaiter waiter) {

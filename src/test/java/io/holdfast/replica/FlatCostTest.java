@@ -55,6 +55,7 @@ class FlatCostTest {
     static Stream<Named<IntFunction<Runnable>>> operations() {
         return Stream.of(
                 Named.of("wait for a lock", FlatCostTest::waitForLock),
+                Named.of("wait for a lock while holding others", FlatCostTest::waitWhileHolding),
                 Named.of("wait for a permit", FlatCostTest::waitForPermit),
                 Named.of("wait to be elected", FlatCostTest::waitToBeElected),
                 Named.of("find the permits to release", FlatCostTest::findPermits),
@@ -92,10 +93,24 @@ class FlatCostTest {
     private static Runnable waitForLock(int waiters) {
         return moveUp(
                 waiters,
-                session ->
-                        new LockCommand.Acquire(new LockName("printer"), new Owner(session, "a"), LockMode.X, WAIT, 0),
+                session -> lock("printer", session),
                 (replica, ticket) ->
                         replica.machine(LOCKS).queries().ticket(ticket).position());
+    }
+
+    private static Runnable waitWhileHolding(int holds) {
+        var stage = new Stage();
+        stage.inNewSession(session -> lock("printer", session));
+        stage.inNewSession(session -> lock("file-0", session));
+        for (int i = 1; i < holds; i++) {
+            stage.apply(lock("file-" + i, session(1)));
+        }
+        return () -> {
+            var ticket = new TicketId(stage.step(null, lock("printer", session(1))));
+            assertThat(stage.replica.machine(LOCKS).queries().ticket(ticket).position())
+                    .isEqualTo(1);
+            stage.apply(new LockCommand.Cancel(ticket, session(1)));
+        };
     }
 
     private static Runnable waitForPermit(int waiters) {
@@ -186,6 +201,10 @@ class FlatCostTest {
         }
         return () -> assertThat(stage.replica.machine(KEYS).list("", new ApiKeyId(0), PAGE))
                 .hasSize(PAGE);
+    }
+
+    private static LockCommand.Acquire lock(String name, SessionId session) {
+        return new LockCommand.Acquire(new LockName(name), new Owner(session, "a"), LockMode.X, WAIT, 0);
     }
 
     private static SemaphoreCommand.Acquire permit(SemaphoreName semaphore, SessionId session) {
