@@ -21,7 +21,10 @@ final class Semaphore {
     private int held;
     private final TreeMap<SemaphoreHold.Key, SemaphoreHold> holds = new TreeMap<>();
     private final Map<TicketId, SemaphoreWaiter> queue = new LinkedHashMap<>();
+
+    /** The keys of the queue, for the position of a waiter. */
     private final RankedSet<TicketId> order = new RankedSet<>();
+
     private final Map<Owner, TicketId> tickets = new LinkedHashMap<>();
 
     Semaphore(SemaphoreName name, int permits, boolean drained) {

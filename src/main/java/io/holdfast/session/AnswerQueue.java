@@ -81,7 +81,10 @@ final class AnswerQueue {
 
     @Nullable
     Answered find(IdempotencyKey key) {
-        long hash = hash(key);
+        return find(key, hash(key));
+    }
+
+    private @Nullable Answered find(IdempotencyKey key, long hash) {
         for (long number = buckets[bucket(hash)]; number >= first; number = page(number).links[slot(number)]) {
             var page = page(number);
             if (page.hashes[slot(number)] == hash) {
@@ -94,7 +97,13 @@ final class AnswerQueue {
         return null;
     }
 
+    /** @param answered its key must not be in the queue */
     void addLast(Answered answered) {
+        var key = answered.key();
+        long hash = hash(key);
+        if (find(key, hash) != null) {
+            throw new IllegalStateException("answered twice: " + key);
+        }
         var encoded = codec.encodeRecord(answered);
         if (size() == buckets.length) {
             buckets = emptyBuckets(2 * buckets.length);
@@ -106,9 +115,8 @@ final class AnswerQueue {
             pages.add(new Page(lastBytes + lastBytes / 16));
         }
         var page = pages.getLast();
-        var key = answered.key();
         page.write(slot, encoded);
-        page.hashes[slot] = hash(key);
+        page.hashes[slot] = hash;
         page.atMillis[slot] = answered.atMillis();
         page.keyChars[slot] = key.principal().length() + key.key().length();
         page.parts[slot] = answered.result().parts();

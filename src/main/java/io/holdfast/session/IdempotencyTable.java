@@ -52,15 +52,8 @@ public final class IdempotencyTable {
 
     /** @param key must not be in the table */
     public void remember(Stamp at, IdempotencyKey key, long fingerprint, Result result) {
-        put(new Answered(key, fingerprint, at.sequence(), at.millis(), result));
+        answers.addLast(new Answered(key, fingerprint, at.sequence(), at.millis(), result));
         forget(at.millis() - KEPT_MILLIS);
-    }
-
-    private void put(Answered answered) {
-        if (find(answered.key()) != null) {
-            throw new IllegalStateException("answered twice: " + answered.key());
-        }
-        answers.addLast(answered);
     }
 
     /**
@@ -91,7 +84,7 @@ public final class IdempotencyTable {
 
     public void load(RowSource rows) {
         while (rows.hasNext()) {
-            put(rows.take(Answered.class));
+            answers.addLast(rows.take(Answered.class));
         }
     }
 }
