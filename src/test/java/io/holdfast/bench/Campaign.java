@@ -25,6 +25,9 @@ final class Campaign implements AutoCloseable {
     /** A cluster that has been under another load needs only this part of the burn-in: most of its code is compiled. */
     private static final int WARM_DIVISOR = 3;
 
+    /** A single client takes paths that many never do, and gets this part of the burn-in on top. */
+    private static final int ONE_CLIENT_DIVISOR = 10;
+
     private final BenchOptions options;
     private final Consumer<Run> progress;
     private final Consumer<String> remarks;
@@ -109,7 +112,7 @@ final class Campaign implements AutoCloseable {
             remarks.accept("burning in " + name + " " + versions.get(name));
             burnIn(
                     load,
-                    comparison.burnInClients(),
+                    comparison,
                     side.contender().runsOnJvm() ? time : Collections.min(List.of(time, NATIVE_BURN_IN_MAX)));
             loads.put(name, load);
         } catch (IOException e) {
@@ -134,6 +137,14 @@ final class Campaign implements AutoCloseable {
         } catch (IOException e) {
             fresh.close();
             throw e;
+        }
+    }
+
+    private void burnIn(Comparison.Load load, Comparison comparison, Duration atMost)
+            throws IOException, InterruptedException {
+        burnIn(load, comparison.burnInClients(), atMost);
+        if (comparison.clients().contains(1)) {
+            burnIn(load, 1, atMost.dividedBy(ONE_CLIENT_DIVISOR));
         }
     }
 
