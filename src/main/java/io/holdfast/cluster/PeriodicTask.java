@@ -15,42 +15,37 @@ public final class PeriodicTask implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
-    private final Thread.Builder threads;
+    private final String name;
     private final Duration pauseAfterFailure;
     private final Supplier<Duration> round;
     private volatile @Nullable Thread thread;
 
-    private PeriodicTask(Thread.Builder threads, Duration pauseAfterFailure, Supplier<Duration> round) {
-        this.threads = threads;
+    private PeriodicTask(String name, Duration pauseAfterFailure, Supplier<Duration> round) {
+        this.name = name;
         this.pauseAfterFailure = pauseAfterFailure;
         this.round = round;
     }
 
     /**
-     * A task on a virtual thread.
-     *
      * @param name for the thread and the log
      * @param pause between the end of one round and the start of the next
      */
     public PeriodicTask(String name, Duration pause, Runnable round) {
-        this(Thread.ofVirtual().name(name), pause, () -> {
+        this(name, pause, () -> {
             round.run();
             return pause;
         });
     }
 
-    /**
-     * A task on a platform thread, for clients that can pin the carrier of a virtual thread: there are few carriers.
-     *
-     * @param round returns the pause before the next round
-     */
-    public static PeriodicTask onPlatformThread(String name, Duration pauseAfterFailure, Supplier<Duration> round) {
-        return new PeriodicTask(Thread.ofPlatform().daemon().name(name), pauseAfterFailure, round);
+    /** A task whose rounds return the pause before the next. */
+    public static PeriodicTask selfPaced(String name, Duration pauseAfterFailure, Supplier<Duration> round) {
+        return new PeriodicTask(name, pauseAfterFailure, round);
     }
 
     @Override
     public void start() {
-        var starting = threads.unstarted(this::run);
+        // Not a virtual thread: its sleep would wake three others, and the Redis client can pin one of few carriers.
+        var starting = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
         // The loop runs while this field is set, so it must be set before the thread starts.
         thread = starting;
         starting.start();
@@ -84,10 +79,10 @@ public final class PeriodicTask implements SmartLifecycle {
         try {
             return round.get();
         } catch (ClusterException e) {
-            LOG.debug("{}: a round was aborted: {}", Thread.currentThread().getName(), e.getMessage());
+            LOG.debug("{}: a round was aborted: {}", name, e.getMessage());
         } catch (RuntimeException e) {
             if (isRunning()) {
-                LOG.warn("{}: a round failed", Thread.currentThread().getName(), e);
+                LOG.warn("{}: a round failed", name, e);
             }
         }
         return pauseAfterFailure;

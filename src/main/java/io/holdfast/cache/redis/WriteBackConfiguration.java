@@ -62,7 +62,7 @@ class WriteBackConfiguration {
 
     @Bean
     PeriodicTask cacheWriteBackTask(WriteBack writeBack) {
-        return PeriodicTask.onPlatformThread("cache-write-back", WriteBack.PAUSE_AFTER_FAILURE, writeBack::run);
+        return PeriodicTask.selfPaced("cache-write-back", WriteBack.PAUSE_AFTER_FAILURE, writeBack::run);
     }
 
     /** Always up: acknowledged changes are in the log, and entries that the cluster has can be read without Redis. */

@@ -62,7 +62,7 @@ class MirrorConfiguration {
 
     @Bean
     PeriodicTask queueMirrorTask(MirrorWorker worker) {
-        return PeriodicTask.onPlatformThread("queue-mirror", MirrorWorker.PAUSE_AFTER_FAILURE, worker::run);
+        return PeriodicTask.selfPaced("queue-mirror", MirrorWorker.PAUSE_AFTER_FAILURE, worker::run);
     }
 
     /** Always up, because no guarantee of a node depends on the mirror. */

@@ -90,12 +90,21 @@ public final class PeerService {
             // Sent in any case: whether the other node still waits for it is not known here.
             sender.send(() -> answer);
         };
-        if (question instanceof PeerRequest.TermOf) {
-            // It never blocks, and every linearizable read and every keepalive waits for it.
+        if (isAnsweredAtOnce(question)) {
             answering.run();
         } else {
             threads.execute(answering);
         }
+    }
+
+    /**
+     * Whether the request needs no thread of its own. These never block, and are frequent: every linearizable read and
+     * every keepalive waits for the first, and an idle node gets the others every second.
+     */
+    private static boolean isAnsweredAtOnce(@Nullable PeerRequest question) {
+        return question instanceof PeerRequest.TermOf
+                || question instanceof PeerRequest.Ping
+                || question instanceof PeerRequest.AskCapacity;
     }
 
     private @Nullable PeerRequest read(PeerFrame frame) {

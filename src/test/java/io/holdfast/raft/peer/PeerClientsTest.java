@@ -50,12 +50,14 @@ class PeerClientsTest {
     }
 
     @Test
-    void aTermIsToldWithoutAnotherThread() throws IOException {
+    void frequentRequestsAreAnsweredWithoutAnotherThread() throws IOException {
         var back = serve();
         threads.shutdownNow();
 
-        assertThat(links.ask(address, new PeerRequest.TermOf("coordination"), PATIENCE.toMillis()))
-                .succeedsWithin(PATIENCE);
+        for (var request : List.of(
+                new PeerRequest.TermOf("coordination"), new PeerRequest.Ping(), new PeerRequest.AskCapacity())) {
+            assertThat(links.ask(address, request, PATIENCE.toMillis())).succeedsWithin(PATIENCE);
+        }
         back.stop();
     }
 
@@ -118,7 +120,7 @@ class PeerClientsTest {
         var gate = new CountDownLatch(1);
         var back = serve(_ -> nodeOfPeer(gate));
 
-        var asked = links.ask(address, new PeerRequest.Ping(), 200);
+        var asked = links.ask(address, new PeerRequest.AskReadiness("coordination"), 200);
 
         whyFailed(asked, SOON).isInstanceOf(TimeoutException.class);
         gate.countDown();
