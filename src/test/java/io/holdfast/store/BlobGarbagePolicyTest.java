@@ -32,6 +32,9 @@ class BlobGarbagePolicyTest {
         group = new StoredRows(dataDir);
         storage = group.open();
         put(0, VALUES);
+        // A snapshot waits until all values are in files, which is what the policy looks at.
+        storage.freeze();
+        storage.writeTo(dataDir.resolve("copy"));
         Eventually.until(storage::tidy);
     }
 
