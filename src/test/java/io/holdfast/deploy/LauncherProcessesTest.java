@@ -1,5 +1,6 @@
 package io.holdfast.deploy;
 
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.deploy.Launcher.Outcome;
@@ -71,6 +72,25 @@ class LauncherProcessesTest {
 
         assertThat(launcher.run(LIMIT, "up", "--nodes", "1")).satisfies(LauncherProcessesTest::succeeded);
         assertThat(home.resolve(".holdfast/busy")).doesNotExist();
+    }
+
+    /** While a process replaces its program, as {@code nice} and {@code java} do, Linux shows no command line for it. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProcessThatReplacesItsProgramCountsAsRunning() throws IOException {
+        var node = Files.createDirectories(home.toRealPath().resolve(".holdfast/n1"));
+        Files.writeString(home.resolve(".holdfast/cluster"), "nodes=1\n");
+        var script = Files.writeString(home.resolve("again"), "exec sh \"$0\" \"$@\"\n");
+        var process = new ProcessBuilder("nice", "sh", script.toString(), "-Dholdfast.launched-as=" + node).start();
+        try {
+            Files.writeString(node.resolve("pid"), process.pid() + "\n");
+
+            var attempts = launcher.shell(LIMIT, "for _ in $(seq 60); do ./holdfast clean && break; done");
+
+            assertThat(attempts.output().lines()).hasSize(60).allMatch(line -> line.contains("nodes are running"));
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     @Test
