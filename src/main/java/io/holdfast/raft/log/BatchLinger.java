@@ -1,23 +1,37 @@
 package io.holdfast.raft.log;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides how long the next log entry waits for the clients that the last one has answered. Busy clients send their next
  * request at once. Without a wait they split into two groups that take turns, and each request takes two commits; with it
  * they share one.
  *
- * <p>A single client never waits, and others no longer than the last commit took. After a wait in vain there is none for
- * some entries. Not thread-safe.
+ * <p>A single client never waits, and others no longer than the last commit took, unless the node is saturated. Then their
+ * requests are still waiting for a processor, and a further entry would only take more time from them. After a wait in vain
+ * there is none for some entries. Not thread-safe.
  */
 final class BatchLinger {
 
     static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
+    static final long SATURATED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** How often a wait checks whether the node is still saturated. */
+    static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     static final int ENTRIES_SKIPPED = 8;
 
+    private final BooleanSupplier isSaturated;
     private int expected;
     private long endNanos;
+    private long saturatedEndNanos;
     private int skipped;
+
+    /** @param isSaturated whether requests wait for a processor at this moment */
+    BatchLinger(BooleanSupplier isSaturated) {
+        this.isSaturated = isSaturated;
+    }
 
     /**
      * Called when an entry is no longer in flight.
@@ -28,11 +42,19 @@ final class BatchLinger {
         expected = skipped > 0 ? 0 : requests;
         skipped = Math.max(0, skipped - 1);
         endNanos = nowNanos + Math.min(NANOS_MAX, nowNanos - startedNanos);
+        saturatedEndNanos = nowNanos + SATURATED_NANOS_MAX;
     }
 
-    /** How much longer so many requests wait for more; 0 if their entry is due. */
+    /** How long so many requests wait for more before this is asked again; 0 if their entry is due. */
     long leftNanos(int waiting, long nowNanos) {
-        return waiting >= expected ? 0 : Math.max(0, endNanos - nowNanos);
+        if (waiting >= expected) {
+            return 0;
+        }
+        if (endNanos - nowNanos > 0) {
+            return endNanos - nowNanos;
+        }
+        long left = Math.min(CHECK_NANOS, saturatedEndNanos - nowNanos);
+        return left > 0 && isSaturated.getAsBoolean() ? left : 0;
     }
 
     /** Called when no request has arrived during a wait. */

@@ -5,6 +5,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
+import io.holdfast.cluster.Saturation;
 import io.holdfast.core.Request;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.wire.Codec;
@@ -34,7 +35,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
 
-    private final ProposalQueue proposalQueue = new ProposalQueue();
+    private final ProposalQueue proposalQueue = new ProposalQueue(Saturation::isSaturated);
     private final Map<Long, ProposalBatch> inFlight = new ConcurrentHashMap<>();
     private final AtomicLong calls = new AtomicLong();
     private final Codec codec;

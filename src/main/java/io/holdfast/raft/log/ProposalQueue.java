@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ final class ProposalQueue {
     static final int ENTRY_REQUESTS_MAX = 256;
     static final int ENTRY_BYTES_MAX = 256 * 1_024;
     static final int IN_FLIGHT_MAX = 4;
-    static final int WORTH_REQUESTS = 64;
+    static final int WORTH_REQUESTS = 128;
     static final int WORTH_BYTES = 32 * 1_024;
 
     /** If the oldest request has waited for this long, a new one would wait as long, so it is rejected at once. */
@@ -38,12 +39,17 @@ final class ProposalQueue {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition due = lock.newCondition();
     private final ArrayDeque<ProposalBatch.Proposal> waiting = new ArrayDeque<>();
-    private final BatchLinger linger = new BatchLinger();
+    private final BatchLinger linger;
     private long bytes;
     private boolean lingering;
     private boolean closed;
     /** Entries end in the order in which they began. */
     private final ArrayDeque<Started> inFlight = new ArrayDeque<>();
+
+    /** @param isSaturated see {@link BatchLinger} */
+    ProposalQueue(BooleanSupplier isSaturated) {
+        this.linger = new BatchLinger(isSaturated);
+    }
 
     /**
      * The limit for one group; four groups together take an eighth of a small heap. The largest request always fits, or

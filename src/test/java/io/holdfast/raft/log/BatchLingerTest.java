@@ -6,10 +6,12 @@ import org.junit.jupiter.api.Test;
 
 class BatchLingerTest {
 
-    private final BatchLinger linger = new BatchLinger();
+    private boolean isSaturated;
+    private final BatchLinger linger = new BatchLinger(() -> isSaturated);
 
     @Test
     void aSingleClientNeverWaits() {
+        isSaturated = true;
         assertThat(linger.leftNanos(1, -50)).isZero();
         linger.entryEnded(1, 0, 1_000);
         assertThat(linger.leftNanos(1, 1_000)).isZero();
@@ -37,6 +39,28 @@ class BatchLingerTest {
         linger.entryEnded(16, 0, late);
 
         assertThat(linger.leftNanos(1, late)).isEqualTo(BatchLinger.NANOS_MAX);
+    }
+
+    @Test
+    void theWaitGoesOnWhileTheNodeIsSaturated() {
+        linger.entryEnded(16, 0, 1_000);
+
+        isSaturated = true;
+        assertThat(linger.leftNanos(15, 2_000)).isEqualTo(BatchLinger.CHECK_NANOS);
+        assertThat(linger.leftNanos(16, 2_000)).as("with all clients back").isZero();
+
+        isSaturated = false;
+        assertThat(linger.leftNanos(15, 3_000)).isZero();
+    }
+
+    @Test
+    void theWaitOfASaturatedNodeEndsToo() {
+        isSaturated = true;
+        linger.entryEnded(16, 0, 1_000);
+        long end = 1_000 + BatchLinger.SATURATED_NANOS_MAX;
+
+        assertThat(linger.leftNanos(1, end - 7)).isEqualTo(7);
+        assertThat(linger.leftNanos(1, end)).isZero();
     }
 
     /** As with a contended lock, whose waiters do not come back. */

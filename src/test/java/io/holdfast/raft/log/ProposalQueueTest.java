@@ -19,7 +19,7 @@ class ProposalQueueTest {
 
     private static final int SMALL = 100;
 
-    private final ProposalQueue proposalQueue = new ProposalQueue();
+    private final ProposalQueue proposalQueue = new ProposalQueue(() -> false);
 
     @Test
     void itLimitsTheBytes() {
