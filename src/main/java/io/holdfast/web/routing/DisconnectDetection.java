@@ -7,22 +7,14 @@ import java.io.IOException;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
-import org.apache.coyote.Adapter;
-import org.apache.coyote.Processor;
-import org.apache.coyote.http11.AbstractHttp11Protocol;
-import org.apache.coyote.http11.Http11NioProtocol;
-import org.apache.coyote.http11.Http11Processor;
-import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * Tomcat's HTTP/1.1 protocol, extended so that a request can tell whether its client is still connected. A servlet container
- * reads a connection only before and after a request, so it notices a disconnect when the answer is written, or one answer
- * later. A request that waits for minutes before it is granted something has to know earlier.
- *
- * <p>Tomcat instantiates this class by its name.
+ * Lets a request tell whether its client is still connected. A servlet container reads a connection only before and after a
+ * request, so it notices a disconnect when the answer is written, or one answer later. A request that waits for minutes before
+ * it is granted something has to know earlier.
  */
-public final class DisconnectDetection extends Http11NioProtocol {
+public final class DisconnectDetection {
 
     private static final String CONNECTION = DisconnectDetection.class.getName();
 
@@ -31,27 +23,11 @@ public final class DisconnectDetection extends Http11NioProtocol {
      */
     private static final int NOTE = 20;
 
-    public DisconnectDetection() {
-        super(new PromptlyClosingEndpoint());
-    }
+    private DisconnectDetection() {}
 
-    @Override
-    protected Processor createProcessor() {
-        return new Noting(this, getAdapter());
-    }
-
-    /** Stores the connection in a note on each of its requests. */
-    private static final class Noting extends Http11Processor {
-
-        private Noting(AbstractHttp11Protocol<?> protocol, Adapter adapter) {
-            super(protocol, adapter);
-        }
-
-        @Override
-        public SocketState service(SocketWrapperBase<?> connection) throws IOException {
-            request.setNote(NOTE, connection);
-            return super.service(connection);
-        }
+    /** Stores the connection in a note on its request. */
+    static void note(org.apache.coyote.Request request, SocketWrapperBase<?> connection) {
+        request.setNote(NOTE, connection);
     }
 
     /** Copies the connection from the note to a request attribute, where {@link #isClientThere} finds it. */

@@ -2,6 +2,7 @@ package io.holdfast.web.server;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.routing.DisconnectDetection;
+import io.holdfast.web.routing.HttpProtocol;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardHost;
@@ -23,7 +24,7 @@ class TomcatConfiguration {
 
         @Override
         public void customize(TomcatServletWebServerFactory factory) {
-            factory.setProtocol(DisconnectDetection.class.getName());
+            factory.setProtocol(HttpProtocol.class.getName());
             factory.addContextCustomizers(this::report);
             factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::carryOutAllStreams);
         }

@@ -1,0 +1,67 @@
+package io.holdfast.web.routing;
+
+import io.holdfast.cluster.Saturation;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import org.apache.coyote.Processor;
+import org.apache.coyote.http11.Http11NioProtocol;
+import org.apache.coyote.http11.Http11Processor;
+import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.SocketWrapperBase;
+
+/**
+ * Tomcat's HTTP/1.1 protocol with the {@link PromptlyClosingEndpoint}, {@link DisconnectDetection}, and a shorter way to the
+ * next request of a connection.
+ *
+ * <p>After each answer, Tomcat hands the connection to its poller, which hands the next request to a new thread. On a saturated
+ * node, the thread yields instead. When its turn comes again, a busy client has sent its next request.
+ *
+ * <p>Tomcat instantiates this class by its name.
+ */
+public final class HttpProtocol extends Http11NioProtocol {
+
+    /** A virtual thread that yields may run again before new ones start, so it has to end after some turns. */
+    static final int TURNS_MAX = 16;
+
+    private final BooleanSupplier isSaturated;
+
+    public HttpProtocol() {
+        this(Saturation::isSaturated);
+    }
+
+    HttpProtocol(BooleanSupplier isSaturated) {
+        super(new PromptlyClosingEndpoint());
+        this.isSaturated = isSaturated;
+    }
+
+    @Override
+    protected Processor createProcessor() {
+        return new RequestLoop();
+    }
+
+    private final class RequestLoop extends Http11Processor {
+
+        private RequestLoop() {
+            super(HttpProtocol.this, HttpProtocol.this.getAdapter());
+        }
+
+        /** Returns {@code OPEN} if the connection is between two requests; the poller then waits for the next. */
+        @Override
+        public SocketState service(SocketWrapperBase<?> connection) throws IOException {
+            DisconnectDetection.note(request, connection);
+            var state = super.service(connection);
+            for (int turn = 0; turn < TURNS_MAX && state == SocketState.OPEN && hasInputAfterTurn(connection); turn++) {
+                state = super.service(connection);
+            }
+            return state;
+        }
+
+        private boolean hasInputAfterTurn(SocketWrapperBase<?> connection) throws IOException {
+            if (!Thread.currentThread().isVirtual() || !isSaturated.getAsBoolean()) {
+                return false;
+            }
+            Thread.yield();
+            return connection.isReadyForRead();
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package io.holdfast.web.routing;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.testing.Eventually;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.apache.catalina.LifecycleException;
+import org.apache.catalina.connector.Connector;
+import org.apache.catalina.startup.Tomcat;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A thread that keeps its connection between requests must serve it as Tomcat would. */
+@Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class HttpProtocolTest {
+
+    private final Tomcat tomcat = new Tomcat();
+    private final AtomicInteger tasksStarted = new AtomicInteger();
+    private final AtomicInteger tasksRunning = new AtomicInteger();
+
+    @TempDir
+    private Path directory;
+
+    private HttpProtocol protocol;
+
+    @AfterEach
+    void stop() throws LifecycleException {
+        tomcat.stop();
+        tomcat.destroy();
+    }
+
+    @Test
+    void onASaturatedNodeAThreadServesSomeRequestsInARow() throws Exception {
+        var checks = new Semaphore(0);
+        var arrivals = new Semaphore(0);
+        start(() -> {
+            checks.release();
+            arrivals.acquireUninterruptibly();
+            return true;
+        });
+        try (var client = new Client()) {
+            client.exchange("first");
+            int requests = 0;
+            while (tasksStarted.get() == 1) {
+                Eventually.until(() -> checks.tryAcquire() || tasksRunning.get() == 0);
+                client.send(request("next"));
+                arrivals.release();
+                client.expect("next");
+                requests++;
+            }
+            arrivals.release();
+
+            assertThat(requests).as("the last on a new thread").isBetween(2, HttpProtocol.TURNS_MAX + 1);
+        }
+    }
+
+    @Test
+    void requestsAreAnsweredInOrderHoweverTheyAreCutAndJoined() throws Exception {
+        start(() -> true);
+        var clients = new ArrayList<Callable<Integer>>();
+        for (int seed = 0; seed < 8; seed++) {
+            var random = new Random(seed);
+            clients.add(() -> converse(random));
+        }
+
+        try (var executor = Executors.newCachedThreadPool()) {
+            for (var answered : executor.invokeAll(clients)) {
+                assertThat(answered.get()).isPositive();
+            }
+        }
+    }
+
+    private int converse(Random random) throws IOException, InterruptedException {
+        int answered = 0;
+        try (var client = new Client()) {
+            for (int round = 0; round < 60; round++) {
+                List<String> bodies = random.ints(random.nextInt(1, 4))
+                        .mapToObj(number -> (number + " ").repeat(random.nextBoolean() ? 1 : 1_000))
+                        .toList();
+                var text = String.join(
+                        "", bodies.stream().map(HttpProtocolTest::request).toList());
+                int cut = random.nextInt(random.nextBoolean() ? text.length() : 20);
+                client.send(text.substring(0, cut));
+                Thread.sleep(random.nextInt(2));
+                client.send(text.substring(cut));
+                for (var body : bodies) {
+                    client.expect(body);
+                    answered++;
+                }
+            }
+        }
+        return answered;
+    }
+
+    @Test
+    void aConnectionEndsWhenItsClientClosesIt() throws Exception {
+        start(() -> true);
+        try (var client = new Client()) {
+            client.exchange("one");
+            client.exchange("two");
+
+            client.socket.shutdownOutput();
+
+            assertThat(client.in.read()).isEqualTo(-1);
+        }
+        Eventually.until(() -> tasksRunning.get() == 0);
+    }
+
+    @Test
+    void anIdleConnectionTimesOut() throws Exception {
+        start(() -> true);
+        try (var client = new Client()) {
+            client.exchange("one");
+            // Set in the middle of a request, so that it cannot strike before.
+            client.send(request("two").replace("two", ""));
+            protocol.setKeepAliveTimeout(500);
+            client.send("two");
+            client.expect("two");
+
+            assertThat(client.in.read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aConnectionEndsWithTheServer() throws Exception {
+        start(() -> true);
+        try (var client = new Client()) {
+            client.exchange("one");
+            client.exchange("two");
+
+            tomcat.stop();
+
+            assertThat(client.in.read()).isEqualTo(-1);
+        }
+        Eventually.until(() -> tasksRunning.get() == 0);
+    }
+
+    private void start(BooleanSupplier isSaturated) throws LifecycleException {
+        protocol = new HttpProtocol(isSaturated);
+        protocol.setExecutor(this::startCounted);
+        protocol.setAddress(InetAddress.getLoopbackAddress());
+        protocol.setMaxKeepAliveRequests(-1);
+        protocol.setConnectionTimeout((int) TimeUnit.MINUTES.toMillis(10));
+        var connector = new Connector(protocol);
+        connector.setPort(0);
+        tomcat.setBaseDir(directory.toString());
+        tomcat.setConnector(connector);
+        var context = tomcat.addContext("", directory.toString());
+        Tomcat.addServlet(context, "echo", new Echo());
+        context.addServletMappingDecoded("/", "echo");
+        tomcat.start();
+    }
+
+    private void startCounted(Runnable task) {
+        tasksStarted.incrementAndGet();
+        tasksRunning.incrementAndGet();
+        Thread.startVirtualThread(() -> {
+            task.run();
+            tasksRunning.decrementAndGet();
+        });
+    }
+
+    private static String request(String body) {
+        return "POST / HTTP/1.1\r\nHost: n1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+    }
+
+    /** Answers with the body of the request as a line. */
+    private static final class Echo extends HttpServlet {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            var line = new String(request.getInputStream().readAllBytes(), US_ASCII) + "\n";
+            response.setContentLength(line.length());
+            response.getOutputStream().print(line);
+        }
+    }
+
+    private final class Client implements AutoCloseable {
+
+        private final Socket socket;
+        private final BufferedReader in;
+
+        private Client() throws IOException {
+            socket = new Socket(InetAddress.getLoopbackAddress(), protocol.getLocalPort());
+            socket.setTcpNoDelay(true);
+            in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+        }
+
+        private void exchange(String body) throws IOException {
+            send(request(body));
+            expect(body);
+        }
+
+        private void send(String text) throws IOException {
+            socket.getOutputStream().write(text.getBytes(US_ASCII));
+        }
+
+        private void expect(String body) throws IOException {
+            assertThat(in.readLine()).startsWith("HTTP/1.1 200");
+            var header = in.readLine();
+            while (!header.isEmpty()) {
+                header = in.readLine();
+            }
+            assertThat(in.readLine()).isEqualTo(body);
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+}
