@@ -24,7 +24,7 @@ final class BenchOptions {
 
     /** Workloads of many measurements take shorter ones. */
     private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
-            "all", Map.of("--warmup", "1s", "--measure", "4s", "--burn-in", "80s", "--rounds", "2"),
+            "all", Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
             "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
             "waiters", Map.of("--burn-in", "60s"));
 
@@ -41,7 +41,7 @@ final class BenchOptions {
               --clients 1,16,64,256   how many clients at a time
               --warmup 8s             not counted, before each measurement
               --measure 10s           counted
-              --burn-in 5m            not counted, after a cluster has started, with 64 clients: until a cycle
+              --burn-in 5m            not counted, before each kind of load, with many clients: until a cycle
                                       no longer gets cheaper, at most that long
               --rounds 1              how often everything is measured, in alternating order
               --peers LIST            of etcd, zookeeper, redis (locks), rabbitmq, nats (queue); or all (the
@@ -52,9 +52,9 @@ final class BenchOptions {
                                       without and with the audit
               --workload locks        or queue (producers and consumers), or all (locks, cache and queues beside
                                       the peers but redis, and the idle cluster, as one table; by default with
-                                      --warmup 1s --measure 4s --burn-in 80s --rounds 2). Or, Holdfast only:
+                                      --warmup 2s --measure 4s --rounds 3). Or, Holdfast only:
                                       growth (time and heap with 1, 10 and 100 times the usual number of things;
-                                      by default with --warmup 1s --measure 3s --burn-in 60s), waiters (its part
+                                      by default with --warmup 1s --measure 3s --burn-in 3m), waiters (its part
                                       about waiters), backlog (a long queue filled, a node with it restarted, and
                                       drained), holds (100,000 locks of 10,000 sessions),
                                       cache (hits, a mix of reads and writes, what writers wait for),

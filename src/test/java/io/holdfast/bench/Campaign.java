@@ -22,8 +22,6 @@ import java.util.function.Consumer;
 final class Campaign implements AutoCloseable {
 
     private static final Duration NATIVE_BURN_IN_MAX = Duration.ofSeconds(3);
-    /** A cluster that has been under another load needs only this part of the burn-in: most of its code is compiled. */
-    private static final int WARM_DIVISOR = 3;
 
     /** A single client takes paths that many never do, and gets this part of the burn-in on top. */
     private static final int ONE_CLIENT_DIVISOR = 10;
@@ -105,10 +103,9 @@ final class Campaign implements AutoCloseable {
 
     private void prepare(Comparison comparison, Comparison.Side side) throws InterruptedException {
         String name = side.name();
-        boolean warm = clusters.containsKey(name);
         try {
-            var load = side.preparation().on(warm ? clusters.get(name) : start(side.contender()));
-            var time = options.burnIn().dividedBy(warm ? WARM_DIVISOR : 1);
+            var load = side.preparation().on(clusters.containsKey(name) ? clusters.get(name) : start(side.contender()));
+            var time = options.burnIn();
             remarks.accept("burning in " + name + " " + versions.get(name));
             burnIn(
                     load,
@@ -142,14 +139,15 @@ final class Campaign implements AutoCloseable {
 
     private void burnIn(Comparison.Load load, Comparison comparison, Duration atMost)
             throws IOException, InterruptedException {
-        burnIn(load, comparison.burnInClients(), atMost);
+        burnInWith(comparison.burnInClients(), load, atMost);
         if (comparison.clients().contains(1)) {
-            burnIn(load, 1, atMost.dividedBy(ONE_CLIENT_DIVISOR));
+            burnInWith(1, load, atMost.dividedBy(ONE_CLIENT_DIVISOR));
         }
     }
 
     /** An error of a cold cluster is reported, but does not keep it from being measured. */
-    private void burnIn(Comparison.Load load, int clients, Duration atMost) throws IOException, InterruptedException {
+    private void burnInWith(int clients, Comparison.Load load, Duration atMost)
+            throws IOException, InterruptedException {
         BurnIn.run(atMost, time -> {
             try {
                 return load.run(clients, Duration.ZERO, time).cpuSecondsPer1000();
