@@ -10,10 +10,10 @@ FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /build
 # A build without sources first: the libraries that it fetches have a layer of their own, which stays as the pom stays.
 COPY pom.xml ./
-RUN mvn -B -ntp -q -Dmaven.test.skip=true -Dspotless.check.skip=true package >/dev/null 2>&1 || true
+RUN mvn -B -ntp -q -Pquick package >/dev/null 2>&1 || true
 COPY src/main src/main
 COPY cli cli
-RUN mvn -B -ntp -q -Dmaven.test.skip=true -Dspotless.check.skip=true package
+RUN mvn -B -ntp -q -Pquick package
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast.jar extract --layers --destination layers \
     && ./trim layers/dependencies/lib

@@ -66,15 +66,23 @@
 
         <!-- JaCoCo's prepare-agent puts its agent in front of this; it stays empty without. -->
         <argLine/>
-        <!-- Counting what is covered slows the models and simulations down. -->
+        <!-- Measuring coverage slows the models and simulations down. -->
         <jacoco.skip>true</jacoco.skip>
         <!-- True (profile soak) makes the randomized tests run much longer. -->
         <holdfast.soak>false</holdfast.soak>
-        <!-- True has process tests try all combinations of faults, with clients that never rest. -->
+        <!-- If true, process tests try all combinations of faults, with unthrottled clients. -->
         <holdfast.thorough>false</holdfast.thorough>
-        <!-- For more than one, Maven's own process loads the tests; a profile below says where it can. -->
+        <!-- The default build is the fast tier; the profiles below add the rest. -->
+        <errorprone.test-checks>-XepDisableAllChecks</errorprone.test-checks>
+        <test.excluded-tags>slow</test.excluded-tags>
+        <holdfast.few-seeds>true</holdfast.few-seeds>
+        <system-tests.skip>true</system-tests.skip>
+        <processes.skip>true</processes.skip>
+        <containers.skip>true</containers.skip>
         <test.processes>1</test.processes>
-        <!-- Runs of some of the process tests at the same time have a summary each. -->
+        <!-- To distribute tests over several JVMs, Maven loads the test classes, which requires it to run on JDK 25. -->
+        <test.processes-max>1</test.processes-max>
+        <!-- Concurrent runs of process tests need separate summary files. -->
         <processes.summary>processes-summary</processes.summary>
     </properties>
 
@@ -83,7 +91,7 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc</artifactId>
             <exclusions>
-                <!-- Its filter stands in the way of every request. -->
+                <!-- Unused, and its filter would run for every request. -->
                 <exclusion>
                     <groupId>org.apache.tomcat.embed</groupId>
                     <artifactId>tomcat-embed-websocket</artifactId>
@@ -102,7 +110,7 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-security</artifactId>
         </dependency>
-        <!-- Tokens of an issuer: the decoder is asked only where one is configured. -->
+        <!-- Validates JWTs if an issuer is configured. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-security-oauth2-resource-server</artifactId>
@@ -110,10 +118,6 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-data-redis</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-restclient</artifactId>
         </dependency>
         <dependency>
             <groupId>io.github.resilience4j</groupId>
@@ -148,7 +152,7 @@
             <groupId>org.apache.ratis</groupId>
             <artifactId>ratis-grpc</artifactId>
             <version>${ratis.version}</version>
-            <!-- Tests set it beside our transport, as the first version would be. -->
+            <!-- Tests of Ratis itself run it with its own transport. -->
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -169,11 +173,6 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator-test</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-restclient-test</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -229,7 +228,7 @@
                         </systemPropertyVariables>
                     </configuration>
                     <executions>
-                        <!-- Declared by the parent; the profiles processes and containers bring their own. -->
+                        <!-- Declared by the parent; replaced by the executions "processes" and "containers". -->
                         <execution>
                             <id>default</id>
                             <phase>none</phase>
@@ -259,6 +258,11 @@
                                     <version>[17,)</version>
                                     <message>Maven itself needs Java 17 or newer, best a JDK 25: set JAVA_HOME to one.</message>
                                 </requireJavaVersion>
+                                <requireJavaVersion>
+                                    <level>WARN</level>
+                                    <version>[25,)</version>
+                                    <message>The format check is skipped: it needs Maven to run on JDK 25. Set JAVA_HOME to one.</message>
+                                </requireJavaVersion>
                                 <dependencyConvergence/>
                                 <bannedDependencies>
                                     <!-- Jackson 2's databind comes with springdoc: an ArchUnit rule keeps it out of our code. -->
@@ -275,7 +279,7 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- The bill of materials, which /actuator/sbom shows to operators; the parent says how and when. -->
+            <!-- The bill of materials, which /actuator/sbom shows to operators; configured by the parent. -->
             <plugin>
                 <groupId>org.cyclonedx</groupId>
                 <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -325,6 +329,12 @@
                         <arg>-J-XX:+UseParallelGC</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
+                        <!-- Editors complete the properties from its metadata, and a node refuses those that are not in it. -->
+                        <path>
+                            <groupId>org.springframework.boot</groupId>
+                            <artifactId>spring-boot-configuration-processor</artifactId>
+                            <version>${project.parent.version}</version>
+                        </path>
                         <path>
                             <groupId>com.google.errorprone</groupId>
                             <artifactId>error_prone_core</artifactId>
@@ -350,7 +360,7 @@
                         <id>default-testCompile</id>
                         <configuration>
                             <compilerArgs combine.children="append">
-                                <arg>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</arg>
+                                <arg>-Xplugin:ErrorProne ${errorprone.test-checks} -Xep:NullAway:OFF</arg>
                             </compilerArgs>
                         </configuration>
                     </execution>
@@ -361,18 +371,102 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <forkCount>${test.processes}</forkCount>
+                    <excludedGroups>${test.excluded-tags}</excludedGroups>
                     <includes>
                         <include>**/*Test.java</include>
                     </includes>
-                    <!-- The first compiler alone: tests of controllers take half of the processor time, the simulation the same. -->
+                    <!-- C1 only: halves the CPU time of controller tests, and does not slow the simulation. -->
                     <!-- With the default room for code and classes, the JVM collects the whole heap again and again. -->
                     <!-- Full collections leave no garbage in place, so that UsedHeap needs fewer of them. -->
                     <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:MarkSweepAlwaysCompactCount=1</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <holdfast.soak>${holdfast.soak}</holdfast.soak>
+                        <holdfast.few-seeds>${holdfast.few-seeds}</holdfast.few-seeds>
                     </systemPropertyVariables>
                 </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>system-tests</id>
+                        <goals>
+                            <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                            <skipAddTestSource>${system-tests.skip}</skipAddTestSource>
+                            <sources>
+                                <source>src/it/java</source>
+                                <source>src/bench/java</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- Downloads the OpenAPI generator for GeneratedClientsIT. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>client-generator</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${processes.skip}</skip>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.openapitools</groupId>
+                                    <artifactId>openapi-generator-cli</artifactId>
+                                    <version>${openapi-generator.version}</version>
+                                </artifactItem>
+                            </artifactItems>
+                            <outputDirectory>${project.build.directory}/tools</outputDirectory>
+                            <stripVersion>true</stripVersion>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>processes</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${processes.skip}</skip>
+                            <includes>
+                                <include>**/*IT.java</include>
+                            </includes>
+                            <excludes>
+                                <exclude>**/*ContainerIT.java</exclude>
+                            </excludes>
+                            <summaryFile>${project.build.directory}/failsafe-reports/${processes.summary}.xml</summaryFile>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>containers</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${containers.skip}</skip>
+                            <includes>
+                                <include>**/*ContainerIT.java</include>
+                            </includes>
+                            <summaryFile>${project.build.directory}/failsafe-reports/containers-summary.xml</summaryFile>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.jacoco</groupId>
@@ -415,14 +509,13 @@
     <profiles>
         <!-- Spotless runs in Maven's own JVM, and the formatter has to know the language it formats. -->
         <profile>
-            <!-- What Maven can do only where it runs on the JDK that the code is for. -->
             <id>on-25</id>
             <activation>
                 <jdk>[25,)</jdk>
             </activation>
             <properties>
-                <!-- Half of the time goes into elections and other waiting, of which several processes do more at a time. -->
-                <test.processes>3</test.processes>
+                <!-- The slow tests spend half of their time waiting, so more JVMs than processors pay off. -->
+                <test.processes-max>3</test.processes-max>
             </properties>
             <build>
                 <plugins>
@@ -432,6 +525,9 @@
                         <version>${spotless.version}</version>
                         <configuration>
                             <java>
+                                <includes>
+                                    <include>src/*/java/**/*.java</include>
+                                </includes>
                                 <!-- It also orders the imports and drops the unused ones. -->
                                 <palantirJavaFormat>
                                     <version>${palantir-java-format.version}</version>
@@ -452,94 +548,70 @@
             </build>
         </profile>
 
-        <!-- Tests that start nodes as processes from the packaged jar. -->
+        <!-- Only the jar, without tests and static checks. -->
         <profile>
-            <id>processes</id>
-            <build>
-                <plugins>
-                    <!-- What makes clients of the API's document, for a test that has them do real work. -->
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-dependency-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>client-generator</id>
-                                <phase>pre-integration-test</phase>
-                                <goals>
-                                    <goal>copy</goal>
-                                </goals>
-                                <configuration>
-                                    <artifactItems>
-                                        <artifactItem>
-                                            <groupId>org.openapitools</groupId>
-                                            <artifactId>openapi-generator-cli</artifactId>
-                                            <version>${openapi-generator.version}</version>
-                                        </artifactItem>
-                                    </artifactItems>
-                                    <outputDirectory>${project.build.directory}/tools</outputDirectory>
-                                    <stripVersion>true</stripVersion>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>processes</id>
-                                <goals>
-                                    <goal>integration-test</goal>
-                                    <goal>verify</goal>
-                                </goals>
-                                <configuration>
-                                    <includes>
-                                        <include>**/*IT.java</include>
-                                    </includes>
-                                    <excludes>
-                                        <exclude>**/*ContainerIT.java</exclude>
-                                    </excludes>
-                                    <summaryFile>${project.build.directory}/failsafe-reports/${processes.summary}.xml</summaryFile>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
+            <id>quick</id>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+                <spotless.check.skip>true</spotless.check.skip>
+                <enforcer.skip>true</enforcer.skip>
+                <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
+                <nullaway.checks>-Xep:NullAway:OFF</nullaway.checks>
+            </properties>
         </profile>
 
-        <!-- Tests that need a Docker engine. -->
+        <!-- All tests. With -DskipITs, all but those that start nodes as processes or containers. -->
+        <profile>
+            <id>full</id>
+            <properties>
+                <errorprone.test-checks>${errorprone.checks}</errorprone.test-checks>
+                <test.excluded-tags/>
+                <holdfast.few-seeds>false</holdfast.few-seeds>
+                <test.processes>${test.processes-max}</test.processes>
+                <system-tests.skip>false</system-tests.skip>
+                <processes.skip>false</processes.skip>
+                <containers.skip>false</containers.skip>
+            </properties>
+        </profile>
+
+        <!-- A test that is named with -Dtest runs even if it is slow, and with all its seeds. -->
+        <profile>
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <test.excluded-tags/>
+                <holdfast.few-seeds>false</holdfast.few-seeds>
+                <test.processes>${test.processes-max}</test.processes>
+            </properties>
+        </profile>
+
+        <!-- Adds the tests that start nodes as processes from the packaged jar. -->
+        <profile>
+            <id>processes</id>
+            <properties>
+                <system-tests.skip>false</system-tests.skip>
+                <processes.skip>false</processes.skip>
+            </properties>
+        </profile>
+
+        <!-- Adds the tests that need a Docker engine. -->
         <profile>
             <id>containers</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>containers</id>
-                                <goals>
-                                    <goal>integration-test</goal>
-                                    <goal>verify</goal>
-                                </goals>
-                                <configuration>
-                                    <includes>
-                                        <include>**/*ContainerIT.java</include>
-                                    </includes>
-                                    <summaryFile>${project.build.directory}/failsafe-reports/containers-summary.xml</summaryFile>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
+            <properties>
+                <system-tests.skip>false</system-tests.skip>
+                <containers.skip>false</containers.skip>
+            </properties>
         </profile>
 
         <!-- The randomized tests with many more steps; reproduce one with -Dseed=... -->
         <profile>
             <id>soak</id>
             <properties>
+                <test.excluded-tags/>
                 <holdfast.soak>true</holdfast.soak>
                 <holdfast.thorough>true</holdfast.thorough>
             </properties>

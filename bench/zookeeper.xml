@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Not part of the build: names the ZooKeeper that bench/fetch-zookeeper fetches to be measured beside Holdfast. -->
+<!-- Not part of the build: declares the ZooKeeper version that bench/fetch-zookeeper downloads for comparison. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
     <modelVersion>4.0.0</modelVersion>
 
@@ -21,7 +21,7 @@
                 </exclusion>
             </exclusions>
         </dependency>
-        <!-- The server needs these two and declares neither for its users. -->
+        <!-- The server needs these two but does not declare them as transitive dependencies. -->
         <dependency>
             <groupId>io.dropwizard.metrics</groupId>
             <artifactId>metrics-core</artifactId>

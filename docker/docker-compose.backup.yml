@@ -1,4 +1,4 @@
-# Saves the cluster of docker-compose.yml every day, in the volume "backups", which keeps the last seven:
+# Backs up the cluster of docker-compose.yml daily to the volume "backups", and keeps the last seven backups:
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.backup.yml -p holdfast up -d
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.backup.yml -p holdfast cp backup:/backups .
@@ -14,7 +14,7 @@ services:
       HOLDFAST_KEY: ${HOLDFAST_BACKUP_KEY:-}
       KEEP: ${HOLDFAST_BACKUPS_KEPT:-7}
     restart: unless-stopped
-    # The volume belongs to root, who has no privilege here.
+    # Runs as root, without privileges, because root owns the volume.
     user: "0:0"
     mem_limit: 64m
     read_only: true

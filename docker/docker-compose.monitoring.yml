@@ -1,5 +1,5 @@
-# Prometheus and Grafana beside the nodes of docker-compose.yml, on loopback: 9090 (alerts) and 3000 (the dashboard, to
-# be seen without a password and changed with one).
+# Adds Prometheus and Grafana to docker-compose.yml, on loopback ports 9090 (alerts) and 3000 (dashboard). Viewing the
+# dashboard needs no password; editing it does.
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.monitoring.yml -p holdfast up -d
 
@@ -27,7 +27,7 @@ services:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/holdfast/dashboards/holdfast.json
-      # It asks nobody but Prometheus.
+      # Grafana connects only to Prometheus.
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"

@@ -1,6 +1,6 @@
-# A Redis beside the nodes of docker-compose.yml, reached by them alone, and shown in their /actuator/health. Queues are
-# mirrored in it (docs/primitives/queue.md), and caches can have it behind them (docs/primitives/cache.md). It is
-# optional: nothing that is promised depends on it, and a node is ready without it.
+# Adds a Redis to docker-compose.yml. Only the nodes can reach it, and they report it in /actuator/health. It mirrors queues
+# (docs/reference/queue.md) and can back caches (docs/reference/cache.md). It is optional: neither the guarantees nor a
+# node's readiness depend on it.
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.redis.yml -p holdfast up -d
 
@@ -20,7 +20,7 @@ services:
 
   redis:
     image: redis:8-alpine
-    # Full means refusing: without a bound it would grow until it is killed.
+    # Reject writes when full: without a limit, Redis would grow until it is killed.
     command: ["redis-server", "--appendonly", "yes", "--save", "", "--maxmemory", "160mb"]
     restart: unless-stopped
     mem_limit: 256m

@@ -1,12 +1,11 @@
-# More nodes beside those of docker-compose.yml, as many as are wanted; they join by themselves:
+# Adds any number of nodes to docker-compose.yml; they join automatically:
 #
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.scaled.yml -p holdfast up -d --scale node=2
 #   curl -s http://127.0.0.1:8081/api/v1/cluster
 #
-# A node is called as its container, by the short id that "docker ps" shows, and keeps to it when it is stopped and
-# started. A container that is made anew, after another image or setting, is another node, which joins. Before one is
-# taken away it is removed from the cluster: docs/operations.md. They are reached through n1, n2 and n3, which send on what
-# another node leads: no port of theirs is published.
+# A node is named after its container's short id, as shown by "docker ps", and keeps that name across restarts. A container
+# that is recreated, after a change of image or settings, joins as a new node. Remove a node from the cluster before you
+# delete its container: docs/operate/nodes.md. These nodes publish no ports; n1, n2 and n3 forward requests to them.
 
 x-forward: &forward
   HOLDFAST_ROUTING: forward
@@ -23,7 +22,7 @@ services:
     image: holdfast
     depends_on: [n1, n2, n3]
     environment:
-      # Of those that formed the cluster. Whoever is not among them joins by them (docker/start).
+      # The founding members. A node that is not listed joins through them (docker/start).
       HOLDFAST_CLUSTER_MEMBERS: "n1/n1:7080/http://n1:8080,n2/n2:7080/http://n2:8080,n3/n3:7080/http://n3:8080"
       HOLDFAST_CLUSTER_NAME: ${HOLDFAST_CLUSTER_NAME:-holdfast}
       HOLDFAST_ROUTING: forward
@@ -35,7 +34,7 @@ services:
     restart: unless-stopped
     stop_grace_period: 60s
     mem_limit: 768m
-    # /data is a volume of each container's own, as the image says.
+    # The image declares /data as a volume, so each container gets its own.
     read_only: true
     tmpfs: ["/tmp:exec"]
     cap_drop: ["ALL"]

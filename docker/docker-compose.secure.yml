@@ -1,5 +1,5 @@
-# The nodes of docker-compose.yml, asking for keys and showing one another certificates. Secrets are files in docker/secrets,
-# which is in no repository:
+# Adds API keys and mutual TLS between the nodes to docker-compose.yml. The secrets are files in docker/secrets, which is
+# not under version control:
 #
 #   mkdir -p docker/secrets && chmod 700 docker/secrets
 #   ./holdfast certs docker/secrets n1 n2 n3
@@ -10,9 +10,9 @@
 #   docker compose -f docker/docker-compose.yml -f docker/docker-compose.secure.yml -p holdfast up -d
 #   HOLDFAST_URL=http://127.0.0.1:8081 HOLDFAST_KEY=$(cat docker/secrets/admin-key) ./holdfast keys list
 #
-# Clients come in plain text here, from this machine only, because ports are published on loopback. Compose mounts the
-# files as they are, so the nodes' user has to be able to read them; the closed directory keeps everybody else out.
-# ca-key.pem, the authority's private key, goes to no container: keep it elsewhere once the certificates are made.
+# Clients use plain HTTP, but only from this machine, because the ports are published on loopback. Compose preserves file
+# permissions, so the nodes' user must be able to read the files; the directory's mode keeps other users out. ca-key.pem,
+# the CA's private key, is not mounted in any container: move it elsewhere after creating the certificates.
 
 x-secure: &secure
   HOLDFAST_SECURITY_AUTHENTICATION: required

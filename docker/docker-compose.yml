@@ -1,23 +1,23 @@
-# Three nodes on this machine, each published on a port of loopback: 8081, 8082, 8083. From the top of the repository:
+# Three local nodes, published on loopback ports 8081, 8082 and 8083. From the repository root:
 #
 #   docker compose -f docker/docker-compose.yml -p holdfast up -d --build
 #   curl -s http://127.0.0.1:8081/api/v1/cluster
 #   docker compose -f docker/docker-compose.yml -p holdfast kill n2
 #   docker compose -f docker/docker-compose.yml -p holdfast down       (-v deletes the data as well)
 #
-# More of it by further files, named after this one: -f docker/docker-compose.monitoring.yml (Prometheus and Grafana),
-# -f docker/docker-compose.redis.yml. With settings of your own: cp .env.example .env, and add --env-file .env before
-# "up". docker-compose 1.29 does as well.
+# Optional files go after this one: -f docker/docker-compose.monitoring.yml (Prometheus and Grafana), -f
+# docker/docker-compose.redis.yml. To change settings, copy .env.example to .env and add --env-file .env before "up".
+# docker-compose 1.29 also works.
 
 x-node: &node
   image: holdfast
   build:
     context: ..
   restart: unless-stopped
-  # More than the server needs to hand over and to finish what is under way.
+  # Longer than the server needs to transfer leadership and finish requests in progress.
   stop_grace_period: 60s
   mem_limit: 768m
-  # Nothing is written but /data and /tmp; native libraries are unpacked to /tmp and loaded from there.
+  # Only /data and /tmp are writable; native libraries are unpacked to /tmp and loaded from there.
   read_only: true
   tmpfs: ["/tmp:exec"]
   cap_drop: ["ALL"]
@@ -38,7 +38,7 @@ x-environment: &environment
     n3/n3:7080/http://127.0.0.1:${HOLDFAST_PORT_3:-8083}|http://n3:8080"
   HOLDFAST_CLUSTER_NAME: ${HOLDFAST_CLUSTER_NAME:-holdfast}
   HOLDFAST_ROUTING: ${HOLDFAST_ROUTING:-redirect}
-  # Ports are published on loopback only, so nobody is asked for a key; docker-compose.secure.yml asks.
+  # Authentication is off because the ports are published on loopback only; docker-compose.secure.yml turns it on.
   HOLDFAST_SECURITY_TRUSTED_NETWORK: "true"
   HOLDFAST_REQUEST_TIMEOUT: ${HOLDFAST_REQUEST_TIMEOUT:-10s}
   HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN: ${HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN:-500ms}

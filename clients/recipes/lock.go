@@ -1,4 +1,4 @@
-// Works under a lock: go run lock.go LOCK STEPS
+// Does some work while holding a lock: go run lock.go LOCK STEPS
 package main
 
 import (
@@ -27,7 +27,7 @@ var client = http.Client{Timeout: 5 * time.Second}
 type fields map[string]any
 type answer struct{ Session, State, Ticket, Token, Detail string }
 
-// Sends a request, and repeats it at the next node under the same key until there is a decision.
+// Sends a request, and retries it on the next node with the same idempotency key until the outcome is known.
 func send(method, path string, body fields) (answer, error) {
 	content, _ := json.Marshal(body)
 	key := rand.Text()
@@ -41,7 +41,7 @@ func send(method, path string, body fields) (answer, error) {
 		if secret := os.Getenv("HOLDFAST_KEY"); secret != "" {
 			request.Header.Set("Authorization", "Bearer "+secret)
 		}
-		if response, err := client.Do(request); err == nil { // without an answer it may have been done
+		if response, err := client.Do(request); err == nil { // without a response the outcome is unknown, so retry
 			var result answer
 			err = json.NewDecoder(response.Body).Decode(&result)
 			response.Body.Close()
@@ -53,7 +53,7 @@ func send(method, path string, body fields) (answer, error) {
 		}
 		time.Sleep(200 * time.Millisecond)
 	}
-	return answer{}, fmt.Errorf("no node has decided %s %s", method, path)
+	return answer{}, fmt.Errorf("timed out: %s %s", method, path)
 }
 
 func must(result answer, err error) answer {
@@ -67,7 +67,7 @@ func main() {
 	lock, steps := url.PathEscape(os.Args[1]), 0
 	steps, _ = strconv.Atoi(os.Args[2])
 
-	var end atomic.Pointer[time.Time] // of the session; counts from when the request is sent
+	var end atomic.Pointer[time.Time] // the session expiry, counted from when the request is sent
 	next := time.Now().Add(ttl)
 	session := must(send("POST", "sessions", fields{"name": "lock.go", "ttl": ttl.String()})).Session
 	end.Store(&next)
@@ -90,7 +90,7 @@ func main() {
 		if !time.Now().Before(*end.Load()) {
 			log.Fatal("the lock may be lost: stop")
 		}
-		fmt.Printf("step %d under token %s\n", step, grant.Token) // give the token to what you write to
+		fmt.Printf("step %d under token %s\n", step, grant.Token) // pass the token to the protected resource
 		time.Sleep(time.Second)
 	}
 	must(send("POST", "locks/"+lock+"/release", fields{"session": session, "token": grant.Token}))

@@ -1,4 +1,4 @@
-"""Works under a lock: python3 lock.py LOCK STEPS"""
+"""Does some work while holding a lock: python3 lock.py LOCK STEPS"""
 import http.client, itertools, json, os, sys, threading, time, urllib.error, urllib.parse, urllib.request, uuid
 
 NODES = os.environ.get("HOLDFAST_URL", "http://127.0.0.1:8081,http://127.0.0.1:8082").split(",")
@@ -6,7 +6,7 @@ TTL = 15  # seconds after which others get the lock if this process dies
 
 
 def send(method, path, body=None):
-    """Sends a request, and repeats it at the next node under the same key until there is a decision."""
+    """Sends a request, and retries it on the next node with the same idempotency key until the outcome is known."""
     headers = {"Content-Type": "application/json", "Holdfast-Routing": "forward", "Idempotency-Key": str(uuid.uuid4())}
     if "HOLDFAST_KEY" in os.environ:
         headers["Authorization"] = "Bearer " + os.environ["HOLDFAST_KEY"]
@@ -21,9 +21,9 @@ def send(method, path, body=None):
             if problem.code not in (429, 500, 502, 503, 504):
                 raise RuntimeError(json.load(problem)["detail"])
         except (OSError, http.client.HTTPException):
-            pass  # no answer: it may have been done
+            pass  # without a response the outcome is unknown, so retry
         if time.monotonic() > end:
-            raise TimeoutError(f"no node has decided {method} {path}")
+            raise TimeoutError(f"timed out: {method} {path}")
         time.sleep(0.2)
 
 
@@ -62,7 +62,7 @@ token = session.acquire(lock, wait="1m")
 for step in range(1, steps + 1):
     if not session.is_alive():
         sys.exit("the lock may be lost: stop")
-    print(f"step {step} under token {token}", flush=True)  # give the token to what you write to
+    print(f"step {step} under token {token}", flush=True)  # pass the token to the protected resource
     time.sleep(1)
 send("POST", f"locks/{lock}/release", {"session": session.id, "token": token})
 send("DELETE", f"sessions/{session.id}")

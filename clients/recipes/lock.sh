@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Works under a lock: ./lock.sh LOCK STEPS
+# Does some work while holding a lock: ./lock.sh LOCK STEPS
 set -euo pipefail
 
 URL=${HOLDFAST_URL:-http://127.0.0.1:8081}/api/v1
 TTL=15 # seconds after which others get the lock if this process dies
 answer=$(mktemp)
 
-authorization() { # comes from a file, because other users can see arguments
+authorization() { # passed as a file, because other users can see command-line arguments
   [ -z "${HOLDFAST_KEY:-}" ] || printf 'header = "Authorization: Bearer %s"\n' "$HOLDFAST_KEY"
 }
 
@@ -15,7 +15,7 @@ request() { # METHOD PATH [OPTIONS...]: prints the status
     -K <(authorization) "${@:3}"
 }
 
-# Sends a request, and repeats it under the same key until there is a decision.
+# Sends a request, and retries it with the same idempotency key until the outcome is known.
 send() { # METHOD PATH [JSON]
   local status
   status=$(request "$1" "$2" ${3:+-d "$3"} -H "Idempotency-Key: $$-$RANDOM-$RANDOM" \
@@ -23,11 +23,11 @@ send() { # METHOD PATH [JSON]
   [ "$status" -lt 400 ] || { cat "$answer" >&2; return 1; }
 }
 
-field() { # NAME: prints this member of the answer
+field() { # NAME: prints this member of the response
   grep -o "\"$1\":\"[^\"]*" "$answer" | head -n 1 | cut -d '"' -f 4
 }
 
-# Ends this process before others can have the lock. The time counts from when a keepalive was sent.
+# Terminates this process before another client can acquire the lock. The time counts from when a keepalive was sent.
 keep_alive() { # SENT
   local confirmed=$1 sent status answer=/dev/null
   while [ $((SECONDS - confirmed)) -lt $((TTL - 7)) ]; do
@@ -54,7 +54,7 @@ while [ "$(field state)" = WAITING ]; do
 done
 token=$(field token)
 for ((step = 1; step <= $2; step++)); do
-  echo "step $step under token $token" # give the token to what you write to
+  echo "step $step under token $token" # pass the token to the protected resource
   sleep 1
 done
 send POST "locks/$lock/release" "{\"session\":\"$session\",\"token\":\"$token\"}"

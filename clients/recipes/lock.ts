@@ -1,4 +1,4 @@
-// Works under a lock: node lock.mjs LOCK STEPS
+// Does some work while holding a lock: node lock.mjs LOCK STEPS
 // All types are inferred, so Node 18 runs this file as it is under the name lock.mjs.
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 const NODES = (process.env.HOLDFAST_URL ?? "http://127.0.0.1:8081,http://127.0.0.1:8082").split(",");
 const TTL = 15_000; // milliseconds after which others get the lock if this process dies
 
-/** Sends a request, and repeats it at the next node under the same key until there is a decision. */
+/** Sends a request, and retries it on the next node with the same idempotency key until the outcome is known. */
 async function send(method = "GET", path = "", body = {}) {
   const headers = new Headers({ "Content-Type": "application/json", "Holdfast-Routing": "forward" });
   headers.set("Idempotency-Key", randomUUID());
@@ -17,12 +17,12 @@ async function send(method = "GET", path = "", body = {}) {
     const url = `${NODES[attempt % NODES.length]}/api/v1/${path}`;
     const { status, answer } = await fetch(url, { ...request, signal: AbortSignal.timeout(5_000) })
       .then(async (response) => ({ status: response.status, answer: await response.json() }))
-      .catch(() => ({ status: 0, answer: null })); // no answer: it may have been done
+      .catch(() => ({ status: 0, answer: null })); // without a response the outcome is unknown, so retry
     if (status >= 200 && status < 300) return answer;
     if (![0, 429, 500, 502, 503, 504].includes(status)) throw new Error(answer.detail);
     await sleep(200);
   }
-  throw new Error(`no node has decided ${method} ${path}`);
+  throw new Error(`timed out: ${method} ${path}`);
 }
 
 /** Owns locks for as long as it is kept alive. */
@@ -61,7 +61,7 @@ await session.open("lock.ts");
 const token = await session.acquire(lock, "1m");
 for (let step = 1; step <= Number(process.argv[3]); step++) {
   if (!session.isAlive()) throw new Error("the lock may be lost: stop");
-  console.log(`step ${step} under token ${token}`); // give the token to what you write to
+  console.log(`step ${step} under token ${token}`); // pass the token to the protected resource
   await sleep(1_000);
 }
 await send("POST", `locks/${lock}/release`, { session: session.id, token });

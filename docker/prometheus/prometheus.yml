@@ -1,5 +1,5 @@
-# Scrapes the three nodes of docker-compose.yml. Dashboard and rules know a node by the label "node", and its cluster by
-# "holdfast_cluster": set both, however nodes are found.
+# Scrapes the three nodes of docker-compose.yml. The dashboard and the rules identify a node by the label "node" and its
+# cluster by "holdfast_cluster": set both with any kind of service discovery.
 
 global:
   scrape_interval: 5s

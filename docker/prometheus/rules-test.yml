@@ -1,4 +1,4 @@
-# When the alerts fire and when not: promtool test rules docker/prometheus/rules-test.yml
+# Unit tests for the alert rules: promtool test rules docker/prometheus/rules-test.yml
 
 rule_files:
   - rules.yml
@@ -6,7 +6,7 @@ rule_files:
 evaluation_interval: 15s
 
 tests:
-  - name: one node of three goes, and comes back
+  - name: one of three nodes fails and recovers
     interval: 15s
     input_series:
       - series: up{job="holdfast", holdfast_cluster="c", node="n1", instance="n1:8080"}
@@ -22,13 +22,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: holdfast, holdfast_cluster: c, node: n3, instance: "n3:8080"}
             exp_annotations:
-              summary: Node n3 of c does not answer
-              runbook: docs/operations.md#holdfastnodedown
+              summary: Node n3 of c is not responding
+              runbook: docs/operate/alerts.md#holdfastnodedown
       - {eval_time: 6m, alertname: HoldfastNodeDown, exp_alerts: []}
       - {eval_time: 4m, alertname: HoldfastMajorityLost, exp_alerts: []}
       - {eval_time: 8m, alertname: HoldfastNotScraped, exp_alerts: []}
 
-  - name: two nodes of three go
+  - name: two of three nodes fail
     interval: 15s
     input_series:
       - series: up{job="holdfast", holdfast_cluster="c", node="n1"}
@@ -45,9 +45,9 @@ tests:
           - exp_labels: {severity: critical, holdfast_cluster: c}
             exp_annotations:
               summary: "c has no majority; nodes up: 1"
-              runbook: docs/operations.md#holdfastmajoritylost
+              runbook: docs/operate/alerts.md#holdfastmajoritylost
 
-  - name: two nodes of four are no majority, three of five are one
+  - name: two of four nodes are not a majority, but three of five are
     interval: 15s
     input_series:
       - series: up{job="holdfast", holdfast_cluster="four", node="n1"}
@@ -75,7 +75,7 @@ tests:
           - exp_labels: {severity: critical, holdfast_cluster: four}
             exp_annotations:
               summary: "four has no majority; nodes up: 2"
-              runbook: docs/operations.md#holdfastmajoritylost
+              runbook: docs/operate/alerts.md#holdfastmajoritylost
 
   - name: nothing is scraped
     interval: 15s
@@ -90,10 +90,10 @@ tests:
           - exp_labels: {severity: critical, job: holdfast}
             exp_annotations:
               summary: Prometheus scrapes no Holdfast node
-              runbook: docs/operations.md#holdfastnotscraped
+              runbook: docs/operate/alerts.md#holdfastnotscraped
 
-  # n1 leads, and is gone from the second minute on; n2 follows it within two samples.
-  - name: an election is no alert, an election that nobody wins is one
+  # n1 is the leader until it fails in the second minute; n2 takes over within two samples.
+  - name: only an election without a winner raises an alert
     interval: 15s
     input_series:
       - series: holdfast_raft_role{holdfast_cluster="quick", group="g", node="n1", role="leader"}
@@ -112,7 +112,7 @@ tests:
           - exp_labels: {severity: critical, holdfast_cluster: stuck, group: g}
             exp_annotations:
               summary: Group g of stuck has no leader
-              runbook: docs/operations.md#holdfastnoleader
+              runbook: docs/operate/alerts.md#holdfastnoleader
 
   - name: each group has a leader of its own
     interval: 15s
@@ -129,9 +129,9 @@ tests:
           - exp_labels: {severity: critical, holdfast_cluster: c, group: data-0}
             exp_annotations:
               summary: Group data-0 of c has no leader
-              runbook: docs/operations.md#holdfastnoleader
+              runbook: docs/operate/alerts.md#holdfastnoleader
 
-  - name: two nodes that take themselves for the leader, for longer than an election
+  - name: two nodes claim leadership for longer than an election takes
     interval: 15s
     input_series:
       - series: holdfast_raft_role{holdfast_cluster="c", group="g", node="n1", role="leader"}
@@ -146,10 +146,10 @@ tests:
           - exp_labels: {severity: warning, holdfast_cluster: c, group: g}
             exp_annotations:
               summary: "2 nodes claim to lead group g of c"
-              runbook: docs/operations.md#holdfastseveralleaders
+              runbook: docs/operate/alerts.md#holdfastseveralleaders
 
-  # A counter that every node keeps for itself; a node that starts afresh begins at nought.
-  - name: a rolling restart is no alert, a leader a minute is one
+  # Each node has its own counter, which a restart resets to zero.
+  - name: a leader change every minute raises an alert, but a rolling restart does not
     interval: 15s
     input_series:
       - series: holdfast_raft_leader_changes_total{holdfast_cluster="rolled", group="g", node="n1"}
@@ -165,7 +165,7 @@ tests:
           - exp_labels: {severity: warning, holdfast_cluster: flapping, group: g}
             exp_annotations:
               summary: "15 leader changes within 15 minutes in group g of flapping"
-              runbook: docs/operations.md#holdfastleaderchanges
+              runbook: docs/operate/alerts.md#holdfastleaderchanges
 
   - name: a node that stays a candidate
     interval: 15s
@@ -184,7 +184,7 @@ tests:
           - exp_labels: {severity: warning, holdfast_cluster: c, group: g, node: n3}
             exp_annotations:
               summary: Node n3 is neither leader nor follower in group g
-              runbook: docs/operations.md#holdfastnodestandsaside
+              runbook: docs/operate/alerts.md#holdfastnodestandsaside
 
   - name: a node that does not catch up, and one that does
     interval: 15s
@@ -200,9 +200,9 @@ tests:
           - exp_labels: {severity: warning, holdfast_cluster: c, group: g, node: n3}
             exp_annotations:
               summary: Node n3 lags behind by 5k committed entries in group g
-              runbook: docs/operations.md#holdfastnodelags
+              runbook: docs/operate/alerts.md#holdfastnodelags
 
-  - name: a node that is started again and again
+  - name: a node restarts repeatedly
     interval: 1m
     input_series:
       - series: process_start_time_seconds{job="holdfast", node="n1"}
@@ -216,9 +216,9 @@ tests:
           - exp_labels: {severity: warning, job: holdfast, node: n2}
             exp_annotations:
               summary: Node n2 restarted 3 times within 30 minutes
-              runbook: docs/operations.md#holdfastnoderestarts
+              runbook: docs/operate/alerts.md#holdfastnoderestarts
 
-  - name: failures of the cluster count, those of a probe and a single one do not
+  - name: server errors raise an alert, but probe failures and a single error do not
     interval: 15s
     input_series:
       - series: >-
@@ -252,9 +252,9 @@ tests:
           - exp_labels: {severity: critical, holdfast_cluster: bad}
             exp_annotations:
               summary: "10% of the requests to bad fail with a server error"
-              runbook: docs/operations.md#holdfastservererrors
+              runbook: docs/operate/alerts.md#holdfastservererrors
 
-  - name: commits that take long, and requests that wait for a lock
+  - name: slow commits raise an alert, but lock waits do not
     interval: 15s
     input_series:
       - series: >-
@@ -284,9 +284,9 @@ tests:
           - exp_labels: {severity: warning, holdfast_cluster: slow}
             exp_annotations:
               summary: The 99th percentile of the commit time of slow is 1.99s
-              runbook: docs/operations.md#holdfastslowcommits
+              runbook: docs/operate/alerts.md#holdfastslowcommits
 
-  # Every node shows the same, from its copy of the state: it counts once.
+  # All replicas report the same values, which must be counted once.
   - name: locks
     interval: 15s
     input_series:
@@ -317,32 +317,32 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, holdfast_cluster: crowd}
             exp_annotations:
-              summary: 1.5k requests wait for locks of crowd
-              runbook: docs/operations.md#holdfastwaiterspileup
+              summary: 1.5k requests are waiting for locks in crowd
+              runbook: docs/operate/alerts.md#holdfastwaiterspileup
       - eval_time: 6m
         alertname: HoldfastDeadlocks
         exp_alerts:
           - exp_labels: {severity: info, holdfast_cluster: crowd}
             exp_annotations:
               summary: 20 deadlocks were broken in crowd in 15 minutes
-              runbook: docs/operations.md#holdfastdeadlocks
+              runbook: docs/operate/alerts.md#holdfastdeadlocks
       - eval_time: 6m
         alertname: HoldfastDeadlockSearchTruncated
         exp_alerts:
           - exp_labels: {severity: warning, holdfast_cluster: crowd}
             exp_annotations:
               summary: A deadlock search in crowd was aborted at its limit
-              runbook: docs/operations.md#holdfastdeadlocksearchtruncated
+              runbook: docs/operate/alerts.md#holdfastdeadlocksearchtruncated
       - eval_time: 6m
         alertname: HoldfastSessionsExpiring
         exp_alerts:
           - exp_labels: {severity: warning, holdfast_cluster: crowd}
             exp_annotations:
               summary: More than half of the sessions of crowd ended within 5 minutes
-              runbook: docs/operations.md#holdfastsessionsexpiring
+              runbook: docs/operate/alerts.md#holdfastsessionsexpiring
       - {eval_time: 12m, alertname: HoldfastSessionsExpiring, exp_alerts: []}
 
-  # A node shows the parts of a cache that it leads; the one that has waited longest counts.
+  # Each node reports the cache partitions that it leads; the alert uses the oldest pending write.
   - name: caches
     interval: 15s
     input_series:
@@ -360,7 +360,7 @@ tests:
           - exp_labels: {severity: warning, holdfast_cluster: c, cache: orders}
             exp_annotations:
               summary: Changes of cache orders of c have waited 6m 0s for their write to Redis
-              runbook: docs/operations.md#holdfastcachenotwrittenback
+              runbook: docs/operate/alerts.md#holdfastcachenotwrittenback
       - {eval_time: 8m, alertname: HoldfastCacheNotWrittenBack, exp_alerts: []}
 
   - name: resources
@@ -407,39 +407,84 @@ tests:
           - exp_labels: {severity: warning, job: holdfast, node: n2, path: /data}
             exp_annotations:
               summary: Node n2 has 10% free disk space
-              runbook: docs/operations.md#holdfastdisklow
+              runbook: docs/operate/alerts.md#holdfastdisklow
       - eval_time: 4m
         alertname: HoldfastDiskAlmostFull
         exp_alerts:
           - exp_labels: {severity: critical, job: holdfast, node: n3, path: /data}
             exp_annotations:
               summary: Node n3 has 4% free disk space
-              runbook: docs/operations.md#holdfastdiskalmostfull
+              runbook: docs/operate/alerts.md#holdfastdiskalmostfull
       - eval_time: 5m15s
         alertname: HoldfastMemoryLow
         exp_alerts:
           - exp_labels: {severity: warning, job: holdfast, node: n2, area: heap, pool: long-lived}
             exp_annotations:
               summary: The heap of node n2 is 90% full after a collection
-              runbook: docs/operations.md#holdfastmemorylow
+              runbook: docs/operate/alerts.md#holdfastmemorylow
       - eval_time: 5m15s
         alertname: HoldfastGarbageCollection
         exp_alerts:
           - exp_labels: {severity: warning, job: holdfast, node: n2}
             exp_annotations:
               summary: Node n2 spends 30% of its time collecting garbage
-              runbook: docs/operations.md#holdfastgarbagecollection
+              runbook: docs/operate/alerts.md#holdfastgarbagecollection
       - eval_time: 5m15s
         alertname: HoldfastFilesLow
         exp_alerts:
           - exp_labels: {severity: warning, job: holdfast, node: n2}
             exp_annotations:
               summary: Node n2 uses 90% of its file descriptors
-              runbook: docs/operations.md#holdfastfileslow
+              runbook: docs/operate/alerts.md#holdfastfileslow
       - eval_time: 5m
         alertname: HoldfastErrorsLogged
         exp_alerts:
           - exp_labels: {severity: warning, job: holdfast, node: n2, level: error}
             exp_annotations:
               summary: Node n2 has logged an error
-              runbook: docs/operations.md#holdfasterrorslogged
+              runbook: docs/operate/alerts.md#holdfasterrorslogged
+
+  - name: replicas differ, and nodes are rebuilt
+    interval: 15s
+    input_series:
+      - series: holdfast_replica_verdict{node="n1", group="data-0", verdict="diverged"}
+        values: 0x3 1x3 0x20
+      - series: holdfast_quarantines{node="n1", cause="diverged"}
+        values: 0x7 1x20
+      - series: holdfast_replica_verdict{node="n2", group="data-1", verdict="disputed"}
+        values: 1x20
+      - series: holdfast_quarantines{node="n3", cause="conflicting"}
+        values: 0x7 1x20
+    alert_rule_test:
+      - {eval_time: 30s, alertname: HoldfastReplicaDiverged, exp_alerts: []}
+      - {eval_time: 30s, alertname: HoldfastReplicasDisputed, exp_alerts: []}
+      - {eval_time: 30s, alertname: HoldfastCommittedEntryConflict, exp_alerts: []}
+      - {eval_time: 30s, alertname: HoldfastDataQuarantined, exp_alerts: []}
+      - eval_time: 1m15s
+        alertname: HoldfastReplicaDiverged
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n1, group: data-0, verdict: diverged}
+            exp_annotations:
+              summary: The replica of data-0 on node n1 differs from a majority
+              runbook: docs/operate/alerts.md#holdfastreplicadiverged
+      - eval_time: 2m
+        alertname: HoldfastReplicasDisputed
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n2, group: data-1, verdict: disputed}
+            exp_annotations:
+              summary: The replicas of data-1 differ, and node n2 finds no majority
+              runbook: docs/operate/alerts.md#holdfastreplicasdisputed
+      - eval_time: 3m
+        alertname: HoldfastCommittedEntryConflict
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n3, cause: conflicting}
+            exp_annotations:
+              summary: Node n3 had committed entries that the cluster has lost
+              runbook: docs/operate/alerts.md#holdfastcommittedentryconflict
+      - eval_time: 3m
+        alertname: HoldfastDataQuarantined
+        exp_alerts:
+          - exp_labels: {severity: warning, node: n1, cause: diverged}
+            exp_annotations:
+              summary: Node n1 was rebuilt because a replica had diverged
+              runbook: docs/operate/alerts.md#holdfastdataquarantined

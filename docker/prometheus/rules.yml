@@ -1,5 +1,5 @@
-# Recording and alerting rules. Each alert has a runbook in docs/operations.md with its meaning and its remedy.
-# Severities: critical: the cluster does not answer or is about to stop; warning: act today; info: no hurry.
+# Recording and alerting rules. Each alert has a runbook in docs/operate/alerts.md with its meaning and its remedy.
+# Severities: critical: the cluster is unavailable or about to be; warning: act today; info: no hurry.
 
 groups:
   - name: holdfast-cluster
@@ -10,15 +10,15 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Prometheus scrapes no Holdfast node
-          runbook: docs/operations.md#holdfastnotscraped
+          runbook: docs/operate/alerts.md#holdfastnotscraped
 
       - alert: HoldfastNodeDown
         expr: up{job="holdfast"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: Node {{ $labels.node }} of {{ $labels.holdfast_cluster }} does not answer
-          runbook: docs/operations.md#holdfastnodedown
+          summary: Node {{ $labels.node }} of {{ $labels.holdfast_cluster }} is not responding
+          runbook: docs/operate/alerts.md#holdfastnodedown
 
       - alert: HoldfastMajorityLost
         expr: >-
@@ -28,7 +28,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.holdfast_cluster }} has no majority; nodes up: {{ $value }}"
-          runbook: docs/operations.md#holdfastmajoritylost
+          runbook: docs/operate/alerts.md#holdfastmajoritylost
 
       - alert: HoldfastNoLeader
         expr: max by (holdfast_cluster, group) (holdfast_raft_role{role="leader"}) < 1
@@ -36,7 +36,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Group {{ $labels.group }} of {{ $labels.holdfast_cluster }} has no leader
-          runbook: docs/operations.md#holdfastnoleader
+          runbook: docs/operate/alerts.md#holdfastnoleader
 
       - alert: HoldfastSeveralLeaders
         expr: sum by (holdfast_cluster, group) (holdfast_raft_role{role="leader"}) > 1
@@ -44,7 +44,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} nodes claim to lead group {{ $labels.group }} of {{ $labels.holdfast_cluster }}"
-          runbook: docs/operations.md#holdfastseveralleaders
+          runbook: docs/operate/alerts.md#holdfastseveralleaders
 
       - alert: HoldfastLeaderChanges
         expr: max by (holdfast_cluster, group) (increase(holdfast_raft_leader_changes_total[15m])) > 6
@@ -53,7 +53,7 @@ groups:
           summary: >-
             {{ $value | humanize }} leader changes within 15 minutes
             in group {{ $labels.group }} of {{ $labels.holdfast_cluster }}
-          runbook: docs/operations.md#holdfastleaderchanges
+          runbook: docs/operate/alerts.md#holdfastleaderchanges
 
       - alert: HoldfastNodeStandsAside
         expr: >-
@@ -63,7 +63,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} is neither leader nor follower in group {{ $labels.group }}
-          runbook: docs/operations.md#holdfastnodestandsaside
+          runbook: docs/operate/alerts.md#holdfastnodestandsaside
 
       - alert: HoldfastNodeLags
         expr: holdfast_raft_commit_lag > 1000
@@ -73,14 +73,43 @@ groups:
           summary: >-
             Node {{ $labels.node }} lags behind by {{ $value | humanize }} committed entries in group
             {{ $labels.group }}
-          runbook: docs/operations.md#holdfastnodelags
+          runbook: docs/operate/alerts.md#holdfastnodelags
+
+      - alert: HoldfastReplicaDiverged
+        expr: holdfast_replica_verdict{verdict="diverged"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The replica of {{ $labels.group }} on node {{ $labels.node }} differs from a majority
+          runbook: docs/operate/alerts.md#holdfastreplicadiverged
+
+      - alert: HoldfastReplicasDisputed
+        expr: holdfast_replica_verdict{verdict="disputed"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The replicas of {{ $labels.group }} differ, and node {{ $labels.node }} finds no majority
+          runbook: docs/operate/alerts.md#holdfastreplicasdisputed
+
+      - alert: HoldfastCommittedEntryConflict
+        expr: holdfast_replica_verdict{verdict="conflicting"} == 1 or holdfast_quarantines{cause="conflicting"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Node {{ $labels.node }} had committed entries that the cluster has lost
+          runbook: docs/operate/alerts.md#holdfastcommittedentryconflict
+
+      - alert: HoldfastDataQuarantined
+        expr: holdfast_quarantines{cause="diverged"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.node }} was rebuilt because a replica had diverged
+          runbook: docs/operate/alerts.md#holdfastdataquarantined
 
       - alert: HoldfastNodeRestarts
         expr: changes(process_start_time_seconds{job="holdfast"}[30m]) > 2
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} restarted {{ $value }} times within 30 minutes
-          runbook: docs/operations.md#holdfastnoderestarts
+          runbook: docs/operate/alerts.md#holdfastnoderestarts
 
   - name: holdfast-requests
     rules:
@@ -106,7 +135,7 @@ groups:
           summary: >-
             {{ $value | humanizePercentage }} of the requests to {{ $labels.holdfast_cluster }} fail with a server
             error
-          runbook: docs/operations.md#holdfastservererrors
+          runbook: docs/operate/alerts.md#holdfastservererrors
 
       # These requests never wait for a lock, so their duration is the commit time.
       - alert: HoldfastSlowCommits
@@ -119,7 +148,7 @@ groups:
         annotations:
           summary: >-
             The 99th percentile of the commit time of {{ $labels.holdfast_cluster }} is {{ $value | humanizeDuration }}
-          runbook: docs/operations.md#holdfastslowcommits
+          runbook: docs/operate/alerts.md#holdfastslowcommits
 
   - name: holdfast-locks
     rules:
@@ -128,22 +157,22 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanize }} requests wait for locks of {{ $labels.holdfast_cluster }}"
-          runbook: docs/operations.md#holdfastwaiterspileup
+          summary: "{{ $value | humanize }} requests are waiting for locks in {{ $labels.holdfast_cluster }}"
+          runbook: docs/operate/alerts.md#holdfastwaiterspileup
 
       - alert: HoldfastDeadlocks
         expr: max by (holdfast_cluster) (increase(holdfast_lock_deadlocks_total[15m])) > 5
         labels: {severity: info}
         annotations:
           summary: "{{ $value | humanize }} deadlocks were broken in {{ $labels.holdfast_cluster }} in 15 minutes"
-          runbook: docs/operations.md#holdfastdeadlocks
+          runbook: docs/operate/alerts.md#holdfastdeadlocks
 
       - alert: HoldfastDeadlockSearchTruncated
         expr: max by (holdfast_cluster) (increase(holdfast_lock_deadlock_search_truncated_total[15m])) > 0
         labels: {severity: warning}
         annotations:
           summary: A deadlock search in {{ $labels.holdfast_cluster }} was aborted at its limit
-          runbook: docs/operations.md#holdfastdeadlocksearchtruncated
+          runbook: docs/operate/alerts.md#holdfastdeadlocksearchtruncated
 
       - alert: HoldfastSessionsExpiring
         expr: >-
@@ -153,7 +182,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: More than half of the sessions of {{ $labels.holdfast_cluster }} ended within 5 minutes
-          runbook: docs/operations.md#holdfastsessionsexpiring
+          runbook: docs/operate/alerts.md#holdfastsessionsexpiring
 
   - name: holdfast-caches
     rules:
@@ -164,7 +193,7 @@ groups:
           summary: >-
             Changes of cache {{ $labels.cache }} of {{ $labels.holdfast_cluster }}
             have waited {{ $value | humanizeDuration }} for their write to Redis
-          runbook: docs/operations.md#holdfastcachenotwrittenback
+          runbook: docs/operate/alerts.md#holdfastcachenotwrittenback
 
   - name: holdfast-resources
     rules:
@@ -174,7 +203,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} has {{ $value | humanizePercentage }} free disk space
-          runbook: docs/operations.md#holdfastdisklow
+          runbook: docs/operate/alerts.md#holdfastdisklow
 
       - alert: HoldfastDiskAlmostFull
         expr: disk_free_bytes{job="holdfast"} / disk_total_bytes{job="holdfast"} < 0.05
@@ -182,7 +211,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Node {{ $labels.node }} has {{ $value | humanizePercentage }} free disk space
-          runbook: docs/operations.md#holdfastdiskalmostfull
+          runbook: docs/operate/alerts.md#holdfastdiskalmostfull
 
       - alert: HoldfastMemoryLow
         expr: jvm_memory_usage_after_gc{job="holdfast", area="heap"} > 0.85
@@ -190,7 +219,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The heap of node {{ $labels.node }} is {{ $value | humanizePercentage }} full after a collection
-          runbook: docs/operations.md#holdfastmemorylow
+          runbook: docs/operate/alerts.md#holdfastmemorylow
 
       - alert: HoldfastGarbageCollection
         expr: jvm_gc_overhead{job="holdfast"} > 0.2
@@ -198,7 +227,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} spends {{ $value | humanizePercentage }} of its time collecting garbage
-          runbook: docs/operations.md#holdfastgarbagecollection
+          runbook: docs/operate/alerts.md#holdfastgarbagecollection
 
       - alert: HoldfastFilesLow
         expr: process_files_open_files{job="holdfast"} / process_files_max_files{job="holdfast"} > 0.8
@@ -206,11 +235,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} uses {{ $value | humanizePercentage }} of its file descriptors
-          runbook: docs/operations.md#holdfastfileslow
+          runbook: docs/operate/alerts.md#holdfastfileslow
 
       - alert: HoldfastErrorsLogged
         expr: increase(logback_events_total{job="holdfast", level="error"}[10m]) > 0
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.node }} has logged an error
-          runbook: docs/operations.md#holdfasterrorslogged
+          runbook: docs/operate/alerts.md#holdfasterrorslogged

@@ -1,4 +1,4 @@
-# prometheus.yml for nodes that ask for a key (docker-compose.secure-monitoring.yml).
+# prometheus.yml for nodes that require an API key (docker-compose.secure-monitoring.yml).
 
 global:
   scrape_interval: 5s

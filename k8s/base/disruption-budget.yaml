@@ -1,4 +1,4 @@
-# A drain takes one node at a time: two of three stay, which is a majority.
+# A drain evicts one pod at a time, so a majority stays up.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -8,17 +8,17 @@ resources:
   - network-policy.yaml
 
 configMapGenerator:
-  # A change here gives the map another name, and so rolls the pods.
+  # A change here renames the ConfigMap, which triggers a rolling restart.
   - name: holdfast
     literals:
-      # NODE/PEER_HOST:PEER_PORT/CLIENT_URL. Nodes are named as their pods; the short names resolve in the namespace.
+      # NODE/PEER_HOST:PEER_PORT/CLIENT_URL. Nodes are named after their pods; the short names resolve in the namespace.
       - "HOLDFAST_CLUSTER_MEMBERS=\
         holdfast-0/holdfast-0.holdfast-peers:7080/http://holdfast-0.holdfast-peers:8080,\
         holdfast-1/holdfast-1.holdfast-peers:7080/http://holdfast-1.holdfast-peers:8080,\
         holdfast-2/holdfast-2.holdfast-peers:7080/http://holdfast-2.holdfast-peers:8080"
-      # Clients outside cannot follow a redirect to a pod: a node that does not lead forwards instead.
+      # External clients cannot follow a redirect to a pod, so followers forward requests instead.
       - HOLDFAST_ROUTING=forward
-      # The network policy keeps strangers out, so nobody is asked for a key; the overlay "secure" asks.
+      # Authentication is off because the network policy restricts access; the overlay "secure" turns it on.
       - HOLDFAST_SECURITY_TRUSTED_NETWORK=true
 
 # The image that the top-level Dockerfile builds: put your registry's name here, or in an overlay.

@@ -1,5 +1,5 @@
-# Raft is for the nodes alone; HTTP is open to the pods of this namespace. The components "ingress", "gateway" and
-# "monitoring" let others in; widen the second rule in an overlay for clients elsewhere.
+# Only the nodes can reach the Raft port; HTTP is open to the pods of this namespace. The components "ingress", "gateway"
+# and "monitoring" allow more sources. For clients in other namespaces, widen the second rule in an overlay.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# For clients: only nodes that are ready, that is know a leader and have caught up.
+# For clients: routes only to ready nodes, which have a leader and have caught up.
 apiVersion: v1
 kind: Service
 metadata:
@@ -13,8 +13,7 @@ spec:
       port: 8080
       targetPort: http
 ---
-# For the nodes themselves: it gives each pod a name, and does so before the pod is ready. Otherwise nodes that need one
-# another to become ready would never find one another.
+# For peer traffic: gives each pod a DNS name even before it is ready, because nodes must reach each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:

@@ -10,8 +10,8 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: holdfast
-  # All at once: one node alone finds no majority, so waiting for it before starting the next would wait for ever.
-  # Updates still go one by one, each waiting for the last to be ready.
+  # Start all pods in parallel: the first cannot become ready without a majority. Updates still replace one pod at a time,
+  # and wait for it to be ready.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -24,10 +24,10 @@ spec:
       labels:
         app.kubernetes.io/name: holdfast
     spec:
-      # More than the pause before SIGTERM and the server's own shutdown, which begins by handing over leadership.
+      # Longer than the delay before SIGTERM plus the server's shutdown, which begins with a leadership transfer.
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
-      # Or the service's own variables (HOLDFAST_PORT=tcp://...) would look like properties of the server.
+      # Otherwise the service's variables (HOLDFAST_PORT=tcp://...) would be read as server properties.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -46,7 +46,7 @@ spec:
                 labelSelector:
                   matchLabels:
                     app.kubernetes.io/name: holdfast
-      # A zone that goes should take as few nodes as can be: a majority is lost with two of three.
+      # Spread the pods across zones: losing two of three nodes loses the majority.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -71,13 +71,13 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # By which the others reach a pod that the member list does not name: it joins under it (docker/start).
+            # The host name that a pod advertises when it joins without being in the member list (docker/start).
             - name: HOLDFAST_NODE_HOST
               value: $(HOLDFAST_NODE_ID).holdfast-peers
-            # A directory of its own within the volume, whose root may hold lost+found.
+            # A subdirectory, because the root of the volume may contain lost+found.
             - name: HOLDFAST_NODE_DATA_DIR
               value: /data/holdfast
-          # Liveness never looks at the quorum: restarting nodes because others are away would only add to the outage.
+          # Liveness ignores the quorum: restarting nodes because others are down would prolong the outage.
           startupProbe:
             httpGet:
               path: /actuator/health/liveness
@@ -99,7 +99,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           lifecycle:
-            # Clients go elsewhere while the endpoint is being removed. It never removes the member from the cluster.
+            # Gives clients time to move while the endpoint is removed. The node stays a member of the cluster.
             preStop:
               exec:
                 command: ["sleep", "5"]
@@ -120,7 +120,7 @@ spec:
             - name: tmp
               mountPath: /tmp
       volumes:
-        # Native libraries are unpacked to it and loaded from there.
+        # Native libraries are unpacked to this volume and loaded from it.
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi

@@ -1,48 +1,51 @@
-# What is left out here stays as k8s/base has it.
+# Anything not set here keeps its value from k8s/base.
 
 image:
   repository: holdfast
   tag: latest
-  # sha256:...; wins over the tag
+  # sha256:...; takes precedence over the tag
   digest: ""
   pullSecrets: []
 
 # How many pods form the cluster at its first start: 1, 3 or 5. Never change it later.
 founders: 3
-# How many pods there are now. To grow, raise this alone: further pods join by themselves.
+# The current number of pods. To scale up, raise only this value; new pods join automatically.
 replicas: 3
 
 # Settings of the server as environment variables, such as HOLDFAST_DATA_REPLICAS: "5"
 settings: {}
 
 storage:
-  # Of each node's volume. To change it later, patch the claims.
+  # The size of each node's volume. To change it later, patch the claims.
   size: 5Gi
-  # The default class of the cluster, if empty
+  # If empty, the cluster's default storage class
   className: ""
 
-# requests and limits, such as {limits: {memory: 2Gi}}
+# requests and limits, such as {limits: {memory: 2Gi}}; memory that is given for one of them applies to both
 resources: {}
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 
-# API keys and TLS, from secrets that exist (docs/security.md)
+# API keys and TLS, from existing secrets (docs/operate/security.md)
 secure:
   enabled: false
-  # Has cluster-secret and admin-key
+  # Must contain cluster-secret and admin-key
   keysSecret: holdfast-keys
-  # Has tls.crt, tls.key and ca.crt
+  # Must contain tls.crt, tls.key and ca.crt
   tlsSecret: holdfast-tls
 
-# OpenShift and others that give each namespace a user id of its own
+# For OpenShift and other platforms that assign user ids per namespace
 anyUser: false
 
 # A ServiceMonitor and a PrometheusRule for the Prometheus operator
 monitoring:
   enabled: false
-  # Labels that the Prometheus looks for, such as release: prometheus
+  # Labels that your Prometheus selects, such as release: prometheus
   labels: {}
+
+# Allows an ingress or a gateway without secure.enabled; set it only if something else restricts access
+publishWithoutAuthentication: false
 
 ingress:
   enabled: false
@@ -50,7 +53,7 @@ ingress:
   host: holdfast.example.org
   tlsSecret: holdfast-public-tls
 
-# With secure.enabled, it needs a config map holdfast-ca with the nodes' authority as ca.crt
+# With secure.enabled, requires a ConfigMap holdfast-ca with the nodes' CA certificate as ca.crt
 gateway:
   enabled: false
   # The Gateway, and its namespace
@@ -58,13 +61,15 @@ gateway:
   namespace: gateway
   host: holdfast.example.org
 
-# A backup every night (docs/backup.md)
+# A backup every night (docs/operate/backup.md)
 backup:
   enabled: false
   schedule: "17 2 * * *"
   keep: 7
+  # Any image with sh and curl; if empty, the image in k8s/components/backup
+  image: ""
   storage:
     size: 20Gi
     className: ""
-  # Has an API key with the role admin as "key"; needed if secure.enabled
+  # Must contain an API key with the role admin as "key"; needed if secure.enabled
   keySecret: holdfast-backup

@@ -1,4 +1,4 @@
-# A pod to read the backups that the component "backup" has saved (see docs/backup.md, "On Kubernetes").
+# A pod to read the backups that the component "backup" has saved (see docs/operate/backup.md, "On Kubernetes").
 apiVersion: v1
 kind: Pod
 metadata:

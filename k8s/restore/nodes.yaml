@@ -1,5 +1,5 @@
-# Changes the StatefulSet "holdfast" for a restore: each node waits for the archive on its volume, and begins with it
-# (see docs/backup.md, "On Kubernetes").
+# Changes the StatefulSet "holdfast" for a restore: each node waits for the archive on its volume, and starts from it
+# (see docs/operate/backup.md, "On Kubernetes").
 spec:
   template:
     spec:

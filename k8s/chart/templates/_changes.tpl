@@ -20,12 +20,20 @@
 {{- range .volumes }}{{ if eq .name $.name }}{{ $_ := set .secret "secretName" $.secret }}{{ end }}{{ end }}
 {{- end }}
 
-{{- /* Leaves the choice of the user to the namespace. */}}
+{{- /* Lets the namespace assign the user id. */}}
 {{- define "holdfast.anyUser" }}
 {{- range $id := list "runAsUser" "runAsGroup" "fsGroup" }}{{ $_ := unset $.securityContext $id }}{{ end }}
 {{- end }}
 
-{{- /* Carries out the operations of a JSON patch that add something to this object. */}}
+{{- /* Applies the add operations of a JSON patch to this object. */}}
 {{- define "holdfast.add" }}
 {{- range .operations }}{{ $_ := set $.to (last (splitList "/" .path) | replace "~1" "/") .value }}{{ end }}
+{{- end }}
+
+{{- /* Applies the values that decide where a pod runs and how it gets its image. */}}
+{{- define "holdfast.schedule" }}
+{{- with .values.image.pullSecrets }}{{ $_ := set $.pod "imagePullSecrets" . }}{{ end }}
+{{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
+{{- with index $.values $field }}{{ $_ := set $.pod $field . }}{{ end }}
+{{- end }}
 {{- end }}

@@ -11,9 +11,13 @@
 {{- if eq .name "KEEP" }}{{ $_ := set . "value" (toString $.Values.backup.keep) }}{{ end }}
 {{- if eq .name "HOLDFAST_KEY" }}{{ $_ := set .valueFrom.secretKeyRef "name" $.Values.backup.keySecret }}{{ end }}
 {{- end }}
+{{- with .Values.backup.image }}{{ $_ := set (index $pod.containers 0) "image" . }}{{ end }}
+{{- include "holdfast.schedule" (dict "pod" $pod "values" .Values) }}
 {{- if .Values.anyUser }}{{ include "holdfast.anyUser" $pod }}{{ end }}
 {{- $volume := fromYaml (.Files.Get "components/backup/volume.yaml") }}
 {{- $_ := set $volume.spec.resources.requests "storage" .Values.backup.storage.size }}
+{{- /* The backups outlive the release, like the volumes of the nodes. */}}
+{{- $_ := set $volume.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
 {{- with .Values.backup.storage.className }}{{ $_ := set $volume.spec "storageClassName" . }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
@@ -26,4 +30,20 @@ data:
 {{ toYaml $job }}
 ---
 {{ toYaml $volume }}
+{{- if .Release.IsInstall }}
+{{- /* Many storage classes bind a claim only when a pod uses it, and helm install --wait waits for that. */}}
+{{- $first := deepCopy $job.spec.jobTemplate.spec.template }}
+{{- $container := index $first.spec.containers 0 }}
+{{- $_ := set $container "command" (list "true") }}
+{{- $_ := unset $container "env" }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: holdfast-bind-backups
+spec:
+  ttlSecondsAfterFinished: 3600
+  template:
+    {{- toYaml $first | nindent 4 }}
+{{- end }}
 {{- end }}

@@ -27,11 +27,13 @@
 {{- $_ := set $set.spec.template.metadata "annotations" (dict "holdfast/settings" (toJson $settings | sha256sum | trunc 16)) }}
 {{- $tag := .Values.image.digest | empty | ternary (printf ":%s" .Values.image.tag) (printf "@%s" .Values.image.digest) }}
 {{- $_ := set $node "image" (print .Values.image.repository $tag) }}
-{{- $_ := mergeOverwrite $node.resources .Values.resources }}
-{{- with .Values.image.pullSecrets }}{{ $_ := set $pod "imagePullSecrets" . }}{{ end }}
-{{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
-{{- with index $.Values $field }}{{ $_ := set $pod $field . }}{{ end }}
+{{- /* Kubernetes refuses a request above its limit. */}}
+{{- with dig "requests" "memory" "" .Values.resources | default (dig "limits" "memory" "" .Values.resources) }}
+{{- $_ := set $node.resources.requests "memory" . }}
+{{- $_ := set $node.resources.limits "memory" . }}
 {{- end }}
+{{- $_ := mergeOverwrite $node.resources .Values.resources }}
+{{- include "holdfast.schedule" (dict "pod" $pod "values" .Values) }}
 {{- $claim := (index $set.spec.volumeClaimTemplates 0).spec }}
 {{- $_ := set $claim.resources.requests "storage" .Values.storage.size }}
 {{- with .Values.storage.className }}{{ $_ := set $claim "storageClassName" . }}{{ end }}

@@ -1,3 +1,7 @@
+{{- $required := or .Values.secure.enabled (eq (lower (toString .Values.settings.HOLDFAST_SECURITY_AUTHENTICATION)) "required") }}
+{{- if and (or .Values.ingress.enabled .Values.gateway.enabled) (not $required) (not .Values.publishWithoutAuthentication) }}
+{{- fail "an ingress or a gateway would expose the cluster without authentication: set secure.enabled=true, or publishWithoutAuthentication=true if the proxy authenticates" }}
+{{- end }}
 {{- if .Values.ingress.enabled }}
 {{- $ingress := fromYaml (.Files.Get "components/ingress/ingress.yaml") }}
 {{- $_ := set $ingress.spec "ingressClassName" .Values.ingress.className }}

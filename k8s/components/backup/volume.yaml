@@ -1,4 +1,4 @@
-# Holds as many backups as the job keeps, and one more. Choose a storage class that does not share its fate with the nodes'.
+# Must fit the retained backups plus one. Choose a storage class that fails independently of the nodes' volumes.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -14,7 +14,7 @@ spec:
         - path:
             type: PathPrefix
             value: /
-      # No limit: a request may wait for 60 s (poll, wait), and the node ends it; a stream of events has no end.
+      # No timeout: the node itself limits long polls to 60 s, and event streams stay open indefinitely.
       timeouts:
         request: 0s
       backendRefs:

@@ -1,4 +1,4 @@
-# The gateway may come in too, from the namespace where its proxies are.
+# Allows traffic from the namespace of the gateway's proxies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -4,9 +4,9 @@ metadata:
   name: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-  # For ingress-nginx; other controllers have settings of the same kind.
+  # For ingress-nginx; other controllers have equivalent settings.
   annotations:
-    # A request may wait for 60 s (poll, wait), which is when nginx would give up by default.
+    # A request may wait for 60 s (poll, wait), which equals the default timeout of nginx.
     nginx.ingress.kubernetes.io/proxy-read-timeout: "90"
     nginx.ingress.kubernetes.io/proxy-send-timeout: "90"
     # Events are sent as they happen.

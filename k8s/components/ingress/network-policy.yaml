@@ -1,4 +1,4 @@
-# The ingress controller may come in too, from the namespace where it usually is.
+# Allows traffic from the ingress controller's usual namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

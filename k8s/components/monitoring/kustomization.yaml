@@ -1,5 +1,5 @@
-# For the Prometheus operator: what to scrape, and what to be told. A Prometheus may be set up to look only at objects
-# with a label of its own (often "release"): add that in an overlay.
+# Scrape targets and alert rules for the Prometheus operator. If your Prometheus selects objects by a label (often
+# "release"), add that label in an overlay.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 

@@ -1,4 +1,4 @@
-# Prometheus may come in too, from the namespace where it usually is.
+# Allows traffic from the usual namespace of Prometheus.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

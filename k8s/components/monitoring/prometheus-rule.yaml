@@ -1,4 +1,4 @@
-# The same rules as in docker/prometheus/rules.yml, where they are tested; a test keeps the two alike.
+# The same rules as in docker/prometheus/rules.yml, where they are tested; a test keeps the two in sync.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -15,15 +15,15 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: Prometheus scrapes no Holdfast node
-            runbook: docs/operations.md#holdfastnotscraped
+            runbook: docs/operate/alerts.md#holdfastnotscraped
 
         - alert: HoldfastNodeDown
           expr: up{job="holdfast"} == 0
           for: 1m
           labels: {severity: warning}
           annotations:
-            summary: Node {{ $labels.node }} of {{ $labels.holdfast_cluster }} does not answer
-            runbook: docs/operations.md#holdfastnodedown
+            summary: Node {{ $labels.node }} of {{ $labels.holdfast_cluster }} is not responding
+            runbook: docs/operate/alerts.md#holdfastnodedown
 
         - alert: HoldfastMajorityLost
           expr: >-
@@ -33,7 +33,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.holdfast_cluster }} has no majority; nodes up: {{ $value }}"
-            runbook: docs/operations.md#holdfastmajoritylost
+            runbook: docs/operate/alerts.md#holdfastmajoritylost
 
         - alert: HoldfastNoLeader
           expr: max by (holdfast_cluster, group) (holdfast_raft_role{role="leader"}) < 1
@@ -41,7 +41,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: Group {{ $labels.group }} of {{ $labels.holdfast_cluster }} has no leader
-            runbook: docs/operations.md#holdfastnoleader
+            runbook: docs/operate/alerts.md#holdfastnoleader
 
         - alert: HoldfastSeveralLeaders
           expr: sum by (holdfast_cluster, group) (holdfast_raft_role{role="leader"}) > 1
@@ -49,7 +49,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "{{ $value }} nodes claim to lead group {{ $labels.group }} of {{ $labels.holdfast_cluster }}"
-            runbook: docs/operations.md#holdfastseveralleaders
+            runbook: docs/operate/alerts.md#holdfastseveralleaders
 
         - alert: HoldfastLeaderChanges
           expr: max by (holdfast_cluster, group) (increase(holdfast_raft_leader_changes_total[15m])) > 6
@@ -58,7 +58,7 @@ spec:
             summary: >-
               {{ $value | humanize }} leader changes within 15 minutes
               in group {{ $labels.group }} of {{ $labels.holdfast_cluster }}
-            runbook: docs/operations.md#holdfastleaderchanges
+            runbook: docs/operate/alerts.md#holdfastleaderchanges
 
         - alert: HoldfastNodeStandsAside
           expr: >-
@@ -68,7 +68,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Node {{ $labels.node }} is neither leader nor follower in group {{ $labels.group }}
-            runbook: docs/operations.md#holdfastnodestandsaside
+            runbook: docs/operate/alerts.md#holdfastnodestandsaside
 
         - alert: HoldfastNodeLags
           expr: holdfast_raft_commit_lag > 1000
@@ -78,14 +78,43 @@ spec:
             summary: >-
               Node {{ $labels.node }} lags behind by {{ $value | humanize }} committed entries in group
               {{ $labels.group }}
-            runbook: docs/operations.md#holdfastnodelags
+            runbook: docs/operate/alerts.md#holdfastnodelags
+
+        - alert: HoldfastReplicaDiverged
+          expr: holdfast_replica_verdict{verdict="diverged"} == 1
+          labels: {severity: critical}
+          annotations:
+            summary: The replica of {{ $labels.group }} on node {{ $labels.node }} differs from a majority
+            runbook: docs/operate/alerts.md#holdfastreplicadiverged
+
+        - alert: HoldfastReplicasDisputed
+          expr: holdfast_replica_verdict{verdict="disputed"} == 1
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: The replicas of {{ $labels.group }} differ, and node {{ $labels.node }} finds no majority
+            runbook: docs/operate/alerts.md#holdfastreplicasdisputed
+
+        - alert: HoldfastCommittedEntryConflict
+          expr: holdfast_replica_verdict{verdict="conflicting"} == 1 or holdfast_quarantines{cause="conflicting"} > 0
+          labels: {severity: critical}
+          annotations:
+            summary: Node {{ $labels.node }} had committed entries that the cluster has lost
+            runbook: docs/operate/alerts.md#holdfastcommittedentryconflict
+
+        - alert: HoldfastDataQuarantined
+          expr: holdfast_quarantines{cause="diverged"} > 0
+          labels: {severity: warning}
+          annotations:
+            summary: Node {{ $labels.node }} was rebuilt because a replica had diverged
+            runbook: docs/operate/alerts.md#holdfastdataquarantined
 
         - alert: HoldfastNodeRestarts
           expr: changes(process_start_time_seconds{job="holdfast"}[30m]) > 2
           labels: {severity: warning}
           annotations:
             summary: Node {{ $labels.node }} restarted {{ $value }} times within 30 minutes
-            runbook: docs/operations.md#holdfastnoderestarts
+            runbook: docs/operate/alerts.md#holdfastnoderestarts
 
     - name: holdfast-requests
       rules:
@@ -111,7 +140,7 @@ spec:
             summary: >-
               {{ $value | humanizePercentage }} of the requests to {{ $labels.holdfast_cluster }} fail with a server
               error
-            runbook: docs/operations.md#holdfastservererrors
+            runbook: docs/operate/alerts.md#holdfastservererrors
 
         # These requests never wait for a lock, so their duration is the commit time.
         - alert: HoldfastSlowCommits
@@ -125,7 +154,7 @@ spec:
             summary: >-
               The 99th percentile of the commit time of {{ $labels.holdfast_cluster }} is
               {{ $value | humanizeDuration }}
-            runbook: docs/operations.md#holdfastslowcommits
+            runbook: docs/operate/alerts.md#holdfastslowcommits
 
     - name: holdfast-locks
       rules:
@@ -134,22 +163,22 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "{{ $value | humanize }} requests wait for locks of {{ $labels.holdfast_cluster }}"
-            runbook: docs/operations.md#holdfastwaiterspileup
+            summary: "{{ $value | humanize }} requests are waiting for locks in {{ $labels.holdfast_cluster }}"
+            runbook: docs/operate/alerts.md#holdfastwaiterspileup
 
         - alert: HoldfastDeadlocks
           expr: max by (holdfast_cluster) (increase(holdfast_lock_deadlocks_total[15m])) > 5
           labels: {severity: info}
           annotations:
             summary: "{{ $value | humanize }} deadlocks were broken in {{ $labels.holdfast_cluster }} in 15 minutes"
-            runbook: docs/operations.md#holdfastdeadlocks
+            runbook: docs/operate/alerts.md#holdfastdeadlocks
 
         - alert: HoldfastDeadlockSearchTruncated
           expr: max by (holdfast_cluster) (increase(holdfast_lock_deadlock_search_truncated_total[15m])) > 0
           labels: {severity: warning}
           annotations:
             summary: A deadlock search in {{ $labels.holdfast_cluster }} was aborted at its limit
-            runbook: docs/operations.md#holdfastdeadlocksearchtruncated
+            runbook: docs/operate/alerts.md#holdfastdeadlocksearchtruncated
 
         - alert: HoldfastSessionsExpiring
           expr: >-
@@ -159,7 +188,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: More than half of the sessions of {{ $labels.holdfast_cluster }} ended within 5 minutes
-            runbook: docs/operations.md#holdfastsessionsexpiring
+            runbook: docs/operate/alerts.md#holdfastsessionsexpiring
 
     - name: holdfast-caches
       rules:
@@ -170,7 +199,7 @@ spec:
             summary: >-
               Changes of cache {{ $labels.cache }} of {{ $labels.holdfast_cluster }}
               have waited {{ $value | humanizeDuration }} for their write to Redis
-            runbook: docs/operations.md#holdfastcachenotwrittenback
+            runbook: docs/operate/alerts.md#holdfastcachenotwrittenback
 
     - name: holdfast-resources
       rules:
@@ -180,7 +209,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Node {{ $labels.node }} has {{ $value | humanizePercentage }} free disk space
-            runbook: docs/operations.md#holdfastdisklow
+            runbook: docs/operate/alerts.md#holdfastdisklow
 
         - alert: HoldfastDiskAlmostFull
           expr: disk_free_bytes{job="holdfast"} / disk_total_bytes{job="holdfast"} < 0.05
@@ -188,7 +217,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: Node {{ $labels.node }} has {{ $value | humanizePercentage }} free disk space
-            runbook: docs/operations.md#holdfastdiskalmostfull
+            runbook: docs/operate/alerts.md#holdfastdiskalmostfull
 
         - alert: HoldfastMemoryLow
           expr: jvm_memory_usage_after_gc{job="holdfast", area="heap"} > 0.85
@@ -196,7 +225,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: The heap of node {{ $labels.node }} is {{ $value | humanizePercentage }} full after a collection
-            runbook: docs/operations.md#holdfastmemorylow
+            runbook: docs/operate/alerts.md#holdfastmemorylow
 
         - alert: HoldfastGarbageCollection
           expr: jvm_gc_overhead{job="holdfast"} > 0.2
@@ -204,7 +233,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Node {{ $labels.node }} spends {{ $value | humanizePercentage }} of its time collecting garbage
-            runbook: docs/operations.md#holdfastgarbagecollection
+            runbook: docs/operate/alerts.md#holdfastgarbagecollection
 
         - alert: HoldfastFilesLow
           expr: process_files_open_files{job="holdfast"} / process_files_max_files{job="holdfast"} > 0.8
@@ -212,11 +241,11 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Node {{ $labels.node }} uses {{ $value | humanizePercentage }} of its file descriptors
-            runbook: docs/operations.md#holdfastfileslow
+            runbook: docs/operate/alerts.md#holdfastfileslow
 
         - alert: HoldfastErrorsLogged
           expr: increase(logback_events_total{job="holdfast", level="error"}[10m]) > 0
           labels: {severity: warning}
           annotations:
             summary: Node {{ $labels.node }} has logged an error
-            runbook: docs/operations.md#holdfasterrorslogged
+            runbook: docs/operate/alerts.md#holdfasterrorslogged

@@ -1,4 +1,4 @@
-# The headless service, not the one for clients: a node that is not ready is the one to look at.
+# Uses the headless service, so that nodes are also scraped while they are not ready.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: holdfast
 spec:
-  # Rules and dashboard look for job="holdfast".
+  # The rules and the dashboard select job="holdfast".
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels:

@@ -1,5 +1,5 @@
-# OpenShift gives each namespace user ids of its own, and refuses pods that ask for others. Name this component last, so
-# that it applies to what the others add.
+# OpenShift assigns user ids per namespace, and rejects pods that request others. List this component last, so that it also
+# applies to the objects that other components add.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 

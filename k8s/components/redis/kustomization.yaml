@@ -1,5 +1,5 @@
-# A Redis beside the nodes, shown in their /actuator/health. Optional: nothing that is promised depends on it, and a
-# node is ready without it. Queues are mirrored in it, and caches can have it behind them.
+# Adds a Redis, which mirrors queues and can back caches. The nodes report it in /actuator/health. It is optional: neither
+# the guarantees nor a node's readiness depend on it.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 

@@ -1,4 +1,4 @@
-# It has no password: the nodes alone may reach it, and it reaches nobody.
+# Redis has no password, so only the nodes may connect to it. All egress is denied.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

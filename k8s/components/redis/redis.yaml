@@ -43,7 +43,7 @@ spec:
       containers:
         - name: redis
           image: redis:8-alpine
-          # A log that is appended to, and no dumps; full means refusing, not forgetting.
+          # Append-only file, no RDB dumps; when full, reject writes instead of evicting keys.
           args: ["redis-server", "--appendonly", "yes", "--save", "", "--maxmemory", "160mb"]
           ports:
             - name: redis

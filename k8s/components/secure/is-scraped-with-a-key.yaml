@@ -14,5 +14,5 @@
       secret:
         name: holdfast-tls
         key: ca.crt
-    # Pods are scraped at their addresses, which are in no certificate.
+    # Pods are scraped by IP address, which the certificate does not list.
     serverName: holdfast

@@ -1,4 +1,4 @@
-# Keys and TLS, from two secrets that you make and keep out of the repository (see docs/security.md):
+# Keys and TLS, from two secrets that you create and keep out of the repository (see docs/operate/security.md):
 #
 #   pods=holdfast-0.holdfast-peers,holdfast-1.holdfast-peers,holdfast-2.holdfast-peers
 #   ./holdfast certs certs node,holdfast,holdfast.holdfast,holdfast.holdfast.svc,holdfast.holdfast.svc.cluster.local,$pods
@@ -19,17 +19,17 @@ patches:
     target:
       kind: StatefulSet
       name: holdfast
-  # Where the component "monitoring" is named before this one.
+  # Applies if the component "monitoring" is listed before this one.
   - path: is-scraped-with-a-key.yaml
     target:
       kind: ServiceMonitor
       name: holdfast
-  # Likewise "ingress".
+  # The same for "ingress".
   - path: is-reached-over-tls.yaml
     target:
       kind: Ingress
       name: holdfast
-  # And "backup".
+  # The same for "backup".
   - path: is-saved-with-a-key.yaml
     target:
       kind: CronJob

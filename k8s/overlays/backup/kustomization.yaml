@@ -1,4 +1,4 @@
-# Three nodes that ask for keys and speak TLS, saved every night.
+# Three nodes that require API keys and TLS, with a nightly backup.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

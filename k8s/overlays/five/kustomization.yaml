@@ -1,6 +1,6 @@
-# Five nodes: locks go on through the loss of two, so that a drain still leaves room for a failure; queues and caches,
-# which three nodes have each, through that of two of those only with HOLDFAST_DATA_REPLICAS=5. To be chosen before the
-# first start: members are what a cluster is formed from. A running cluster of three becomes one of five by "grown".
+# Five nodes. Locks tolerate the loss of two, such as a failure during a drain. Queues and caches have three replicas, and
+# tolerate the loss of any two nodes only with HOLDFAST_DATA_REPLICAS=5. Choose this overlay before the first start; to grow
+# a running cluster from three to five, use "grown".
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,5 +1,5 @@
-# Three nodes that ask for keys, and a route by which clients outside the cluster reach them through a Gateway. It checks
-# the nodes' certificates by their authority:
+# Three nodes that require API keys, exposed to external clients through a Gateway. The Gateway verifies the nodes'
+# certificates against their CA:
 #
 #   kubectl -n holdfast create configmap holdfast-ca --from-file=ca.crt=certs/ca.pem
 apiVersion: kustomize.config.k8s.io/v1beta1

@@ -1,4 +1,4 @@
-# Three nodes that ask for keys, and an Ingress by which clients outside the cluster reach them.
+# Three nodes that require API keys, exposed to external clients through an Ingress.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,4 +1,4 @@
-# Three nodes, scraped and watched by the Prometheus operator, whose kinds of objects have to be known to the cluster.
+# Three nodes, monitored through the Prometheus operator, whose CRDs must be installed.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,4 +1,4 @@
-# Three nodes that run as the user which OpenShift gives them.
+# Three nodes that run as the user that OpenShift assigns.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

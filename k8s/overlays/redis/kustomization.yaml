@@ -1,4 +1,4 @@
-# Three nodes and a Redis of their own.
+# Three nodes and a dedicated Redis.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

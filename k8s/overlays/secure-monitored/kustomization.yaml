@@ -1,4 +1,4 @@
-# Three nodes that ask for keys and speak TLS, scraped with a key of Prometheus' own (see k8s/README.md, "Monitoring").
+# Three nodes that require API keys and TLS, scraped with a dedicated key (see k8s/README.md, "Monitoring").
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,4 +1,4 @@
-# Three nodes that ask for keys, speak TLS to clients and show one another certificates.
+# Three nodes that require API keys, with TLS for clients and mutual TLS between nodes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,4 +1,4 @@
-# Three nodes in a namespace of their own: goes on through the loss of one.
+# Three nodes in a dedicated namespace; the cluster tolerates the loss of one.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,4 +1,4 @@
-# Pods that ask for privileges are refused here; the nodes ask for none.
+# This namespace rejects privileged pods; the nodes need no privileges.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Defaults of a node. Properties of Holdfast itself (holdfast.*) have theirs beside the code that uses them.
+# Defaults of a node. The defaults of holdfast.* are in the classes that bind those properties.
 server:
   # Loopback until authentication is configured.
   address: 127.0.0.1
@@ -6,12 +6,14 @@ server:
   shutdown: graceful
   max-http-request-header-size: 8KB
   tomcat:
-    # A client that keeps its connection keeps it for as many requests as it likes.
+    # No limit on the number of requests per connection.
     max-keep-alive-requests: -1
     keep-alive-timeout: 60s
-    # Headers that do not come, and bodies that nobody wants any more, hold a connection for so long.
+    # Limits how long missing headers and discarded bodies can occupy a connection.
     connection-timeout: 10s
     max-swallow-size: 256KB
+    # The tags of an entry take up to 9 KB, and the attributes of a raw message up to 12 KB.
+    max-http-response-header-size: 16KB
     # Requests that wait for a lock are cheap: each has a virtual thread and nothing else.
     max-connections: 8192
     accept-count: 1024
@@ -24,7 +26,7 @@ spring:
     log-startup-info: false
   autoconfigure:
     # Requests are measured by io.holdfast.web.server.RequestMeters, at a fraction of the cost.
-    # Nobody logs in with a password, so there are no users to invent.
+    # There is no password login, so no default user is needed.
     exclude:
       - org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration
       - org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration
@@ -39,7 +41,7 @@ spring:
   mvc:
     problemdetails:
       enabled: true
-    # Nobody listens.
+    # These events have no listeners.
     publish-request-handled-events: false
     # Neither forms nor uploads are accepted.
     formcontent:
@@ -76,13 +78,13 @@ management:
         include: health,info,prometheus,metrics,raft,sbom
   endpoint:
     health:
-      # Everybody is authorized while nobody has to say who it is.
+      # With authentication off, every caller is authorized.
       show-details: when-authorized
       roles: operator
       probes:
         enabled: true
       group:
-        # Never asks about a majority: a partition must not become a storm of restarts.
+        # Does not depend on a majority: a partition must not cause a restart storm.
         liveness:
           include: livenessState,engine
           additional-path: "server:/livez"
@@ -90,7 +92,7 @@ management:
           include: readinessState,raft
           additional-path: "server:/readyz"
   health:
-    # Redis is optional, and nothing that is promised depends on it.
+    # Redis is optional, and no guarantee depends on it.
     redis:
       enabled: false
     diskspace:
@@ -100,7 +102,7 @@ management:
       diskspace:
         paths: ${holdfast.node.data-dir:.}
     distribution:
-      # Buckets, from which quantiles over all nodes can be told. A request may wait for as long as it asks to.
+      # Histogram buckets for cluster-wide quantiles. Durations include the wait that a request asks for.
       slo:
         http.server.requests: 1ms,2ms,5ms,10ms,20ms,50ms,100ms,200ms,500ms,1s,2s,5s,10s,30s
         holdfast.cache.acknowledgement: 1ms,2ms,5ms,10ms,20ms,50ms,100ms,200ms,500ms
@@ -129,12 +131,12 @@ springdoc:
 logging:
   level:
     root: WARN
-    # It warns of being there.
+    # Warns at startup that its endpoints are enabled.
     org.springdoc: ERROR
     io.holdfast: INFO
-    # It warns of paths that lead out of the resources, and answers 404 to them.
+    # Warns about paths outside the static resources, which get 404.
     org.springframework.web.servlet.resource: ERROR
-    # They warn of a failed start and of what follows from it; its reason is logged as an error.
+    # These warn about a failed start, whose cause is already logged as an error.
     org.springframework.boot.SpringApplication: ERROR
     org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: ERROR
   pattern:

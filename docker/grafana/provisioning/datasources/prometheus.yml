@@ -9,5 +9,5 @@ datasources:
     isDefault: true
     editable: false
     jsonData:
-      # As often as Prometheus scrapes: rates are taken over four times that.
+      # The scrape interval of Prometheus; rates are computed over four intervals.
       timeInterval: 5s

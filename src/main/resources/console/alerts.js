@@ -1,7 +1,7 @@
-// Alerts by the rules of docs/operations.md, as far as one node can tell. The remedies are there.
+// The alerts of docs/operate/alerts.md that a single node can evaluate.
 
 /**
- * An alert, the metric that it watches (or the quotient of two), its limit, and the minutes in which a counter may grow so much.
+ * Alert name, metric (or ratio of two), threshold, and for a counter the window in minutes.
  * @type {[string, string, number, number?][]}
  */
 const RULES = [
@@ -16,40 +16,47 @@ const RULES = [
   ['ErrorsLogged', 'logback_events_total{level="error"}', 0, 10],
 ];
 
+const VERDICT_ALERTS = {DIVERGED: 'ReplicaDiverged', DISPUTED: 'ReplicasDisputed', CONFLICTING: 'CommittedEntryConflict'};
+
 /** The names of these metrics, as the server filters them. */
 export const watched = RULES.map(rule => rule[1].replace('/', ',').replace(/(_total)?(\{.*)?$/, ''));
 
 /**
- * How much each metric of a name has grown since an earlier sample, or without one what it is.
+ * The increase of each series of a metric since `before`, or else its current value.
  * @param {Sample} now
  * @param {Sample | undefined} before
  * @param {string} name
  */
-export const grown = (now, before, name, tag = '') => Object.keys(now.metrics).filter(one => one.startsWith(name) && one.includes(tag))
+export const increase = (now, before, name, tag = '') => Object.keys(now.metrics).filter(one => one.startsWith(name) && one.includes(tag))
   .map(one => Math.max(0, now.metrics[one] - (before?.metrics[one] ?? 0)));
 
-/** Each alert with its text, and whether it is critical. @param {any} cluster @param {Sample[]} samples of the node that answers */
-export function alerts({node: here, nodes, groups}, samples) {
+/** Each alert with its text, and whether it is critical. @param {any} cluster @param {Sample[]} samples of this node */
+export function alerts({node: here, nodes, groups, quarantined = []}, samples) {
   const voters = nodes.filter(({standing}) => standing === 'VOTER');
   const down = voters.filter(({state}) => state === 'FAILED');
   const found = groups.filter(({leader}) => voters[0] && !leader).map(({group}) => ['NoLeader', `${group} has no leader`, true]);
   if (voters[0] && down.length >= voters.length / 2) {
     found.unshift(['MajorityLost', `${down.length} of ${voters.length} nodes are down`, true]);
   }
-  found.push(...down.map(({node}) => ['NodeDown', `${node} does not answer`]));
+  found.push(...down.map(({node}) => ['NodeDown', `${node} is not responding`]));
+  for (const {group, replicas = []} of groups) {
+    found.push(...replicas.filter(({verdict}) => verdict in VERDICT_ALERTS)
+      .map(({node, verdict}) => [VERDICT_ALERTS[verdict], `${group} on ${node} is ${verdict.toLowerCase()}`, true]));
+  }
+  found.push(...quarantined.map(({node, directory}) => ['DataQuarantined', `${node} was rebuilt; its old data is in ${directory}`]));
   for (const {node, figures} of nodes) {
     const free = (figures?.diskFreeBytes ?? NaN) / figures?.diskTotalBytes;
     if (free < 0.15) {
-      found.push([free < 0.05 ? 'DiskAlmostFull' : 'DiskLow', `${node} has ${(100 * free).toFixed()} % of its disk left`, free < 0.05]);
+      found.push([free < 0.05 ? 'DiskAlmostFull' : 'DiskLow', `${node} has ${(100 * free).toFixed()} % free disk space`, free < 0.05]);
     }
     if (figures?.groups.some(({lag}) => lag > 1000)) {
-      found.push(['NodeLags', `${node} has more than 1,000 entries yet to apply`]);
+      found.push(['NodeLags', `${node} has more than 1,000 unapplied entries`]);
     }
   }
   const now = samples[samples.length - 1];
   for (const [alert, metric, limit, minutes = NaN] of now ? RULES : []) {
     const before = samples.find(({at}) => at >= now.at - minutes * 60000);
-    const [value, whole = 1] = metric.split('/').map(name => Math.max(...grown(now, before, name)));
+    const [value, whole = 1] = metric.split('/').map(name => Math.max(...increase(now, before, name)));
     if (value / whole > limit) {
       found.push([alert, `${here}: ${+(value / whole).toFixed(2)}${minutes > 0 ? ` within ${minutes} min` : ''}, more than ${limit}`]);
     }

@@ -1,17 +1,17 @@
-// Requests to the node that serves this page. No other address is ever asked.
+// Requests to the node that serves this page. No other host is contacted.
 
 const ROOT = new URL('..', document.baseURI).href;
 const KEY = 'holdfast.key';
-const LIMIT_MILLIS = 15000;
+const TIMEOUT_MILLIS = 15000;
 
-/** The node that answers. */
+/** The node serving this page. */
 export const node = {name: ''};
 
-/** A request that was refused, or not answered (status 0). */
-export class Refusal extends Error {
+/** An error response, or no response (status 0). */
+export class ApiError extends Error {
   /** @param {number} status @param {any} problem */
   constructor(status, problem) {
-    super(problem.detail || problem.title || `The node answered ${status}.`);
+    super(problem.detail || problem.title || `The node returned ${status}.`);
     this.status = status;
     this.code = problem.code || '';
     this.title = problem.title || '';
@@ -26,7 +26,7 @@ export const key = {
 };
 
 /**
- * A path whose names are encoded.
+ * Builds a path with URL-encoded names.
  * @param {TemplateStringsArray} fixed
  * @param {...string} names
  */
@@ -42,13 +42,13 @@ export function search(query = {}) {
 export const address = (to, query) => ROOT + (to.startsWith('/actuator') ? '' : 'api/v1/') + to.slice(1) + search(query);
 
 /**
- * Sends a request and returns the JSON of its answer, or its text if `raw`.
+ * Sends a request and returns the JSON response; if `raw`, its text and its ETag.
  * @param {string} method
  * @param {string} to
  * @param {CallOptions} [options]
  * @returns {Promise<any>}
  */
-export async function call(method, to, {query, body, signal, limit = LIMIT_MILLIS, raw} = {}) {
+export async function call(method, to, {query, body, signal, limit = TIMEOUT_MILLIS, raw} = {}) {
   /** @type {Record<string, string>} */
   const headers = {Accept: raw ? '*/*' : 'application/json, application/problem+json', 'Holdfast-Routing': 'forward'};
   if (key.get()) {
@@ -58,36 +58,36 @@ export async function call(method, to, {query, body, signal, limit = LIMIT_MILLI
     headers['Content-Type'] = 'application/json';
     headers['Idempotency-Key'] = Array.from(crypto.getRandomValues(new Uint32Array(4)), part => part.toString(36)).join('-');
   }
-  const ends = AbortSignal.timeout(limit);
-  let answer;
+  const timeout = AbortSignal.timeout(limit);
+  let response;
   let text;
   try {
-    answer = await fetch(address(to, query), {
+    response = await fetch(address(to, query), {
       method,
       headers,
       body: body && JSON.stringify(body),
-      signal: signal ? AbortSignal.any([signal, ends]) : ends,
+      signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
       credentials: 'omit',
     });
-    text = await answer.text();
+    text = await response.text();
   } catch (failure) {
     if (signal?.aborted) {
       throw failure;
     }
-    throw new Refusal(0, {detail: 'This node does not answer. The page asks again.'});
+    throw new ApiError(0, {detail: 'This node is not responding. Retrying.'});
   }
-  node.name = answer.headers.get('Holdfast-Node') || node.name;
-  if (raw && answer.ok) {
-    return text;
+  node.name = response.headers.get('Holdfast-Node') || node.name;
+  if (raw && response.ok) {
+    return {text, version: response.headers.get('ETag')?.replace(/\D/g, '')};
   }
   let json;
   try {
     json = text ? JSON.parse(text) : {};
   } catch {
-    json = {detail: `The answer is no JSON (status ${answer.status}).`};
+    json = {detail: `The response is not JSON (status ${response.status}).`};
   }
-  if (!answer.ok) {
-    throw new Refusal(answer.status, json);
+  if (!response.ok) {
+    throw new ApiError(response.status, json);
   }
   return json;
 }

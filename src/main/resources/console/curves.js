@@ -1,12 +1,12 @@
-// Figures of the last 15 minutes, which the page itself keeps. A sample is taken every ten seconds while the page is seen.
+// Charts of the last 15 minutes, sampled in the browser every ten seconds while the page is visible.
 
 import {call, get} from './api.js';
 import {app, prefixes} from './state.js';
-import {grown, watched} from './alerts.js';
+import {increase, watched} from './alerts.js';
 import {html, Panel} from './parts.js';
 import {number} from './text.js';
 
-const PAUSE_MILLIS = 10000;
+const POLL_MILLIS = 10000;
 const KEPT_MILLIS = 15 * 60000;
 const WIDTH = 300;
 const HEIGHT = 56;
@@ -16,25 +16,31 @@ export const samples = [];
 
 async function metrics() {
   const includedNames = `holdfast_lock_acquire_seconds,holdfast_cache_write_wait_seconds,holdfast_cache_gets,${watched}`;
-  const lines = (await call('GET', '/actuator/prometheus', {query: {includedNames}, raw: true})).matchAll(/^(?!\w*_bucket)(\w.*) (.+)$/gm);
+  const lines = (await call('GET', '/actuator/prometheus', {query: {includedNames}, raw: true})).text.matchAll(/^(?!\w*_bucket)(\w.*) (.+)$/gm);
   return Object.fromEntries(Array.from(lines, ([, series, value]) => [series, Number(value)]));
 }
 
-async function ready() {
-  const [prefix] = prefixes('reader', 'queue');
-  if (prefix === undefined) {
-    return null;
-  }
+/** The ready messages of all queues that the key may see; null if that is not known. */
+export async function ready() {
+  const allowed = [...new Set(prefixes('reader', 'queue'))];
+  let total = 0;
   try {
-    const {queues} = await get('/queues', {prefix, stats: true});
-    return queues.reduce((sum, queue) => sum + queue.stats.ready, 0);
+    for (const prefix of allowed.filter(one => !allowed.some(other => other !== one && one.startsWith(other)))) {
+      let cursor;
+      do {
+        const page = await get('/queues', {prefix, stats: true, cursor});
+        total += page.queues.reduce((sum, queue) => sum + queue.stats.ready, 0);
+        cursor = page.cursor;
+      } while (cursor);
+    }
+    return allowed.length > 0 ? total : null;
   } catch {
     return null;
   }
 }
 
 async function sample() {
-  if (document.hidden || !app.live || app.refusal) {
+  if (document.hidden || !app.live || app.error) {
     return;
   }
   try {
@@ -50,11 +56,11 @@ async function sample() {
 
 export function watch() {
   setTimeout(sample, 1500);
-  setInterval(sample, PAUSE_MILLIS);
+  setInterval(sample, POLL_MILLIS);
 }
 
 /** The growth of all metrics of a name that have this tag. @param {Sample} now @param {Sample} before @param {string} name */
-const sum = (now, before, name, tag = '') => grown(now, before, name, tag).reduce((total, one) => total + one, 0);
+const sum = (now, before, name, tag = '') => increase(now, before, name, tag).reduce((total, one) => total + one, 0);
 
 /** The number of commits, or the seconds that they took. @param {Sample} now @param {Sample} before @param {'count' | 'sum'} figure */
 const commits = (now, before, figure) =>
@@ -68,18 +74,18 @@ const CURVES = [
   ['Cache hits', (now, before) => 100 - 100 * sum(now, before, 'holdfast_cache_gets', '"miss') / sum(now, before, 'holdfast_cache_gets'), value => `${value.toFixed(value < 99.95 && value > 0 ? 1 : 0)} %`],
 ];
 
-function Curve({of: [title, value, written]}) {
+function Curve({of: [title, value, format]}) {
   const points = samples.slice(1).map((now, before) => ({at: now.at, value: value(now, samples[before])}))
-    .filter(point => point.value !== null && point.value >= 0); // a restart begins at 0, and 0 / 0 is no figure
+    .filter(point => point.value !== null && point.value >= 0); // skips counter resets and NaN
   const values = points.map(point => Number(point.value));
   const top = Math.max(...values, 0) * 1.1 || 1;
   const line = points.map(({at, value: height}, index) => {
     const x = WIDTH - (Date.now() - at) / KEPT_MILLIS * WIDTH;
-    const gap = index === 0 || at - points[index - 1].at > 3 * PAUSE_MILLIS;
+    const gap = index === 0 || at - points[index - 1].at > 3 * POLL_MILLIS;
     return `${gap ? 'M' : 'L'}${x.toFixed(1)} ${(HEIGHT - Number(height) / top * HEIGHT).toFixed(1)}`;
   }).join('');
-  const most = values.length > 0 ? `at most ${written(Math.max(...values))}` : 'nothing yet';
-  const latest = values.length > 0 ? written(values[values.length - 1]) : '–';
+  const most = values.length > 0 ? `max ${format(Math.max(...values))}` : 'no data yet';
+  const latest = values.length > 0 ? format(values[values.length - 1]) : '–';
   return html`<figure>
     <figcaption>${title} <strong>${latest}</strong></figcaption>
     <svg viewBox=${`0 -2 ${WIDTH} ${HEIGHT + 4}`} preserveAspectRatio="none" role="img" aria-label=${`${title}: now ${latest}, ${most}`}>
@@ -88,5 +94,5 @@ function Curve({of: [title, value, written]}) {
   </figure>`;
 }
 
-export const Curves = ({node}) => html`<${Panel} title=${`The last 15 minutes at ${node}`} get="/actuator/metrics/http.server.requests">
+export const Curves = ({node}) => html`<${Panel} title=${`Last 15 minutes on ${node}`} get="/actuator/metrics/http.server.requests">
   <div class="curves">${CURVES.map(curve => html`<${Curve} of=${curve} key=${curve[0]} />`)}</div><//>`;

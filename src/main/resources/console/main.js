@@ -1,13 +1,13 @@
-// The frame around all pages: addresses, navigation, periodic reads.
+// The application shell: routing, navigation, polling.
 
 import {render} from './vendor/preact.mjs';
-import {call, get, key, node, Refusal} from './api.js';
-import {actions, app, elapsed, may, redraw, refresh, tell} from './state.js';
+import {call, get, key, node, ApiError} from './api.js';
+import {actions, app, elapsed, hasRole, redraw, refresh, notify} from './state.js';
 import {Dialog, here, html, to} from './parts.js';
 import {duration} from './text.js';
 import {watch} from './curves.js';
 
-const PAUSE_MILLIS = 2000;
+const POLL_MILLIS = 2000;
 const THEME = 'holdfast.theme';
 
 const NAVIGATION = ['cluster', 'locks', 'waits', 'sessions', 'queues', 'caches', 'semaphores', 'elections', 'groups', 'events', 'keys'];
@@ -18,13 +18,13 @@ const MODULES = {semaphores: 'others', elections: 'others', groups: 'others'};
 /** @type {Page | null} */
 let page = null;
 let opened = 0;
-/** Whether the reader has just come from another page. */
+/** Whether the user has just come from another page. */
 let arrived = false;
 /** @type {AbortController | null} */
 let reading = null;
 let next = 0;
-/** What is wrong with the key that was sent last. */
-let wrong = '';
+/** Why the last key was rejected. */
+let keyError = '';
 
 /** @returns {Place} */
 function place() {
@@ -54,14 +54,14 @@ async function read() {
     }
     app.data = data;
     app.readAt = performance.now();
-    app.refusal = null;
-    wrong = '';
+    app.error = null;
+    keyError = '';
   } catch (failure) {
     if (mine.signal.aborted) {
       return;
     }
-    app.refusal = failure instanceof Refusal ? failure : new Refusal(-1, {detail: String(failure)});
-    wrong = key.get() ? app.refusal.message : wrong;
+    app.error = failure instanceof ApiError ? failure : new ApiError(-1, {detail: String(failure)});
+    keyError = key.get() ? app.error.message : keyError;
   }
   const focused = document.activeElement !== document.body;
   redraw();
@@ -70,7 +70,7 @@ async function read() {
     arrived = false;
   }
   if (app.live && !document.hidden) {
-    next = setTimeout(read, shown.pause ?? PAUSE_MILLIS);
+    next = setTimeout(read, shown.pause ?? POLL_MILLIS);
   }
 }
 
@@ -78,58 +78,58 @@ async function open() {
   const mine = ++opened;
   const there = place();
   const name = NAVIGATION.includes(there.page) ? there.page : 'cluster';
-  /** @type {Page[]} the list, one of it, and so on */
+  /** @type {Page[]} indexed by path depth */
   const pages = (await import(`./pages/${MODULES[name] ?? name}.js`))[name];
   const found = pages[there.names.length] ?? pages[0];
   if (mine !== opened) {
-    return; // the reader has gone on
+    return; // the user navigated away
   }
   if (found !== page || String(there.names) !== String(app.place.names)) {
     arrived = page !== null;
     page = found;
-    Object.assign(app, {data: undefined, refusal: null, notice: ''});
+    Object.assign(app, {data: undefined, error: null, notice: ''});
   }
   app.place = there;
   redraw();
   read();
 }
 
-async function greet() {
+async function loadIdentity() {
   try {
     app.me = await get('/me');
   } catch {
-    app.me = null; // a key is asked for: the first reading tells
+    app.me = null; // the first read shows if a key is required
   }
   redraw();
 }
 
 /** @param {SubmitEvent} event */
-async function enter(event) {
+async function signIn(event) {
   event.preventDefault();
   const given = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('key')).trim();
   key.set(given);
   try {
     await call('GET', '/cluster');
-    await greet();
-    app.refusal = null;
+    await loadIdentity();
+    app.error = null;
     refresh();
-  } catch (refusal) {
+  } catch (error) {
     if (key.get() !== given) {
-      return; // a late answer
+      return; // stale response
     }
     key.forget();
-    wrong = /** @type {Refusal} */ (refusal).message;
+    keyError = /** @type {ApiError} */ (error).message;
     redraw();
   }
 }
 
-function forget() {
+function signOut() {
   key.forget();
-  wrong = '';
+  keyError = '';
   app.data = undefined;
   app.me = null;
-  tell('The key is forgotten.');
-  greet();
+  notify('Signed out.');
+  loadIdentity();
   refresh();
 }
 
@@ -137,53 +137,53 @@ const root = document.documentElement;
 
 const isDark = () => root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
 
-function turn() {
+function toggleTheme() {
   root.dataset.theme = isDark() ? 'light' : 'dark';
   localStorage.setItem(THEME, root.dataset.theme);
   redraw();
 }
 
-const KeyForm = () => html`<section class="enter"><h1 tabindex="-1">This cluster asks for a key</h1>
-  <form onSubmit=${enter}>
+const KeyForm = () => html`<section class="enter"><h1 tabindex="-1">This cluster requires an API key</h1>
+  <form onSubmit=${signIn}>
     <label>API key <input type="password" name="key" required autocomplete="off" placeholder="hf_…" /></label>
-    <button class="main">Show the cluster</button>
+    <button class="main">Sign in</button>
   </form>
-  ${wrong && html`<p class="problem" role="alert">${wrong}</p>`}
-  <p class="weak">It stays in this tab until you close it or forget it, and is sent to this node only.</p></section>`;
+  ${keyError && html`<p class="problem" role="alert">${keyError}</p>`}
+  <p class="muted">The key is kept until you close this tab or sign out, and is sent to this node only.</p></section>`;
 
-function Trouble() {
-  const refusal = app.refusal;
-  if (!refusal) {
+function ErrorBanner() {
+  const error = app.error;
+  if (!error) {
     return null;
   }
-  const lost = refusal.status === 503 || refusal.status === 504 || refusal.status === 0;
+  const lost = error.status === 503 || error.status === 504 || error.status === 0;
   return html`<div class="trouble" role="alert">
-    <strong>${lost && refusal.status ? `${here()} does not reach a majority of the cluster.` : refusal.title || 'This cannot be shown.'}</strong>
-    ${' '}${refusal.message}
-    ${lost && refusal.status > 0 && html` <a href="#/cluster">What this node knows</a>`}
-    ${app.data && html` <span class="weak">Below is what it was ${duration(elapsed())} ago.</span>`}
+    <strong>${lost && error.status ? `${here()} cannot reach a majority of the cluster.` : error.title || 'Cannot load this page.'}</strong>
+    ${' '}${error.message}
+    ${lost && error.status > 0 && html` <a href="#/cluster">Cluster status</a>`}
+    ${app.data && html` <span class="muted">Showing data from ${duration(elapsed())} ago.</span>`}
   </div>`;
 }
 
 const Frame = () => html`
-  <button class="skip" onClick=${() => document.getElementById('main')?.focus()}>Skip to the page</button>
+  <button class="skip" onClick=${() => document.getElementById('main')?.focus()}>Skip to content</button>
   <header class="bar">
     <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="20" height="20" /> Holdfast</a>
-    <nav aria-label="Pages">${NAVIGATION.filter(name => name !== 'keys' || may('admin', 'key')).map(name =>
+    <nav aria-label="Pages">${NAVIGATION.filter(name => name !== 'keys' || hasRole('admin', 'key')).map(name =>
       html`<a href=${to([name])} aria-current=${app.place.page === name ? 'page' : undefined}>${name}</a>`)}</nav>
     <div class="tools">
-      <span class="weak">${node.name && html`at <strong>${node.name}</strong>`}</span>
+      <span class="muted">${node.name && html`at <strong>${node.name}</strong>`}</span>
       <button class="quiet" onClick=${() => { app.live = !app.live; refresh(); }}>${app.live ? 'Pause updates' : 'Resume updates'}</button>
-      <button class="quiet" onClick=${turn}>${isDark() ? 'Light' : 'Dark'} colours</button>
-      ${key.get() && html`<button class="quiet" onClick=${forget}>Forget key</button>`}
-      ${app.me?.principal && html`<span class="weak">${app.me.principal}, ${app.me.role}</span>`}
+      <button class="quiet" onClick=${toggleTheme}>${isDark() ? 'Light' : 'Dark'} theme</button>
+      ${key.get() && html`<button class="quiet" onClick=${signOut}>Sign out</button>`}
+      ${app.me?.principal && html`<span class="muted">${app.me.principal}, ${app.me.role}</span>`}
     </div>
   </header>
   <main id="main" tabindex="-1">
-    ${app.refusal?.status === 401 ? html`<${KeyForm} />` : page && html`
+    ${app.error?.status === 401 ? html`<${KeyForm} />` : page && html`
       <h1 tabindex="-1">${page.title(app.place, app.data)}</h1>
-      <${Trouble} />
-      ${app.data !== undefined ? page.view(app.data, app.place) : !app.refusal && html`<p class="none">Reading …</p>`}`}
+      <${ErrorBanner} />
+      ${app.data !== undefined ? page.view(app.data, app.place) : !app.error && html`<p class="none">Loading …</p>`}`}
   </main>
   <p class="notice" role="status">${app.notice}</p>
   ${app.question && html`<${Dialog} question=${app.question} />`}`;
@@ -209,6 +209,6 @@ addEventListener('keydown', event => {
 });
 setInterval(() => document.hidden || redraw(), 1000);
 redraw();
-greet();
+loadIdentity();
 open();
 watch();

@@ -1,9 +1,9 @@
-// The parts that pages are made of. All text from users ends in text nodes or attributes, never in markup.
+// Shared components. User-supplied text goes only in text nodes or attributes, never in markup.
 
 import {Component, h} from './vendor/preact.mjs';
 import htm from './vendor/htm.mjs';
 import {address, key, node, search} from './api.js';
-import {app, ask, elapsed, redraw, refresh, prefixes, tell} from './state.js';
+import {app, openDialog, elapsed, redraw, refresh, prefixes, notify} from './state.js';
 import {bytes, duration, number, quoted} from './text.js';
 
 export const html = htm.bind(h);
@@ -13,15 +13,15 @@ export const to = (names, query) => `#/${names.map(encodeURIComponent).join('/')
 
 export const Link = ({to: names, query, children}) => html`<a href=${to(names, query)}>${children ?? names.at(-1)}</a>`;
 
-/** A time that has passed, and goes on. */
+/** An elapsed time that keeps counting. */
 export const Age = ({of}) => html`<span class="figure">${duration(of + elapsed())}</span>`;
 
-/** What matters less. */
-export const weak = text => html`<span class="weak">${text}</span>`;
+/** Secondary text. */
+export const muted = text => html`<span class="muted">${text}</span>`;
 
-export const Left = ({of}) => isGiven(of) ? html`<span class="figure">${duration(of - elapsed())}</span>` : weak('–');
+export const Countdown = ({of}) => isGiven(of) ? html`<span class="figure">${duration(of - elapsed())}</span>` : muted('–');
 
-/** The beginning of an id, with all of it as a hint. */
+/** A shortened id, with the full id as a tooltip. */
 export const Session = ({of}) => html`<${Link} to=${['sessions', of]}><code title=${of}>${of.slice(0, 8)}</code><//>`;
 
 /** A state by shape, word and colour. `kind` is good, warn, bad or off. */
@@ -37,18 +37,18 @@ const isGiven = value => Boolean(value) || value === 0;
 /** @param {(value: any) => any} shown @returns {(head: string, field: Shown) => Column} */
 const figures = shown => (head, field) => ({head, figure: true, has: row => isGiven(reader(field)(row)), cell: row => {
   const value = reader(field)(row);
-  return isGiven(value) ? shown(value) : weak('–');
+  return isGiven(value) ? shown(value) : muted('–');
 }});
 
 /** The kinds of columns. @type {(head: string, field: Shown) => Column} */
 export const text = (head, field) => ({head, has: row => isGiven(reader(field)(row)), cell: reader(field)});
-export const count = figures(value => value === 0 ? weak(0) : number(value));
+export const count = figures(value => value === 0 ? muted(0) : number(value));
 export const size = figures(bytes);
 export const age = figures(value => html`<${Age} of=${value} />`);
-export const left = figures(value => html`<${Left} of=${value} />`);
+export const left = figures(value => html`<${Countdown} of=${value} />`);
 export const session = text('Session', row => html`<${Session} of=${row.session} />`);
 
-/** Names that lead to a page. @param {string} head @param {string} page @param {string} field */
+/** A column of links. @param {string} head @param {string} page @param {string} field */
 export const names = (head, page, field) => text(head, row => html`<${Link} to=${[page, row[field]]} />`);
 
 /** A column without any value is left out. */
@@ -67,10 +67,10 @@ export function Table({columns, rows, id = row => row.id, none, current}) {
   </table>`;
 }
 
-/** The command that reads the same. @param {string} path @param {Query} [query] */
+/** The equivalent curl command. @param {string} path @param {Query} [query] */
 const command = (path, query) => `curl -sL ${key.get() && '-H "Authorization: Bearer $HOLDFAST_KEY" '}${quoted(address(path, query))}`;
 
-/** A part of a page, with the command that it stands for. */
+/** A page section with its equivalent curl command. */
 export class Panel extends Component {
   state = {open: false};
 
@@ -89,8 +89,8 @@ export class Panel extends Component {
 export const List = ({title, get: read, query, side, ...table}) =>
   html`<${Panel} title=${title} get=${read} query=${query} side=${side}><${Table} ...${table} /><//>`;
 
-export const Act = ({does, children}) =>
-  html`<button class=${does.danger ? 'danger' : ''} onClick=${() => ask(does)}>${children ?? does.verb}</button>`;
+export const Action = ({action, children}) =>
+  html`<button class=${action.danger ? 'danger' : ''} onClick=${() => openDialog(action)}>${children ?? action.verb}</button>`;
 
 /** Changes filters in the address, without a new step in the browser's history. @param {Record<string, string>} changes */
 export function filter(changes) {
@@ -116,7 +116,7 @@ export const FilterField = ({id, label, size = 18, example}) => html`<label>${la
 export const FilterBox = ({id, label}) => html`<label><input type="checkbox" checked=${app.place.query[id] === 'true'}
   onChange=${event => filter({[id]: event.target.checked ? 'true' : ''})} /> ${label}</label>`;
 
-/** The prefix to ask for: a key that may see only some names must name them. @param {string} kind @param {string} [given] */
+/** The prefix to request; a restricted key must use an allowed one. @param {string} kind @param {string} [given] */
 export const allowedPrefix = (kind, given = '') => {
   const allowed = prefixes('reader', kind);
   return allowed.some(prefix => given.startsWith(prefix)) ? given : allowed[0] || given;
@@ -126,26 +126,26 @@ export const allowedPrefix = (kind, given = '') => {
 export function Filters({kind, children}) {
   const allowed = prefixes('reader', kind);
   return html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
-    <${FilterField} id="prefix" label="Name begins with" />${children}
-    ${!allowed.includes('') && allowed.length > 0 && html`<span class="weak">Your key sees names that begin with
+    <${FilterField} id="prefix" label="Name prefix" />${children}
+    ${!allowed.includes('') && allowed.length > 0 && html`<span class="muted">Your key is limited to the prefixes
       ${allowed.map(prefix => html` <button type="button" class="quiet" onClick=${() => filter({prefix})}>${prefix}</button>`)}</span>`}
   </form>`;
 }
 
 export function Pages({cursor}) {
   const {page, names, query} = app.place;
-  return (cursor || query.cursor) && html`<nav class="pages" aria-label="Pages of the list">
+  return (cursor || query.cursor) && html`<nav class="pages" aria-label="Pagination">
     ${query.cursor && html`<a href=${to([page, ...names], {...query, cursor: ''})}>First page</a>`}
     ${cursor && html`<a href=${to([page, ...names], {...query, cursor})}>Next page</a>`}
   </nav>`;
 }
 
 /**
- * The page of a list: filters, a table, and its pages.
+ * A list page: filters, a table, and pagination.
  * @param {Listing} list
  * @returns {Page}
  */
-export function listing({kind, query: always, none = `There is no ${kind} yet.`, columns, filters, more}) {
+export function listing({kind, query: always, none = `No ${kind}s.`, columns, filters, more}) {
   const all = `${kind}s`;
   /** @param {Place} place */
   const query = place => ({...place.query, ...always, prefix: allowedPrefix(kind, place.query.prefix)});
@@ -175,17 +175,17 @@ export class Dialog extends Component {
     const {question} = this.props;
     const values = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))));
     if (question.name && values.confirmed !== question.name) {
-      this.setState({problem: 'That is another name. Nothing was done.'});
+      this.setState({problem: 'The name does not match.'});
       return;
     }
     this.setState({problem: '', busy: true});
     try {
       const done = await question.run(values);
       this.close();
-      tell(done || '');
+      notify(done || '');
       refresh();
-    } catch (refusal) {
-      this.setState({problem: /** @type {Error} */ (refusal).message, busy: false});
+    } catch (error) {
+      this.setState({problem: /** @type {Error} */ (error).message, busy: false});
     }
   };
 

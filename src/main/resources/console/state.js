@@ -1,21 +1,21 @@
-// What all parts of the page share. A change is shown by redraw().
+// Shared state. Call redraw() after a change.
 
 export const app = {
   /** @type {Place} */
   place: {page: 'cluster', names: [], query: {}},
-  /** @type {any} what the page has read last */
+  /** @type {any} the last data loaded */
   data: undefined,
-  /** When that was, by performance.now(). */
+  /** When it was loaded, by performance.now(). */
   readAt: 0,
-  /** @type {import('./api.js').Refusal | null} why there is nothing newer */
-  refusal: null,
-  /** @type {Me | null} null if the node does not know the question */
+  /** @type {import('./api.js').ApiError | null} why the last read failed */
+  error: null,
+  /** @type {Me | null} null if GET /me failed */
   me: null,
-  /** Whether the page reads again by itself. */
+  /** Whether the page refreshes automatically. */
   live: true,
   /** @type {Question | null} */
   question: null,
-  /** What was done last, for the reader. */
+  /** The result of the last action. */
   notice: '',
 };
 
@@ -25,17 +25,17 @@ export const redraw = () => actions.redraw();
 
 export const refresh = () => actions.refresh();
 
-/** Milliseconds since the page has read its data, by which ages go on between readings. */
+/** Milliseconds since the last read; keeps ages counting between reads. */
 export const elapsed = () => performance.now() - app.readAt;
 
 /** @param {string} text */
-export function tell(text) {
+export function notify(text) {
   app.notice = text;
   redraw();
 }
 
 /** @param {Question} question */
-export function ask(question) {
+export function openDialog(question) {
   app.question = question;
   redraw();
 }
@@ -57,9 +57,9 @@ export function prefixes(role, kind) {
 }
 
 /**
- * Whether the key may do this. Without a name: to all of the kind. The server decides in any case.
+ * Whether the key has this role for the name, or else for all names. The server enforces it.
  * @param {string} role
  * @param {string} kind
  * @param {string} [name]
  */
-export const may = (role, kind, name = '') => prefixes(role, kind).some(prefix => name.startsWith(prefix));
+export const hasRole = (role, kind, name = '') => prefixes(role, kind).some(prefix => name.startsWith(prefix));

@@ -1,4 +1,4 @@
-// How figures are written.
+// Value formatting.
 
 const UNITS = /** @type {[string, number][]} */ ([['d', 86400], ['h', 3600], ['min', 60], ['s', 1]]);
 
@@ -32,11 +32,11 @@ export const number = count => count.toLocaleString('en');
 /** "1 lock", "2 locks". @param {number} count @param {string} noun @param {string} [plural] */
 export const counted = (count, noun, plural = `${noun}s`) => `${number(count)} ${count === 1 ? noun : plural}`;
 
-/** What a code such as IN_FLIGHT, in-flight or inFlight says. @param {string} code */
+/** Turns IN_FLIGHT, in-flight or inFlight into words. @param {string} code */
 export const words = code => code.replace(/[_-]|(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase();
 
 /** A field of the API: "ttl 30 min". @param {[string, any]} field */
-export const said = ([name, value]) => name.endsWith('Millis') ? `${words(name.slice(0, -6))} ${duration(value)}` : `${words(name)} ${value}`;
+export const formatField = ([name, value]) => name.endsWith('Millis') ? `${words(name.slice(0, -6))} ${duration(value)}` : `${words(name)} ${value}`;
 
-/** A text as one word of a shell command. @param {string} text */
+/** Quotes a shell argument. @param {string} text */
 export const quoted = text => `'${text.replaceAll("'", `'\\''`)}'`;

@@ -53,7 +53,7 @@ public final class JavaWork {
         release(locks, alice.getSession(), alice.getToken());
         var granted = locks.getTicket(APIGetTicketRequest.newBuilder()
                 .ticket(bob.getTicket())
-                .patience("10s")
+                .waitTime("10s")
                 .build());
         check("bob has the lock", granted.getState(), Ticket.StateEnum.HELD);
         release(locks, granted.getSession(), granted.getToken());

@@ -1,4 +1,4 @@
-// Something of everything, for the pages of the console: the body of a function that ConsolePage runs. Returns the ids.
+// Creates one resource of each kind for the console's pages. ConsolePage runs this as a function body. Returns the ids.
 const text = '<img src=x onerror="document.title=0">';
 const open = async name => (await send('POST', '/sessions', {name: `console-${name}`, ttl: '10m', metadata: {host: text}})).session;
 const [worker, web] = [await open('worker'), await open('web')];

@@ -8,11 +8,11 @@ interface CallOptions {
   signal?: AbortSignal;
   /** Milliseconds. */
   limit?: number;
-  /** Whether to return the text of the answer. */
+  /** Whether to return the text and the version of the response. */
   raw?: boolean;
 }
 
-/** Where the address leads. */
+/** The route parsed from the URL. */
 interface Place {
   page: string;
   names: string[];
@@ -27,11 +27,11 @@ interface Page {
   title(place: Place, data?: any): string;
   load(place: Place, read: Read): Promise<any>;
   view(data: any, place: Place): any;
-  /** Milliseconds between readings. */
+  /** Milliseconds between reads. */
   pause?: number;
 }
 
-/** The answer of `GET /me`. */
+/** The response of `GET /me`. */
 interface Me {
   principal: string | null;
   role: string;
@@ -49,16 +49,16 @@ interface Field {
   options?: string[];
 }
 
-/** An action that needs an answer first. */
+/** An action that is confirmed in a dialog. */
 interface Question {
   title: string;
   text?: string;
-  /** Must be typed again. */
+  /** A name that the user must type to confirm. */
   name?: string;
   fields?: Field[];
   verb: string;
   danger?: boolean;
-  /** Returns what to tell the reader. */
+  /** Returns a notice for the user. */
   run(values: Record<string, string>): Promise<string | void>;
 }
 
@@ -73,19 +73,19 @@ interface Column {
 /** The name of a field, or what to show. */
 type Shown = string | ((row: any) => any);
 
-/** A page with a table of all that there is of a kind. */
+/** A page that lists all resources of one kind. */
 interface Listing {
-  /** With an s, its title, its address, and the field of the answer. */
+  /** Its plural is the title, the path, and the field of the response. */
   kind: string;
   none?: string | (() => string);
   columns: (Column | false)[];
   filters?(): any;
   more?(data: any): any;
-  /** What is asked for besides the filters. */
+  /** Query parameters in addition to the filters. */
   query?: Query;
 }
 
-/** A node at one time. */
+/** A node's metrics at one point in time. */
 interface Sample {
   at: number;
   requests: number;
@@ -94,5 +94,5 @@ interface Sample {
   metrics: Record<string, number>;
 }
 
-/** A title, the value between two samples, and how it is written. */
+/** A title, the value between two samples, and its formatter. */
 type Curve = [string, (now: Sample, before: Sample) => number | null, (value: number) => string];

@@ -6,7 +6,10 @@ import org.springframework.boot.SpringBootExceptionReporter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** Logs a failure that an operator can mend as one line, in place of Spring Boot's pages; the rest is left to those. */
+/**
+ * Logs a failure that an operator can fix as one line instead of a stack trace. Other failures are left to Spring
+ * Boot.
+ */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StartFailureReporter implements SpringBootExceptionReporter {
 
@@ -18,8 +21,8 @@ final class StartFailureReporter implements SpringBootExceptionReporter {
         if (known == null) {
             return false;
         }
-        LOG.error("{}; this node ends with exit code {}", known.message(), known.exitCode());
-        LOG.debug("where it failed", failure);
+        LOG.error("{}; this node is stopping with exit code {}", known.message(), known.exitCode());
+        LOG.debug("stack trace of the startup failure", failure);
         return true;
     }
 }

@@ -1,4 +1,4 @@
-/** Holdfast: locks, queues and a coherent cache, kept by a small cluster that agrees through Raft. */
+/** Holdfast: locks, queues and a coherent cache, replicated with Raft across a small cluster. */
 @NullMarked
 package io.holdfast;
 

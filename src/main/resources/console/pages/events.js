@@ -1,21 +1,21 @@
-// What happens in the cluster, as it happens. Other pages show the events of one lock or session.
+// The live event feed. Other pages show the events of one lock or session.
 
-import {Refusal} from '../api.js';
+import {ApiError} from '../api.js';
 import {age, allowedPrefix, FilterField, Filters, html, List, Session, text} from '../parts.js';
-import {said} from '../text.js';
+import {formatField} from '../text.js';
 
 const KEPT_MAX = 100;
 
-/** What was read last, the latest event first; `now` is undefined before the first answer. */
+/** The loaded events, newest first; `now` is undefined before the first response. */
 let feed = {of: '', since: 'oldest', now: /** @type {number | undefined} */ (undefined), events: /** @type {any[]} */ ([])};
 
 const isSession = value => /^[0-9a-f]{32}$/.test(value);
 
-/** @param {number} [now] @param {boolean} [named] whether their names differ @returns {(Column | false | undefined)[]} */
+/** @param {number} [now] @param {boolean} [named] adds a Name column @returns {(Column | false | undefined)[]} */
 export const eventColumns = (now, named) => [
-  text('Event', one => html`<span class="figure">${one.type}</span>`), age('Ago', one => now && now - one.atMillis),
+  text('Event', one => html`<span class="figure">${one.type}</span>`), age('Age', one => now && now - one.atMillis),
   named && text('Name', one => isSession(one.name) ? html`<${Session} of=${one.name} />` : one.name),
-  text('What', one => Object.entries(one).slice(4).map(([name, value], index) => html`${index > 0 && ', '}${isSession(value) ? html`${name} <${Session} of=${value} />` : said([name, value])}`)),
+  text('Details', one => Object.entries(one).slice(4).map(([name, value], index) => html`${index > 0 && ', '}${isSession(value) ? html`${name} <${Session} of=${value} />` : formatField([name, value])}`)),
 ];
 
 /**
@@ -35,9 +35,9 @@ export async function follow(to, query, read, {isOwn = () => true, live} = {}) {
     const wait = live && feed.now ? '20s' : '0s';
     const {events, last, nowMillis: now} = await read(to, {...query, since: feed.since, wait}, 40000);
     feed = {of, since: last, now, events: [...events.filter(isOwn).reverse(), ...feed.events].slice(0, KEPT_MAX)};
-  } catch (refusal) {
-    if (!(refusal instanceof Refusal && refusal.code === 'events-compacted')) {
-      throw refusal;
+  } catch (error) {
+    if (!(error instanceof ApiError && error.code === 'events-compacted')) {
+      throw error;
     }
     feed = {of, since: 'oldest', now: undefined, events: []};
   }
@@ -51,7 +51,7 @@ const page = {
   load: ({query}, read) => follow('/events', {...query, prefix: allowedPrefix('event', query.prefix), limit: KEPT_MAX}, read, {live: true}),
   view: ({events, since, now}) => html`
     <${Filters} kind="event"><${FilterField} id="types" label="Types" /><${FilterField} id="group" label="Raft group" size=${12} /><//>
-    <${List} title="The latest first" get="/events" query=${{since, wait: '20s'}} rows=${events} none="Nothing has happened lately." columns=${eventColumns(now, true)} />`,
+    <${List} title="Recent events" get="/events" query=${{since, wait: '20s'}} rows=${events} none="No recent events." columns=${eventColumns(now, true)} />`,
 };
 
 export const events = [page];

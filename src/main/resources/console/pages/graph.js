@@ -1,15 +1,19 @@
-// The wait-for graph as a picture: who waits is on the left of the one in the way.
+// Draws the wait-for graph, with each waiter to the left of its blocker.
 
 import {html, to} from '../parts.js';
 
 const OWNERS_MAX = 60;
-const WIDTH = 132;
+const WIDTH = 190;
 const HEIGHT = 30;
-const ACROSS = 230;
+const ACROSS = 380;
 const DOWN = 48;
-const LETTERS_MAX = 16;
+const LETTERS_MAX = 24;
 
-const short = text => text.length > LETTERS_MAX ? `${text.slice(0, LETTERS_MAX - 1)}…` : text;
+/** Cuts a name in the middle: pods and resources differ at their ends. */
+function short(text) {
+  const letters = [...text];
+  return letters.length > LETTERS_MAX ? [...letters.slice(0, LETTERS_MAX / 2 - 1), '…', ...letters.slice(-LETTERS_MAX / 2)].join('') : text;
+}
 
 // An owner is a session and a name in it.
 
@@ -17,7 +21,7 @@ export const waiter = link => `${link.session} ${link.owner}`;
 
 export const blocker = link => `${link.blockerSession} ${link.blocker}`;
 
-/** How many waits are between each owner and one that waits for nobody. @param {any[]} links */
+/** Each owner's distance from an owner that is not waiting. @param {any[]} links */
 function levels(links) {
   const waits = Map.groupBy(links, waiter);
   /** @type {Map<string, number>} */
@@ -36,7 +40,7 @@ function levels(links) {
   return found;
 }
 
-/** Leaves out whom an owner waits for only through another one in the same queue. @param {any[]} links */
+/** Removes transitive edges within the same lock queue. @param {any[]} links */
 function direct(links) {
   const name = (from, end, lock) => JSON.stringify([from, end, lock]);
   const known = new Set(links.map(link => name(waiter(link), blocker(link), link.lock)));
@@ -49,26 +53,26 @@ export function Graph({links: all, chosen}) {
   const links = direct(all);
   const found = levels(links);
   if (found.size > OWNERS_MAX) {
-    return html`<p class="weak">${found.size} owners are too many for a picture.</p>`;
+    return html`<p class="muted">${found.size} owners are too many to draw.</p>`;
   }
   const last = Math.max(...found.values());
   /** @type {Map<string, any>} */
   const places = new Map();
   let rows = 0;
   for (let level = 0; level <= last; level++) {
-    /** The height of those that an owner waits for. */
-    const aim = owner => {
+    /** The mean y position of an owner's blockers. */
+    const meanY = owner => {
       const heights = links.filter(link => waiter(link) === owner).map(link => places.get(blocker(link))?.y ?? 0);
       return heights.reduce((sum, y) => sum + y, 0) / Math.max(1, heights.length);
     };
-    const column = [...found].filter(([, own]) => own === level).map(([owner]) => owner).sort((one, other) => aim(one) - aim(other));
+    const column = [...found].filter(([, own]) => own === level).map(([owner]) => owner).sort((one, other) => meanY(one) - meanY(other));
     column.forEach((owner, row) => places.set(owner, {x: (last - level) * ACROSS + 1, y: row * DOWN + 1}));
     rows = Math.max(rows, column.length);
   }
   const waits = new Map(links.map(link => [waiter(link), link]));
   const width = last * ACROSS + WIDTH + 2;
   const height = (rows - 1) * DOWN + HEIGHT + 2;
-  return html`<div class="picture" tabindex="0" role="group" aria-label="Picture of the waits; the list below has the same">
+  return html`<div class="picture" tabindex="0" role="group" aria-label="Wait-for graph; also listed below">
     <svg width=${width} height=${height} viewBox=${`0 0 ${width} ${height}`}>
       ${links.map(link => {
         const from = places.get(waiter(link));
@@ -78,7 +82,7 @@ export function Graph({links: all, chosen}) {
         return html`<g class=${chosen.includes(link.ticket) ? 'edge chosen' : 'edge'} key=${link.ticket + link.lock + blocker(link)}>
           <path class=${link.held ? '' : 'dashed'} d=${`M${x1} ${y1}C${x1 + bend} ${y1} ${x2 - bend} ${y2} ${x2} ${y2}`} />
           <path class="tip" d=${`M${x2 + 6} ${y2}l-8 -4v8z`} />
-          <text x=${(x1 + x2) / 2} y=${(y1 + y2) / 2 - 5} text-anchor="middle">${short(link.lock)}</text>
+          <text x=${(x1 + x2) / 2} y=${(y1 + y2) / 2 - 5} text-anchor="middle">${short(link.lock)}<title>${link.lock}</title></text>
         </g>`;
       })}
       ${[...places].map(([owner, {x, y}]) => {

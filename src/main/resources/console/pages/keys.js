@@ -2,26 +2,26 @@
 
 import {call, path} from '../api.js';
 import {app, redraw} from '../state.js';
-import {Act, age, html, left, listing, text, weak} from '../parts.js';
+import {Action, age, html, left, listing, text, muted} from '../parts.js';
 
-/** The key that was made last, until the reader has it. */
-let made = '';
+/** The new key, until the user dismisses it. */
+let created = '';
 
 /** @type {Question} */
 const create = {
-  title: 'Make a key',
-  fields: [{id: 'principal', label: 'For whom', required: true}, {id: 'role', label: 'Role', options: ['reader', 'writer', 'operator', 'admin']},
-    {id: 'rules', label: 'Only for', hint: 'Such as lock:billing. queue:billing. – empty: for everything'}, {id: 'ttl', label: 'Valid for', hint: 'Such as 90d – empty: without an end'}],
-  verb: 'Make it',
+  title: 'Create key',
+  fields: [{id: 'principal', label: 'Principal', required: true}, {id: 'role', label: 'Role', options: ['reader', 'writer', 'operator', 'admin']},
+    {id: 'rules', label: 'Rules', hint: 'Space-separated rules, such as "lock:billing. queue:billing.". Leave empty for unrestricted access.'}, {id: 'ttl', label: 'Valid for', hint: 'A duration, such as 90d. Leave empty for a key that never expires.'}],
+  verb: 'Create',
   run: async ({principal, role, rules, ttl}) => {
-    made = (await call('POST', '/keys', {body: {principal, role, ...rules.trim() && {rules: rules.trim().split(/\s+/)}, ...ttl && {ttl}}})).token;
+    created = (await call('POST', '/keys', {body: {principal, role, ...rules.trim() && {rules: rules.trim().split(/\s+/)}, ...ttl && {ttl}}})).token;
   },
 };
 
 /** @returns {Question} */
 const revoke = ({key, principal}) => ({
   title: 'Revoke the key',
-  text: 'Whoever uses it is refused from now on.',
+  text: 'Requests with this key will be rejected.',
   name: principal,
   verb: 'Revoke',
   danger: true,
@@ -33,12 +33,12 @@ const revoke = ({key, principal}) => ({
 
 export const keys = [listing({
   kind: 'key',
-  none: () => app.me?.authenticationRequired ? 'There is no key.'
-    : 'This cluster asks nobody for a key, and everybody may do everything. holdfast.security.authentication=required changes that.',
-  more: () => html`<span class="acts"><${Act} does=${create}>Make a key<//></span>${made && html`<p>Copy it now, it is not shown again: <code class="command">${made}</code>
-    <button onClick=${() => { made = ''; redraw(); }}>I have it</button></p>`}`,
+  none: () => app.me?.authenticationRequired ? 'No keys.'
+    : 'Authentication is off, so all clients have full access. To enable it, set holdfast.security.authentication=required.',
+  more: () => html`<span class="acts"><${Action} action=${create}>Create key<//></span>${created && html`<p>Copy it now; it will not be shown again: <code class="command">${created}</code>
+    <button onClick=${() => { created = ''; redraw(); }}>Done</button></p>`}`,
   columns: [
-    text('For', 'principal'), text('Key', one => html`<code>${one.key}</code>`), text('Role', 'role'),
-    text('Only for', one => one.rules.join(' ') || weak('everything')), age('Age', 'ageMillis'), left('Ends in', 'remainingMillis'), text('', one => html`<${Act} does=${revoke(one)} />`),
+    text('Principal', 'principal'), text('Key', one => html`<code>${one.key}</code>`), text('Role', 'role'),
+    text('Rules', one => one.rules.join(' ') || muted('unrestricted')), age('Age', 'ageMillis'), left('Expires in', 'remainingMillis'), text('', one => html`<${Action} action=${revoke(one)} />`),
   ],
 })];

@@ -1,28 +1,28 @@
-// Semaphores, elections and groups: a list each, and a page for one.
+// Semaphores, elections and groups: list and detail pages.
 
 import {path} from '../api.js';
-import {age, count, html, left, List, listing, names, session, text, weak} from '../parts.js';
+import {age, count, html, left, List, listing, names, session, text, muted} from '../parts.js';
 
 /**
- * The page of one: a sentence, and who has it and who waits for it.
+ * A detail page: a summary, and tables of holders and waiters.
  * @param {string} list
- * @param {(one: any) => any} said
+ * @param {(one: any) => any} summary
  * @param {(one: any) => [string, any[], Column[]][]} tables
  * @returns {Page}
  */
-const one = (list, said, tables) => ({
+const one = (list, summary, tables) => ({
   title: ({names: [name]}) => name,
   load: ({names: [name]}, read) => read(path`/${list}/${name}`),
-  view: (data, {names: [name]}) => html`<p class="lead">${said(data)}</p>
-    ${tables(data).map(([title, rows, columns]) => html`<${List} key=${title} title=${title} get=${path`/${list}/${name}`} rows=${rows} id=${row => row.ticket ?? `${row.session} ${row.owner ?? row.member ?? row.candidate}`} none="Nobody." columns=${columns} />`)}`,
+  view: (data, {names: [name]}) => html`<p class="lead">${summary(data)}</p>
+    ${tables(data).map(([title, rows, columns]) => html`<${List} key=${title} title=${title} get=${path`/${list}/${name}`} rows=${rows} id=${row => row.ticket ?? `${row.session} ${row.owner ?? row.member ?? row.candidate}`} none="None." columns=${columns} />`)}`,
 });
 
-const waiting = [count('Place', 'position'), session, age('Has waited', 'waitingMillis'), left('Gives up in', 'remainingMillis')];
+const waiting = [count('Position', 'position'), session, age('Waiting for', 'waitingMillis'), left('Times out in', 'remainingMillis')];
 
 const semaphoresList = listing({
   kind: 'semaphore',
   columns: [names('Semaphore', 'semaphores', 'semaphore'), count('Permits', 'permits'), count('Available', 'available'), count('Holders', 'holderCount'), count('Waiting', 'waiterCount'),
-    text('State', row => row.drained ? 'drained' : weak('open'))],
+    text('State', row => row.drained ? 'drained' : muted('open'))],
 });
 
 const semaphoresOne = one('semaphores', data => `${data.available} of ${data.permits} permits are available${data.drained ? ', but it is drained and grants none' : ''}.`, ({holders = [], waiters = []}) => [
@@ -32,12 +32,12 @@ const semaphoresOne = one('semaphores', data => `${data.available} of ${data.per
 
 const electionsList = listing({
   kind: 'election',
-  columns: [names('Election', 'elections', 'election'), text('Leader', ({leader}) => leader?.candidate ?? weak('none')), age('Leads for', ({leader}) => leader?.leadingMillis),
+  columns: [names('Election', 'elections', 'election'), text('Leader', ({leader}) => leader?.candidate ?? muted('none')), age('Leader for', ({leader}) => leader?.leadingMillis),
     text('Value', ({leader}) => leader?.value), count('Candidates', 'candidateCount')],
 });
 
-const electionsOne = one('elections', ({leader}) => leader ? `${leader.candidate} leads.` : 'Nobody leads.', ({leader, candidates = []}) => [
-  ['Leader', leader ? [leader] : [], [text('Name', 'candidate'), session, text('Term', 'term'), text('Value', 'value'), age('Leads for', 'leadingMillis')]],
+const electionsOne = one('elections', ({leader}) => leader ? `${leader.candidate} leads.` : 'No leader.', ({leader, candidates = []}) => [
+  ['Leader', leader ? [leader] : [], [text('Name', 'candidate'), session, text('Term', 'term'), text('Value', 'value'), age('Leader for', 'leadingMillis')]],
   ['Candidates', candidates, [text('Name', 'candidate'), text('Value', 'value'), count('Priority', 'priority'), ...waiting]],
 ]);
 

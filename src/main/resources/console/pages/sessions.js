@@ -1,39 +1,39 @@
-// Who is connected, and one session with everything that would be lost with it.
+// The session list, and one session with everything it owns.
 
 import {call, path} from '../api.js';
-import {may} from '../state.js';
-import {Act, count, Facts, html, Left, left, Link, List, listing, names, Panel, session, text, weak} from '../parts.js';
-import {counted, duration, said} from '../text.js';
+import {hasRole} from '../state.js';
+import {Action, count, Facts, html, Countdown, left, Link, List, listing, names, Panel, session, text, muted} from '../parts.js';
+import {counted, duration, number, formatField} from '../text.js';
 import {eventColumns, follow} from './events.js';
 
 const list = listing({
   kind: 'session',
   query: {remaining: true},
-  none: 'Nobody is connected.',
+  none: 'No sessions.',
   columns: [
-    text('Name', one => one.name || weak(one.implicit ? 'made by a request' : 'no name')),
+    text('Name', one => one.name || muted(one.implicit ? 'implicit' : 'no name')),
     session,
-    text('From', one => Object.entries(one.metadata ?? {}).map(pair => pair.join(' ')).join(', ')),
-    count('Locks', one => one.holds.length),
-    count('Waits', one => one.waits.length + one.permitWaits.length + one.candidacies.length),
+    text('Metadata', one => Object.entries(one.metadata ?? {}).map(pair => pair.join(' ')).join(', ')),
+    count('Locks', one => one.counts.holds),
+    count('Waits', ({counts}) => counts.waits + counts.permitWaits + counts.candidacies),
     text('Time to live', one => duration(one.ttlMillis)),
-    left('Ends in', 'remainingMillis'),
+    left('Expires in', 'remainingMillis'),
   ],
 });
 
-/** What a session can have: the field, its title, the list in which it is, and the field with its name. */
+/** A session's resources: field, title, list page, and name field. */
 const PARTS = [
   ['holds', 'Locks', 'locks', 'lock'], ['waits', 'Waits for locks', 'locks', 'lock'],
   ['permits', 'Permits', 'semaphores', 'semaphore'], ['permitWaits', 'Waits for permits', 'semaphores', 'semaphore'],
-  ['leads', 'Leads', 'elections', 'election'], ['candidacies', 'Stands for election', 'elections', 'election'], ['memberships', 'Memberships', 'groups', 'group'],
+  ['leads', 'Leaderships', 'elections', 'election'], ['candidacies', 'Candidacies', 'elections', 'election'], ['memberships', 'Memberships', 'groups', 'group'],
 ];
 
 /** @returns {Question} */
-const end = ({session, name, holds}) => ({
+const end = ({session, name, counts}) => ({
   title: 'End the session',
-  text: `Its owner loses ${counted(holds.length, 'lock')} and all else that is listed here, and is told when it asks again.`,
+  text: `Its owner loses ${counted(counts.holds, 'lock')} and everything else listed here, and finds out on its next request.`,
   name: name || session.slice(0, 8),
-  verb: 'End it',
+  verb: 'End session',
   danger: true,
   run: async () => {
     await call('DELETE', path`/sessions/${session}`);
@@ -50,17 +50,18 @@ const one = {
     const of = path`/sessions/${session.session}`;
     const parts = PARTS.filter(([field]) => session[field].length > 0);
     return html`
-    <p class="lead">${session.remainingMillis === undefined ? html`Ends ${duration(session.ttlMillis)} after its last keepalive; only the leader knows when that was.`
-    : html`Ends in <strong><${Left} of=${session.remainingMillis} /></strong> unless it is kept alive.`}</p>
-    <${Panel} title="Session" get=${of} side=${may('writer', 'session') && html`<${Act} does=${end(session)} />`}>
+    <p class="lead">${session.remainingMillis === undefined ? html`Expires ${duration(session.ttlMillis)} after its last keepalive; only the leader knows when that was.`
+    : html`Expires in <strong><${Countdown} of=${session.remainingMillis} /></strong> unless it is kept alive.`}</p>
+    <${Panel} title="Session" get=${of} side=${hasRole('writer', 'session') && html`<${Action} action=${end(session)} />`}>
       <${Facts} of=${[['Id', html`<code>${session.session}</code>`], ['Time to live', duration(session.ttlMillis)],
     ['Lock-delay', session.lockDelayMillis > 0 && duration(session.lockDelayMillis)], ...Object.entries(session.metadata ?? {})]} /><//>
-    ${parts.length === 0 && html`<p class="none">It has nothing and waits for nothing.</p>`}
-    ${parts.map(([field, title, list, name]) => html`<${List} title=${title} key=${field} get=${of} rows=${session[field]} id=${one => JSON.stringify(one)} columns=${[
-  names('Name', list, name), text('How', one => Object.entries(one).filter(pair => pair[0] !== name).map(said).join(', ')),
+    ${parts.length === 0 && html`<p class="none">No holds or waits.</p>`}
+    ${parts.map(([field, title, list, name]) => html`<${List} title=${session.counts[field] > session[field].length ? `${title}: the first ${session[field].length} of ${number(session.counts[field])}` : title}
+      key=${field} get=${of} rows=${session[field]} id=${one => JSON.stringify(one)} columns=${[
+  names('Name', list, name), text('Details', one => Object.entries(one).filter(pair => pair[0] !== name).map(formatField).join(', ')),
   field === 'waits' && text('', one => html`<${Link} to=${['waits', one.ticket]}>Why?<//>`)]} />`)}
-    <${List} title="What happened" get=${`${of}/events`} query=${{since: 'oldest'}} rows=${session.past.events}
-      none="Nothing that this node still knows." columns=${eventColumns(session.past.now, true)} />`;
+    <${List} title="Events" get=${`${of}/events`} query=${{since: 'oldest'}} rows=${session.past.events}
+      none="No recent events." columns=${eventColumns(session.past.now, true)} />`;
   },
 };
 

@@ -1,6 +1,7 @@
 package io.holdfast;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,9 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ExitCodeGenerator;
 
-/** What is logged of a failed start, and with which exit code the process ends. */
+/** Tests the log message and the exit code of a failed start. */
 class StartFailureTest {
 
     private static final int STRANGER = 12_345;
@@ -37,37 +40,35 @@ class StartFailureTest {
     }
 
     @Test
-    void aCauseThatKnowsItsExitCodeIsTheReason() {
+    void aCauseWithAnExitCodeIsReported() {
         assertThat(StartFailure.of(new IllegalStateException("a bean failed", new Refusal())))
                 .isEqualTo(new StartFailure("holdfast.node.id is ''", 78));
     }
 
     @Test
-    void whatOnlyADeveloperCanMendIsLeftToOthers() {
+    void aProgrammingErrorIsLeftToSpringBoot() {
         assertThat(StartFailure.of(new IllegalStateException("a bean failed", new IOException("closed"))))
                 .isNull();
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aFileOfAnotherUserIsNamedWithTheRemedy() throws IOException {
+    void aFileOfAnotherUserIsReportedWithTheRemedy() throws IOException {
         var self = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
-        var isRoot = self.equals(0);
-        var file = isRoot ? Files.createFile(data.resolve("identity.json")) : Path.of("/etc/passwd");
+        assumeTrue(self.equals(0), "only root can change a file's owner");
+        var file = Files.createFile(data.resolve("identity.json"));
         var folder = file.getParent();
-        if (isRoot) {
-            Files.setAttribute(file, "unix:uid", STRANGER);
-        }
+        Files.setAttribute(file, "unix:uid", STRANGER);
 
         assertThat(denied(folder, file).exitCode()).isEqualTo(77);
         assertThat(denied(folder, file).message())
-                .startsWith("%s belongs to user %s (rw-".formatted(file, isRoot ? STRANGER : 0))
+                .startsWith("%s belongs to user %s (rw-".formatted(file, STRANGER))
                 .endsWith("this node runs as user %s: run chown -R %s %s as root".formatted(self, self, folder));
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aFileThatItsOwnerMayNotWriteIsNamedWithTheRemedy() throws IOException {
+    void aReadOnlyFileIsReportedWithTheRemedy() throws IOException {
         var file = Files.createFile(
                 data.resolve("identity.json"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r--------")));
@@ -77,12 +78,14 @@ class StartFailureTest {
                 .endsWith("(r--------): run chmod -R u+rwX " + data);
     }
 
-    /** The directory in which it could not be created is the one to change. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"/holdfast-missing", "/var/lib/holdfast-missing/raft", "/var/lib", "/", "/etc/passwd"})
     @EnabledOnOs(OS.LINUX)
-    void ofADirectoryThatIsMissingItsParentIsNamed() {
-        assertThat(denied(data.resolve("holdfast").resolve("raft"), null).message())
-                .startsWith(data + " is refused to its own user ");
+    void noRecursiveCommandIsSuggestedOutsideADataDirectory(Path path) {
+        assertThat(denied(path, null).message())
+                .startsWith(path + " ")
+                .contains("holdfast.node.data-dir")
+                .doesNotContain("chown", "chmod");
     }
 
     private static StartFailure denied(Path directory, Path file) {

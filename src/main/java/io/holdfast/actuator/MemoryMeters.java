@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Metrics of the heap memory that the replicated state takes, and of its limit. */
+/** Metrics for the heap usage of the replicated state and its limit. */
 @Component
 class MemoryMeters implements MeterBinder {
 
@@ -31,7 +31,8 @@ class MemoryMeters implements MeterBinder {
                 .baseUnit(BYTES)
                 .register(meters);
         Gauge.builder("holdfast.state.memory.max", memory, StateMemory::maxBytes)
-                .description("Limit of that size; beyond it, requests that may enlarge the state are rejected")
+                .description(
+                        "Size limit of the replicated state; beyond it, requests that may enlarge the state are rejected")
                 .baseUnit(BYTES)
                 .register(meters);
         FunctionCounter.builder("holdfast.state.memory.refusals", memory, StateMemory::refusals)

@@ -9,8 +9,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Readiness: up if, in each of its groups, this node is the leader or has caught up with a known leader. A spare has no groups
- * and passes requests on, so it is ready if it knows the leader.
+ * Readiness: up if, in each of its groups, this node is the leader or has caught up with a known leader. A spare has
+ * no groups and forwards requests, so it is ready if it knows the leader.
  */
 @Component
 class RaftHealthIndicator implements HealthIndicator {
@@ -38,7 +38,7 @@ class RaftHealthIndicator implements HealthIndicator {
                     peer.member().node(),
                     peer.lastContactMillis() < 0
                             ? peer.state().name()
-                            : peer.state() + ", heard of " + peer.lastContactMillis() + " ms ago");
+                            : peer.state() + ", last contact " + peer.lastContactMillis() + " ms ago");
         }
         var others = new LinkedHashMap<String, Object>();
         groups.stream().skip(1).forEach(group -> others.put(group.group(), details(group)));
@@ -61,7 +61,7 @@ class RaftHealthIndicator implements HealthIndicator {
         details.put("leader", leader == null ? "none" : leader.node());
         details.put("commitIndex", group.commitIndex());
         details.put("appliedIndex", group.appliedIndex());
-        details.put("lag", group.isCutOff() ? "unknown: the leader is not heard" : group.lag());
+        details.put("lag", group.isCutOff() ? "unknown: no contact with the leader" : group.lag());
         return details;
     }
 }

@@ -1,4 +1,4 @@
-/** What operators see of a node: health checks, metrics, and its role in the cluster. */
+/** The monitoring endpoints of a node: health checks, metrics, and its role in the cluster. */
 @NullMarked
 package io.holdfast.actuator;
 

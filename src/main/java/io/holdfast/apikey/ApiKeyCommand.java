@@ -22,7 +22,7 @@ public sealed interface ApiKeyCommand extends Command {
     /** Revokes a key. */
     record Revoke(ApiKeyId key) implements ApiKeyCommand {}
 
-    /** Creates the first admin key, unless there is an unrestricted admin key already. */
+    /** Creates the first admin key, unless an unrestricted admin key already exists. */
     record Begin(ApiKeyId key, String principal, ApiKeyHash hash) implements ApiKeyCommand {
 
         public Begin {

@@ -24,6 +24,6 @@ public sealed interface ApiKeyEvent extends Event {
         EXPIRED
     }
 
-    /** The topic of all changes of keys. */
+    /** The topic for all API key changes. */
     record KeyTopic() implements Topic {}
 }

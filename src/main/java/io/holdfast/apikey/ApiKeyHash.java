@@ -1,8 +1,8 @@
 package io.holdfast.apikey;
 
 /**
- * SHA-256 of a key's secret. The secret has 256 random bits, so nobody finds it by guessing, and a hash that is slow on
- * purpose, as for passwords, would only slow down every request.
+ * SHA-256 of a key's secret. The secret has 256 random bits, so it cannot be guessed, and a deliberately slow hash, as
+ * for passwords, would only slow down every request.
  */
 public record ApiKeyHash(long first, long second, long third, long fourth) {
 

@@ -8,7 +8,7 @@ public record ApiKeyId(long value) implements Comparable<ApiKeyId> {
     /** Parses the form that {@link #toString} writes. */
     public static ApiKeyId parse(String text) {
         if (text.length() != LENGTH || !text.chars().allMatch(c -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'))) {
-            throw new IllegalArgumentException("the id of a key has " + LENGTH + " hexadecimal digits");
+            throw new IllegalArgumentException("a key id must have " + LENGTH + " hexadecimal digits");
         }
         return new ApiKeyId(Long.parseUnsignedLong(text, 16));
     }

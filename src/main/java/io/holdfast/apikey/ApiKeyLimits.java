@@ -16,12 +16,12 @@ public final class ApiKeyLimits {
     static void check(String principal, long ttlMillis) {
         boolean printable = principal.chars().allMatch(c -> c > 0x20 && c < 0x7f);
         if (principal.isEmpty() || principal.length() > PRINCIPAL_LENGTH_MAX || !printable) {
-            throw new IllegalArgumentException("a principal is 1 to " + PRINCIPAL_LENGTH_MAX
+            throw new IllegalArgumentException("a principal must be 1 to " + PRINCIPAL_LENGTH_MAX
                     + " visible ASCII characters without spaces, such as billing-worker");
         }
         if (ttlMillis < 0 || ttlMillis > TTL_MILLIS_MAX) {
             throw new IllegalArgumentException(
-                    "the ttl of a key is at most ten years; leave it out for a key that never expires");
+                    "the ttl of a key must be at most ten years; omit it for a key that never expires");
         }
     }
 }

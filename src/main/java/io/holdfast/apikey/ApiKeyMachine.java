@@ -134,7 +134,7 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
         for (var due = expiries.pollDue(at.millis()); due != null; due = expiries.pollDue(at.millis())) {
             var key = keys.remove(due);
             if (key == null) {
-                throw new IllegalStateException("a deadline of a key that is gone: " + due);
+                throw new IllegalStateException("deadline for an unknown key: " + due);
             }
             events.add(new ApiKeyEvent.Ended(due, key.principal(), ApiKeyEvent.Cause.EXPIRED));
         }

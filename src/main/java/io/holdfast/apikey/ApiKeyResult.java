@@ -2,14 +2,14 @@ package io.holdfast.apikey;
 
 import io.holdfast.core.Result;
 
-/** The results of a {@link ApiKeyCommand}. */
+/** The results of an {@link ApiKeyCommand}. */
 public sealed interface ApiKeyResult extends Result {
 
     record Created(ApiKeyId key) implements ApiKeyResult {}
 
     record Revoked(ApiKeyId key) implements ApiKeyResult {}
 
-    /** There is an unrestricted admin key already. */
+    /** An unrestricted admin key already exists. */
     record Begun() implements ApiKeyResult {}
 
     record Refused(Reason reason) implements ApiKeyResult {}
@@ -21,7 +21,7 @@ public sealed interface ApiKeyResult extends Result {
         /** The principal already has the maximum number of keys. */
         LIVE_MAX,
         KEYS_MAX,
-        /** It is the last unrestricted admin key; without it nobody could create keys. */
+        /** The key is the last unrestricted admin key, which is needed to create keys. */
         LAST_ADMIN
     }
 }

@@ -22,7 +22,7 @@ public record ArchiveDescription(int format, String cluster, String clusterId, S
 
     static final String FILE = "backup.json";
 
-    /** A longer description is none. */
+    /** The maximum size of a valid description. */
     static final int BYTES_MAX = 65_536;
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -32,7 +32,7 @@ public record ArchiveDescription(int format, String cluster, String clusterId, S
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
-    /** The format alone, which every later version can read as well. */
+    /** Only the format number, which every version can read. */
     private record Format(int format) {}
 
     byte[] encode() {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads an archive and verifies all of it, in constant memory. */
 public final class ArchiveReader {
 
-    /** A longer list of checksums is none: the largest database has some ten thousand files. */
+    /** The maximum size of a valid checksum list: the largest database has tens of thousands of files. */
     private static final int CHECKSUMS_BYTES_MAX = 16 << 20;
 
     private static final int SKIP_BYTES = 1 << 16;
 
-    /** Receives the files of an archive, in order. What it does not read of a file is skipped. */
+    /** Receives the files of an archive, in order. Unread content is skipped. */
     public interface Visitor {
 
         void file(String name, long bytes, InputStream content) throws IOException;
@@ -44,8 +44,8 @@ public final class ArchiveReader {
     }
 
     /**
-     * Reads an archive. Whether it is undamaged is known only when this returns, so a visitor that keeps anything has
-     * to be able to drop it.
+     * Reads an archive. Its integrity is confirmed only when this method returns, so the visitor must be able to
+     * discard anything it has stored.
      *
      * @throws DamagedArchiveException if the content is not what was written
      */
@@ -84,9 +84,7 @@ public final class ArchiveReader {
         var header = TarHeader.decode(block);
         if (header == null || (seconds >= 0 && header.seconds() != seconds)) {
             throw new DamagedArchiveException(
-                    description == null
-                            ? "it does not begin as a backup does"
-                            : "the header of one of its files is damaged");
+                    description == null ? "it is not a backup archive" : "the header of one of its files is damaged");
         }
         seconds = header.seconds();
         return header;
@@ -94,7 +92,7 @@ public final class ArchiveReader {
 
     private ArchiveDescription description(TarHeader header, MessageDigest digest) throws IOException {
         if (!header.name().equals(ArchiveDescription.FILE) || header.bytes() > ArchiveDescription.BYTES_MAX) {
-            throw new DamagedArchiveException("it does not begin as a backup does");
+            throw new DamagedArchiveException("it is not a backup archive");
         }
         var json = content(header);
         digest.update(json);
@@ -125,23 +123,23 @@ public final class ArchiveReader {
             throw cutOff();
         }
         if (!isZero(end) || in.read() >= 0) {
-            throw new DamagedArchiveException("it goes on after its end");
+            throw new DamagedArchiveException("it has trailing data");
         }
         var digest = ArchiveWriter.sha256();
         digest.update(written);
         return new Archive(description, HexFormat.of().formatHex(digest.digest()));
     }
 
-    /** Names the first file whose checksum is not the listed one. */
+    /** Names the first file with a checksum mismatch. */
     private String difference(String listed) {
         var expected = listed.lines().toList();
         var found = checksums.toString().lines().toList();
         for (int i = 0; i < found.size(); i++) {
             if (i >= expected.size() || !expected.get(i).equals(found.get(i))) {
-                return "the checksum of " + found.get(i).replaceFirst("^\\S+ +", "") + " differs";
+                return "the checksum of " + found.get(i).replaceFirst("^\\S+ +", "") + " does not match";
             }
         }
-        return "its list of checksums names files that it does not have";
+        return "its checksum list names files that are missing";
     }
 
     private byte[] content(TarHeader header) throws IOException {
@@ -158,7 +156,7 @@ public final class ArchiveReader {
             throw cutOff();
         }
         if (!isZero(padding)) {
-            throw new DamagedArchiveException("there is something between two of its files, after " + header.name());
+            throw new DamagedArchiveException("it has unexpected bytes after the file " + header.name());
         }
     }
 
@@ -172,7 +170,7 @@ public final class ArchiveReader {
     }
 
     private static DamagedArchiveException cutOff() {
-        return new DamagedArchiveException("it ends too early, so it was not saved completely");
+        return new DamagedArchiveException("it is truncated, so it was not saved completely");
     }
 
     /** The content of one file, which must not end before its announced length. */

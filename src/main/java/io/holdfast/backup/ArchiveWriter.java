@@ -13,7 +13,7 @@ import java.util.HexFormat;
 
 /**
  * Writes an archive file by file, in constant memory. The last file has the SHA-256 checksums of all others, and two
- * empty blocks mark the end, so an archive that was cut off anywhere is recognised.
+ * empty blocks mark the end, so truncation at any point is detected.
  */
 public final class ArchiveWriter {
 
@@ -37,7 +37,7 @@ public final class ArchiveWriter {
         add(name, content.length, new ByteArrayInputStream(content));
     }
 
-    /** Adds a file; the stream has to have this many bytes. */
+    /** Adds a file; the stream must contain this many bytes. */
     public void add(String name, long bytes, InputStream content) throws IOException {
         var header = new TarHeader(name, bytes, seconds);
         out.write(header.encode());
@@ -46,7 +46,7 @@ public final class ArchiveWriter {
         for (long left = bytes; left > 0; ) {
             int read = content.read(buffer, 0, (int) Math.min(left, buffer.length));
             if (read < 0) {
-                throw new EOFException(name + " is " + left + " bytes shorter than announced");
+                throw new EOFException(name + " is " + left + " bytes shorter than its declared size");
             }
             digest.update(buffer, 0, read);
             out.write(buffer, 0, read);
@@ -56,7 +56,7 @@ public final class ArchiveWriter {
         checksums.append(checksumLine(digest, name));
     }
 
-    /** Completes the archive; it is worth nothing before. */
+    /** Completes the archive, which is invalid until then. */
     public void finish() throws IOException {
         add(CHECKSUMS, checksums.toString().getBytes(StandardCharsets.US_ASCII));
         out.write(new byte[2 * TarHeader.BLOCK]);

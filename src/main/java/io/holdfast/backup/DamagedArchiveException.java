@@ -2,7 +2,7 @@ package io.holdfast.backup;
 
 import java.io.IOException;
 
-/** Thrown when an archive is not what was written, or has a format that this version does not read. */
+/** Thrown when an archive is corrupt or has an unsupported format. */
 public final class DamagedArchiveException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header of a file in a tar archive (POSIX ustar). There is exactly one encoding for each header, so a reader that
- * encodes again what it has decoded detects every change.
+ * The header of a file in a tar archive (POSIX ustar). There is exactly one encoding for each header, so re-encoding a
+ * decoded header detects any modification.
  *
  * @param seconds the modification time since 1970
  */
@@ -30,10 +30,11 @@ record TarHeader(String name, long bytes, long seconds) {
 
     TarHeader {
         if (name.isEmpty() || name.getBytes(StandardCharsets.US_ASCII).length > NAME_BYTES) {
-            throw new IllegalArgumentException("a name has 1 to " + NAME_BYTES + " characters: " + name);
+            throw new IllegalArgumentException("a file name must have 1 to " + NAME_BYTES + " characters: " + name);
         }
         if (bytes < 0 || bytes > NUMBER_MAX || seconds < 0 || seconds > NUMBER_MAX) {
-            throw new IllegalArgumentException(name + " has " + bytes + " bytes, and at most " + NUMBER_MAX + " fit");
+            throw new IllegalArgumentException(
+                    name + " has " + bytes + " bytes, but the limit is " + NUMBER_MAX + " bytes");
         }
     }
 
@@ -56,7 +57,7 @@ record TarHeader(String name, long bytes, long seconds) {
         return block;
     }
 
-    /** The header in this block; null if it is none that {@link #encode} writes. */
+    /** Decodes the header in this block; null if {@link #encode} could not have written it. */
     static @Nullable TarHeader decode(byte[] block) {
         try {
             int end = 0;

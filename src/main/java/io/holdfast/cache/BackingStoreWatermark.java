@@ -3,27 +3,25 @@ package io.holdfast.cache;
 import io.holdfast.core.Bounds;
 
 /**
- * What the log knows about the backing store of a cache partition. Data in the store is valid only as long as the store
- * cannot have lost anything: a store that was restarted or emptied is recognised by comparing its own watermark with
- * this one.
+ * The replicated state of a cache partition's backing store. Data in the store is valid only if the store has lost
+ * nothing; a restart or flush is detected by comparing the store's own watermark with this one.
  *
- * @param epoch data that was written to the store in another epoch is ignored; a new epoch begins with each clear, and
- *     when the store has lost data
- * @param life changes whenever the connection to the store is established again; entries written in another life are
+ * @param epoch data written to the store in another epoch is ignored; each clear and each data loss starts a new epoch
+ * @param life the connection generation, which changes on each reconnect; entries written in another generation are
  *     not marked as clean
- * @param run identifies the start of the store that was seen last; empty before the first
- * @param mark how far the store was written in this epoch, as far as anything depends on it: the last log step whose
- *     state it received. A store that has lost data does not reach this mark again through writes sent before the loss
+ * @param run the last run id reported by the store; empty before the first contact
+ * @param mark the log sequence that the store must have reached in this epoch. After a data loss, delayed writes sent
+ *     before the loss cannot raise the store's watermark to this value again
  */
 public record BackingStoreWatermark(long epoch, long life, String run, long mark) {
 
     static final int RUN_LENGTH_MAX = 64;
 
-    /** Before the first contact with the store. */
+    /** The watermark before the first contact with the store. */
     public static final BackingStoreWatermark START = new BackingStoreWatermark(0, 0, "", 0);
 
     public BackingStoreWatermark {
-        Bounds.check("the length of a run", run.length(), 0, RUN_LENGTH_MAX);
+        Bounds.check("the length of a run id", run.length(), 0, RUN_LENGTH_MAX);
     }
 
     /** Invalidates everything that is in the store. */
@@ -36,8 +34,8 @@ public record BackingStoreWatermark(long epoch, long life, String run, long mark
     }
 
     /**
-     * Records a contact with the store in this run, where the store reports how far it was written. If that is less
-     * than the known mark, the store has lost data and a new epoch begins.
+     * Records the run id and watermark reported by the store. A watermark below the expected one means that the store
+     * has lost data, and starts a new epoch.
      */
     public BackingStoreWatermark met(long sequence, String nextRun, long found) {
         return found < mark

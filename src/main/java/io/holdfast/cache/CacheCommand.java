@@ -3,6 +3,7 @@ package io.holdfast.cache;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 import io.holdfast.core.Text;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 /** The commands of {@code CacheMachine}: changes to the cache partitions and node leases of one data group. */
 public sealed interface CacheCommand extends Command {
 
-    /** The cache that the command is about; null if it is about a node. */
+    /** The target cache; null for node lease commands. */
     default @Nullable CacheName cache() {
         return null;
     }
 
-    /** Passes on every key that it may change, except for {@link #touchesWholeCache} and {@link #tags}. */
+    /**
+     * Calls the consumer for every key that the command may change, other than through {@link #touchesWholeCache} or
+     * {@link #tags}.
+     */
     default void keys(Consumer<CacheKey> each) {}
 
     /** Whether the command may change every entry of the cache. */
@@ -59,11 +63,22 @@ public sealed interface CacheCommand extends Command {
      * name has to be dropped first. Settings replace only those of a lower version.
      *
      * @param birth identifies the cache: the first version it had in the catalog
-     * @param version of the settings
+     * @param version the version of the settings
      * @param bytesMax this partition's share of the cache's size limit
+     * @param revised whether a new partition refuses fill leases that were granted before it existed
      */
-    record Configure(CacheName cache, long birth, long version, CacheSettings settings, long bytesMax)
+    record Configure(
+            CacheName cache,
+            long birth,
+            long version,
+            CacheSettings settings,
+            long bytesMax,
+            @Since(FeatureBound.REVISED_RULES) boolean revised)
             implements CacheCommand {
+
+        public Configure(CacheName cache, long birth, long version, CacheSettings settings, long bytesMax) {
+            this(cache, birth, version, settings, bytesMax, false);
+        }
 
         public Configure {
             Bounds.check("bytesMax", bytesMax, 1, CacheLimits.BYTES_MAX);
@@ -79,7 +94,9 @@ public sealed interface CacheCommand extends Command {
         }
     }
 
-    /** The new state of an entry; without content, it is a negative entry ("there is none"). */
+    /**
+     * The new state of an entry; without content, it is a negative entry, which records that the key does not exist.
+     */
     record NewEntry(@Nullable EntryContent content, Freshness windows, List<String> tags) {
 
         public NewEntry {
@@ -115,13 +132,13 @@ public sealed interface CacheCommand extends Command {
     record GrantFill(CacheKey key, String holder, long seen, long millis) implements OfEntry {
 
         public GrantFill {
-            Bounds.checkMillis("the time of a lease to fill", millis, 1, CacheLimits.FILL_MILLIS_MAX);
+            Bounds.checkMillis("the duration of a fill lease", millis, 1, CacheLimits.FILL_MILLIS_MAX);
         }
     }
 
     /**
-     * Gives a fill lease back before it expires. The leader ends the lease, and the log wakes the clients on all nodes
-     * that wait for the entry. Nodes of the first version do not know this command.
+     * Releases a fill lease before it expires. The leader ends the lease, and the log wakes the clients on all nodes
+     * that wait for the entry. Release 2b42174 does not support this command.
      */
     record ReturnFill(CacheKey key, FillLease fill) implements OfEntry, FeatureBound {
 
@@ -131,7 +148,7 @@ public sealed interface CacheCommand extends Command {
         }
     }
 
-    /** Deletes an entry. Fill leases for the key become void, even if there was no entry. */
+    /** Deletes an entry. Fill leases for the key become invalid, even if there was no entry. */
     record Delete(CacheKey key, long ifVersion) implements EntryChange {
 
         public Delete {
@@ -140,14 +157,29 @@ public sealed interface CacheCommand extends Command {
     }
 
     /**
-     * Adds to a number in decimal text. A missing entry counts as zero; others keep their lifetimes and tags.
+     * Adds to a number in decimal text. A missing entry counts as zero; an existing entry keeps its lifetimes and
+     * tags.
      *
      * @param windows the lifetimes of the entry if this command creates it
+     * @param restartsStale whether a stale entry counts as missing
+     * @param newTags the tags of the entry if this command creates it
      */
-    record Increment(CacheKey key, long by, Freshness windows, long ifVersion) implements EntryChange {
+    record Increment(
+            CacheKey key,
+            long by,
+            Freshness windows,
+            long ifVersion,
+            @Since(FeatureBound.REVISED_RULES) boolean restartsStale,
+            @Since(FeatureBound.REVISED_RULES) List<String> newTags)
+            implements EntryChange {
 
         public Increment {
             checkCondition(ifVersion);
+            newTags = checkedTags(newTags);
+        }
+
+        public Increment(CacheKey key, long by, Freshness windows, long ifVersion) {
+            this(key, by, windows, ifVersion, false, List.of());
         }
     }
 
@@ -184,7 +216,7 @@ public sealed interface CacheCommand extends Command {
             Bounds.check("the size of a batch", items.size(), 1, CacheLimits.BATCH_MAX);
             var unused = CacheKey.distinct(cache, items.stream().map(Item::key).toList());
             long bytes = items.stream().mapToLong(Item::size).sum();
-            Bounds.check("bytes of a batch", bytes, 0, CacheLimits.BATCH_BYTES_MAX);
+            Bounds.check("the size of a batch in bytes", bytes, 0, CacheLimits.BATCH_BYTES_MAX);
         }
 
         @Override
@@ -251,8 +283,8 @@ public sealed interface CacheCommand extends Command {
     /**
      * Marks entries, or their deletion, as written to the backing store at these versions. All others stay dirty.
      *
-     * @param life the connection to the store that was used; no effect if another has begun since
-     * @param mark how far the store was written, as it reported with the write
+     * @param life the connection generation used for the write; the command has no effect if it is outdated
+     * @param mark the watermark that the store returned for the write
      */
     record Clean(CacheName cache, long life, long mark, List<Victim> rows) implements CacheCommand {
 
@@ -264,17 +296,17 @@ public sealed interface CacheCommand extends Command {
     }
 
     /**
-     * Reports that the backing store is not the one known so far, has restarted, or has lost data. If it has less than
-     * it should, everything in the cache is written to it again, and entries that only the store had are discarded.
+     * Reports that the backing store was replaced, has restarted, or has lost data. If its watermark is too low,
+     * everything in the cache is written to it again, and entries that only the store had are discarded.
      *
      * @param life the {@link BackingStoreWatermark#life} that was current when this was noticed
-     * @param run identifies this start of the store
-     * @param found how far the store reports that it was written
+     * @param run the store's run id
+     * @param found the watermark reported by the store
      */
-    record MeetStore(CacheName cache, long birth, long life, String run, long found) implements CacheCommand {
+    record AttachStore(CacheName cache, long birth, long life, String run, long found) implements CacheCommand {
 
-        public MeetStore {
-            Bounds.check("the length of a run", run.length(), 1, BackingStoreWatermark.RUN_LENGTH_MAX);
+        public AttachStore {
+            Bounds.check("the length of a run id", run.length(), 1, BackingStoreWatermark.RUN_LENGTH_MAX);
         }
     }
 
@@ -282,14 +314,14 @@ public sealed interface CacheCommand extends Command {
      * Requests a lookup lease, so that only one node looks a missing entry up in the backing store. Refused if the
      * store cannot have the entry. Like {@link GrantFill}, it is never in the log.
      *
-     * @param changed the latest change that the caller knows; a leader that knows less may be deposed and must not
-     *     answer
+     * @param changed the latest change that the caller knows; a leader that lacks this change may have been deposed
+     *     and must not answer
      * @param millis how long no other node is granted a lookup
      */
     record GrantLookup(CacheKey key, long changed, long millis) implements OfEntry {
 
         public GrantLookup {
-            Bounds.checkMillis("the time of a look-up", millis, 1, CacheLimits.FILL_MILLIS_MAX);
+            Bounds.checkMillis("the duration of a lookup", millis, 1, CacheLimits.FILL_MILLIS_MAX);
         }
     }
 
@@ -308,7 +340,8 @@ public sealed interface CacheCommand extends Command {
      *
      * @param epoch the {@link BackingStoreWatermark#epoch} in which the entry was written to the store
      * @param version the version it has in the store
-     * @param freshMillis remaining fresh time; negative if stale, {@link CacheQueryResult#FOR_EVER} if endless
+     * @param freshMillis remaining fresh time; negative if stale, {@link CacheQueryResult#NEVER_EXPIRES} if the entry
+     *     never expires
      */
     record Reload(CacheKey key, long epoch, long version, NewEntry draft, long freshMillis, FillLease lookup)
             implements EntryChange {}
@@ -317,7 +350,8 @@ public sealed interface CacheCommand extends Command {
      * Grants a node a lease under which it may keep copies of entries.
      *
      * @param incarnation higher than any that the node has used before; it has no copies from earlier ones
-     * @param leaseMillis how long the node relies on the lease, counted from when it requests this or a renewal
+     * @param leaseMillis how long the node treats the lease as valid, measured from when it sent the open or renewal
+     *     request
      */
     record OpenNode(String node, long incarnation, long leaseMillis) implements CacheCommand {
 

@@ -34,12 +34,12 @@ public sealed interface CacheEvent extends Event {
 
     record PartDropped(CacheName cache, long birth) implements CacheEvent {}
 
-    /** @param size of the value in bytes; negative for a negative entry */
+    /** @param size the size of the value in bytes; negative for a negative entry */
     record Written(CacheKey key, long version, int size) implements OfEntry {}
 
     record Deleted(CacheKey key, long version) implements OfEntry {}
 
-    /** A client that was to fill the entry has given up. */
+    /** A client has returned its fill lease without filling the entry. */
     record FillReturned(CacheKey key) implements OfEntry {}
 
     /** @param version entries with one of the tags that were written before this version are invalid */

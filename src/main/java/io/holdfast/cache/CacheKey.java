@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies one entry: the cache and the key in it.
  *
- * @param key any text without broken surrogates, at most {@link CacheLimits#KEY_BYTES_MAX} bytes of UTF-8
+ * @param key any text without unpaired surrogates, at most {@link CacheLimits#KEY_BYTES_MAX} bytes of UTF-8
  */
 public record CacheKey(CacheName cache, String key) implements Comparable<CacheKey> {
 
@@ -18,7 +18,7 @@ public record CacheKey(CacheName cache, String key) implements Comparable<CacheK
         int bytes = Text.bytesOf(key);
         if (bytes < 1 || bytes > CacheLimits.KEY_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "a key is 1 to " + CacheLimits.KEY_BYTES_MAX + " bytes of valid UTF-8, not " + bytes);
+                    "a key must be 1 to " + CacheLimits.KEY_BYTES_MAX + " bytes of valid UTF-8, not " + bytes);
         }
     }
 
@@ -35,7 +35,7 @@ public record CacheKey(CacheName cache, String key) implements Comparable<CacheK
     }
 
     /**
-     * Written out because every read looks keys up, and the generated method of a record costs several times as much.
+     * Implemented by hand because every read looks up keys, and the record's generated method is several times slower.
      */
     @Override
     public boolean equals(@Nullable Object other) {
@@ -70,7 +70,7 @@ public record CacheKey(CacheName cache, String key) implements Comparable<CacheK
         var entries = new TreeSet<CacheKey>();
         for (var key : keys) {
             if (!entries.add(new CacheKey(cache, key))) {
-                throw new IllegalArgumentException("a key stands once in a batch, and " + key + " twice");
+                throw new IllegalArgumentException("keys in a batch must be unique, but " + key + " occurs twice");
             }
         }
         return entries;

@@ -18,19 +18,20 @@ public final class CacheLimits {
     public static final long BYTES_MAX = 1L << 40;
     /** Longest lifetime of a fill lease. */
     public static final long FILL_MILLIS_MAX = 60_000;
-    /** Deleted keys that one partition remembers in order to void older fill leases. */
+    /** Deleted keys that one partition remembers in order to invalidate older fill leases. */
     public static final int TOMBSTONES_MAX = 100_000;
     /** Tag purges that one partition remembers at a time. */
     public static final int FLOORS_MAX = 10_000;
-    /** Rows that one timer step processes; the rest follows in later steps, so that other commands get their turn. */
+    /** Maximum number of rows per timer step. The rest are deferred so that other commands are not delayed. */
     public static final int STEP_MAX = 5_000;
     /**
-     * Least space that a partition may use above its limit, however small the limit is; beyond it, writes are refused.
+     * Minimum headroom above a partition's size limit, however small the limit is. Writes beyond the headroom are
+     * refused.
      */
     public static final long ROOM_BYTES_MIN = 4 << 20;
     /** Entries in one eviction command. */
     public static final int EVICTION_MAX = 1_000;
-    /** Bytes that each entry counts in addition to its key and value. */
+    /** Bytes charged for each entry in addition to its key and value. */
     public static final long ENTRY_OVERHEAD = 200;
     /** Rows on one page of a listing. */
     public static final int PAGE_MAX = 1_000;

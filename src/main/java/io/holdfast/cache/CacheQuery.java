@@ -1,7 +1,10 @@
 package io.holdfast.cache;
 
 import io.holdfast.core.Bounds;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.Since;
+import org.jspecify.annotations.Nullable;
 
 /** Read-only queries about the cache partitions and node leases of one data group. */
 public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQuery<A> {
@@ -9,7 +12,7 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
     /**
      * Reads one entry with its content.
      *
-     * @param late whether to return the content even if the entry's time is over by the clock
+     * @param late whether to return the content even if the entry's time has expired according to the clock
      */
     record OfEntry(CacheKey key, boolean late) implements CacheQuery<CacheQueryResult.EntryLookup> {
 
@@ -22,9 +25,9 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
     record OfPart(CacheName cache) implements CacheQuery<CacheQueryResult.PartView> {}
 
     /** Selects entries to evict if the partition exceeds its size limit: the least recently written, oldest first. */
-    record Crowd(CacheName cache, int limit) implements CacheQuery<CacheQueryResult.Victims> {
+    record SelectVictims(CacheName cache, int limit) implements CacheQuery<CacheQueryResult.Victims> {
 
-        public Crowd {
+        public SelectVictims {
             Bounds.check("limit", limit, 1, CacheLimits.EVICTION_MAX);
         }
     }
@@ -47,8 +50,18 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
      * Returns a page of keys, in the order of their bytes.
      *
      * @param after the page starts after this key; empty for the first page
+     * @param prefix only keys that begin with it; null for all
      */
-    record Keys(CacheName cache, String after, int limit) implements CacheQuery<CacheQueryResult.KeyPage> {
+    record Keys(
+            CacheName cache,
+            String after,
+            int limit,
+            @Since(FeatureBound.REVISED_RULES) @Nullable String prefix)
+            implements CacheQuery<CacheQueryResult.KeyPage> {
+
+        public Keys(CacheName cache, String after, int limit) {
+            this(cache, after, limit, null);
+        }
 
         public Keys {
             Bounds.check("limit", limit, 1, CacheLimits.PAGE_MAX);
@@ -60,12 +73,12 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
      *
      * @param from the first name to list; it need not exist
      */
-    record Roll(CacheName from, int limit) implements CacheQuery<CacheQueryResult.Rolled> {
+    record ListPartitions(CacheName from, int limit) implements CacheQuery<CacheQueryResult.PartitionPage> {
 
         /** Sorts before every other cache name. */
         public static final CacheName FIRST = new CacheName("-");
 
-        public Roll {
+        public ListPartitions {
             Bounds.check("limit", limit, 1, CacheLimits.PAGE_MAX);
         }
     }

@@ -7,23 +7,23 @@ import org.jspecify.annotations.Nullable;
 /** The result of a {@link CacheQuery}. */
 public sealed interface CacheQueryResult extends RemoteQueryResult {
 
-    /** As a remaining time: never expires. */
-    long FOR_EVER = Long.MAX_VALUE;
+    /** The remaining time of an entry that never expires. */
+    long NEVER_EXPIRES = Long.MAX_VALUE;
 
     /** The state of a key. */
     enum Kind {
         /** This data group has no partition of the cache. */
         NO_CACHE,
         /**
-         * The entry's time is over by the clock, but the log has not recorded that yet. It must neither be returned nor
-         * reported as missing: read again.
+         * The entry has expired according to the clock, but the log has not recorded that yet. It must be neither
+         * returned nor reported as missing: retry the read.
          */
         DUE,
         /** Fresh, or stale within its stale window: may be returned. */
         PRESENT,
         /** Past its stale window, but still kept for clients that accept stale content. */
         STALE_IF_ERROR,
-        /** A negative entry: a client has written that there is none. */
+        /** A negative entry: a client has recorded that the key does not exist. */
         NEGATIVE,
         /** There is no entry. */
         MISSING
@@ -34,12 +34,12 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
      *
      * @param version 0 if there is no entry
      * @param ageMillis time since the entry was written
-     * @param freshMillis remaining time for which it is fresh; negative if it is stale, {@link #FOR_EVER} if it never
-     *     expires
-     * @param shownMillis remaining time until its {@code kind} changes without a command; {@link #FOR_EVER} if it does
-     *     not
+     * @param freshMillis remaining time for which it is fresh; negative if it is stale, {@link #NEVER_EXPIRES} if it
+     *     never expires
+     * @param shownMillis remaining time until its {@code kind} changes without a command; {@link #NEVER_EXPIRES} if it
+     *     does not
      * @param mayBeInStore whether only the backing store can tell if the entry exists
-     * @param changed the sequence of the last deliberate change of the key, as far as it is remembered
+     * @param changed the sequence of the last explicit change to the key, as far as it is remembered
      * @param basis the sequence of the last step that changed this partition; later writes get higher versions. A
      *     {@link FillLease} granted now has this basis
      */
@@ -123,7 +123,7 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
      *
      * @param content null for a negative entry and for a deletion
      * @param gone whether the entry has ended, so that the store should remove it
-     * @param remainingMillis remaining time until the entry is discarded entirely; {@link #FOR_EVER} if it never is
+     * @param remainingMillis remaining time until the entry is discarded entirely; {@link #NEVER_EXPIRES} if it never is
      */
     record DirtyRow(
             String key,
@@ -160,9 +160,9 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
     record PartMark(CacheName cache, long birth, long version) {}
 
     /** @param next the next page starts with this name; null on the last page */
-    record Rolled(List<PartMark> parts, @Nullable CacheName next) implements CacheQueryResult {
+    record PartitionPage(List<PartMark> parts, @Nullable CacheName next) implements CacheQueryResult {
 
-        public Rolled {
+        public PartitionPage {
             parts = List.copyOf(parts);
         }
     }

@@ -31,7 +31,8 @@ public sealed interface CacheResult extends Result {
      * @param changed whether the entry was created, or existed before it was deleted
      * @param refused why the entry was not changed; null if it was
      */
-    record Each(long version, boolean changed, @Nullable Reason refused) {}
+    record ItemResult(
+            long version, boolean changed, @Nullable Reason refused) {}
 
     /**
      * The result of a batch, in the order of the request. An atomic batch either succeeds for every entry, or changes
@@ -39,7 +40,7 @@ public sealed interface CacheResult extends Result {
      *
      * @param crowded as in {@link Written}
      */
-    record Batched(List<Each> items, boolean done, boolean crowded) implements CacheResult {
+    record Batched(List<ItemResult> items, boolean done, boolean crowded) implements CacheResult {
 
         public Batched {
             items = List.copyOf(items);
@@ -59,14 +60,14 @@ public sealed interface CacheResult extends Result {
     /** @param cleaned how many entries were dirty and have not changed since they were written back */
     record Cleaned(int cleaned) implements CacheResult {}
 
-    /** The backing store's state as the partition knows it now. */
-    record StoreMet(BackingStoreWatermark store) implements CacheResult {}
+    /** The partition's current view of its backing store. */
+    record StoreAttached(BackingStoreWatermark store) implements CacheResult {}
 
     /**
      * The current lease of a node.
      *
      * @param done whether the requested state holds now
-     * @param incarnation of the current lease; 0 if there is none
+     * @param incarnation the incarnation of the current lease; 0 if there is none
      */
     record NodeKnown(boolean done, long incarnation, long renewal) implements CacheResult {}
 
@@ -90,7 +91,7 @@ public sealed interface CacheResult extends Result {
      *
      * @param millis how long no other node is granted a lookup
      * @param birth identifies the cache
-     * @param store selects the data in the store, and says how far the store must have been written
+     * @param store selects the data in the store, and specifies the watermark that it must have reached
      */
     record LookupGranted(FillLease lookup, long millis, long birth, BackingStoreWatermark store)
             implements CacheResult {}

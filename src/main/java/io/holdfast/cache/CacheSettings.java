@@ -23,9 +23,9 @@ public record CacheSettings(long bytesMax, Freshness windows, int jitterPercent,
 
     public static final int JITTER_PERCENT_MAX = 50;
 
-    /** The settings of a cache that is defined without any. */
+    /** The default cache settings. */
     public static final CacheSettings DEFAULT =
-            new CacheSettings(1L << 30, Freshness.FOR_EVER, 0, 60_000, Backing.NONE);
+            new CacheSettings(1L << 30, Freshness.NEVER_EXPIRES, 0, 60_000, Backing.NONE);
 
     public CacheSettings {
         Bounds.check("maxBytes", bytesMax, 1, CacheLimits.BYTES_MAX);

@@ -12,7 +12,7 @@ import io.holdfast.core.Bounds;
  */
 public record Freshness(long freshMillis, long staleMillis, long errorMillis) {
 
-    public static final Freshness FOR_EVER = new Freshness(0, 0, 0);
+    public static final Freshness NEVER_EXPIRES = new Freshness(0, 0, 0);
 
     public Freshness {
         Bounds.checkMillis("max-age", freshMillis, 0, CacheLimits.WINDOW_MILLIS_MAX);

@@ -47,8 +47,8 @@ public abstract class CatalogReconciler {
     }
 
     /**
-     * What has to be done in these groups. Implementations read the groups before the catalog: a part is only created
-     * after its definition, so a part without one in the later catalog was deleted.
+     * Returns the corrections that these groups need. Implementations read the groups before the catalog: a shard or
+     * partition is created only after its definition, so a missing definition must have been deleted.
      */
     protected abstract List<Runnable> corrections(List<DataGroup> led);
 
@@ -71,7 +71,7 @@ public abstract class CatalogReconciler {
                 correction.run();
                 done++;
             } catch (ClusterException | FeatureMissingException e) {
-                log.debug("not reconciled: {}", e.getMessage());
+                log.debug("catalog reconciliation failed: {}", e.getMessage());
             }
         }
         if (done > 0) {

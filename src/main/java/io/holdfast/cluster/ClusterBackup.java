@@ -3,16 +3,16 @@ package io.holdfast.cluster;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** The port to backups of the whole cluster. */
+/** Takes backups of the whole cluster. */
 public interface ClusterBackup {
 
-    /** A backup that was taken and waits to be written. */
+    /** A captured backup that has not been written yet. */
     interface Archive extends AutoCloseable {
 
         /** Writes the archive, in constant memory. */
         void writeTo(OutputStream out) throws IOException;
 
-        /** Deletes what was kept for the backup. */
+        /** Deletes the backup's temporary files. */
         @Override
         void close();
     }

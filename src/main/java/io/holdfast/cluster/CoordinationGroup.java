@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port to the coordination group, which replicates sessions and locks: propose, read, wait. Calls block; they are
- * made on virtual threads.
+ * The interface to the coordination group, which replicates sessions and locks. Calls block and are made on virtual
+ * threads.
  *
  * <p>Every method may throw a {@link ClusterException}; its type tells whether something may have changed.
  */
@@ -45,8 +45,8 @@ public interface CoordinationGroup {
             Primitive<?, M> primitive, StateReader<M, A> stateReader);
 
     /**
-     * Reads this node's copy after every event on the topic, until the result is settled or the timeout has passed;
-     * returns the last result. The first read has no barrier: call {@link #read} before if one is needed.
+     * Reads this node's copy after every event on the topic, until the result satisfies the condition or the timeout
+     * has passed; returns the last result. The first read has no barrier: call {@link #read} before if one is needed.
      */
     <M extends Machine<?>, A extends @Nullable Object> A await(
             Primitive<?, M> primitive,
@@ -69,22 +69,20 @@ public interface CoordinationGroup {
     }
 
     /**
-     * Whether this node leads the coordination group and accepts requests, which it does not during a transfer of
-     * leadership; cheap, called for every mutation.
+     * Whether this node leads the coordination group and accepts requests; false during a leadership transfer. Cheap
+     * enough to call for every mutation.
      */
     default boolean leads() {
         return view().leads();
     }
 
-    /**
-     * The leader of the coordination group as far as this node knows, possibly itself; cheap. Null if it knows none.
-     */
+    /** The last known leader of the coordination group, possibly this node; null if unknown. Cheap to call. */
     default @Nullable ClusterNode leader() {
         return view().leader();
     }
 
     /**
-     * Has the request forwarded to the leader, if this is another node: for what only the leader knows.
+     * Ensures that a request which needs leader-only state runs on the leader.
      *
      * @throws NotLeaderException if another node leads
      */
@@ -103,7 +101,7 @@ public interface CoordinationGroup {
         return true;
     }
 
-    /** Whether all places of the cluster are taken, so that this node has no copy of its state; cheap. */
+    /** Whether this node is a spare, and so has no replica of the cluster state; cheap. */
     default boolean isSpare() {
         return false;
     }

@@ -9,10 +9,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port to one data group, which replicates queues and caches. It works the same on every node: requests that only
- * the group's leader can carry out are forwarded to it in one hop. Calls block; they are made on virtual threads. Every
- * method but {@link #confirmTerm} may throw a {@link ClusterException}, which is never a {@link NotLeaderException}:
- * clients are never redirected.
+ * The interface to one data group, which replicates queues and caches. It works the same on every node: requests that
+ * only the group's leader can carry out are forwarded to it in one hop. Calls block; they are made on virtual threads.
+ * Every method but {@link #confirmTerm} may throw a {@link ClusterException}, which is never a {@link
+ * NotLeaderException}: clients are never redirected.
  */
 public interface DataGroup {
 
@@ -40,15 +40,15 @@ public interface DataGroup {
     }
 
     /**
-     * The same, with a note for the {@link ProposalGate} at the leader.
+     * Like {@link #submit(Request)}, with a note for the {@link ProposalGate} at the leader.
      *
      * @param note empty if there is none
      */
     DataGroupReply submit(Request request, Payload note);
 
     /**
-     * As {@link #submit(Request)}, for requests of the node itself, such as the renewal of its leases: capacity is
-     * reserved for them, however many requests of clients are in flight.
+     * Like {@link #submit(Request)}, but for the node's internal requests, such as lease renewals. They use reserved
+     * capacity, so client load cannot block them.
      */
     default DataGroupReply submitOwn(Request request) {
         return submit(request);
@@ -69,24 +69,32 @@ public interface DataGroup {
     }
 
     /**
-     * The same on behalf of another member: if the confirmation that this member sent with its request makes a majority
-     * together with this node, no other member is asked.
+     * Confirms the term on behalf of another member: if the confirmation that this member sent with its request makes
+     * a majority together with this node, no other member is asked.
      */
     default long confirmTerm(@Nullable TermConfirmation asker) {
         return confirmTerm();
     }
 
-    /** This node's own confirmation as a member of the group; null if it is no member. */
+    /** A confirmation of this node's current term in the group; null if the node is not a member. */
     default @Nullable TermConfirmation ownTermConfirmation() {
         return null;
+    }
+
+    /**
+     * How often this node has learned that a replica of the group has diverged. When the number changes, copies that
+     * may have come from that replica have to be dropped.
+     */
+    default long divergences() {
+        return 0;
     }
 
     /** Reads this node's copy without a barrier, so the result may be stale; null if it has no copy. */
     <A extends RemoteQueryResult> @Nullable A askLocal(RemoteQuery<A> remoteQuery);
 
     /**
-     * Registers a waiter for the next event on the topic at this node's copy. Without a copy there are no events, and
-     * waiting ends after a short while.
+     * Registers a waiter for the next event on the topic. Without a local replica there are no events, and the wait
+     * ends after a short polling interval.
      */
     Parked park(Topic topic);
 

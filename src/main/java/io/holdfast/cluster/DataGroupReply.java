@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reply of a data group to a request.
  *
- * @param sequence of the step that decided the request, the same for every repetition; 0 if the leader answered without
- *     a log entry
- * @param replayed whether the request had been answered before and this is the same answer again
+ * @param sequence the sequence number at which the request was first applied; 0 if the leader answered without a log
+ *     entry
+ * @param replayed whether this is the stored result of an earlier attempt
  * @param attachment data that belongs to the result, such as message bodies; null if there is none
  * @param note the reply of the {@link ProposalGate} at the leader to the node that forwarded the request; empty if
  *     there is none

@@ -5,6 +5,6 @@ public interface DataGroups {
 
     int count();
 
-    /** The port to a group, from 0 to {@link #count} - 1. */
+    /** Returns the group with this number, from 0 to {@link #count} - 1. */
     DataGroup group(int number);
 }

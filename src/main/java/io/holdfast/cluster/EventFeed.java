@@ -21,15 +21,20 @@ public final class EventFeed {
     /**
      * The id of an event.
      *
-     * @param index of the log entry that caused it
-     * @param place among the events of that entry, from 0
+     * @param index the index of the log entry that caused the event
+     * @param place the event's position among the events of that entry, from 0
      */
     public record EventId(long index, int place) implements Comparable<EventId> {
 
         /** The position before all events. */
         public static final EventId START = new EventId(-1, 0);
 
-        /** Parses the form that {@link #toString} writes; null if it is not that. */
+        /** The position after all events that the log entry at this index may have. */
+        public static EventId endOf(long index) {
+            return new EventId(index, Integer.MAX_VALUE);
+        }
+
+        /** Parses the form that {@link #toString} writes; null if the text is malformed. */
         public static @Nullable EventId parse(String text) {
             int dash = text.lastIndexOf('-');
             try {
@@ -93,12 +98,13 @@ public final class EventFeed {
     }
 
     /**
-     * Empties the feed, because a snapshot was installed that includes all entries up to this one: this node did not
-     * see their events.
+     * Empties the feed, because a snapshot was installed that includes entries whose events this node has not seen.
+     *
+     * @param latest the last event of those entries; a reader that has seen it has missed nothing
      */
-    public synchronized void skipTo(long index) {
+    public synchronized void skipTo(EventId latest) {
         first = next;
-        floor = new EventId(index, Integer.MAX_VALUE);
+        floor = latest;
         last = floor;
         notifyAll();
         signalListeners();
@@ -181,7 +187,7 @@ public final class EventFeed {
         listeners.forEach(Semaphore::release);
     }
 
-    /** Wakes all waiting threads, because the node stops. */
+    /** Wakes all waiting threads, because the node is stopping. */
     public synchronized void close() {
         closed = true;
         notifyAll();

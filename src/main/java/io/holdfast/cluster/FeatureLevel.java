@@ -1,8 +1,15 @@
 package io.holdfast.cluster;
 
-/** Tells whether all nodes of the cluster have been upgraded to this version. */
+import io.holdfast.core.FeatureBound;
+
+/** Reports which records every node of the cluster can read, see {@link FeatureBound}. */
 public interface FeatureLevel {
 
-    /** Whether every node runs this version or a later one; once true, it stays true while this node runs. */
-    boolean isCurrent();
+    /** The highest feature level that all nodes are known to support; never decreases while this node runs. */
+    int agreed();
+
+    /** Whether commands may use the rules of {@link FeatureBound#REVISED_RULES}. */
+    default boolean hasRevisedRules() {
+        return agreed() >= FeatureBound.REVISED_RULES;
+    }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers requests at the leader of a data group from soft state, which is not in the log and ends with the leader's
- * term. Called for every request that is no repetition, by many threads at once.
+ * term. Called for every request that is not a retry, by many threads at once.
  */
 public interface LeaderResponder {
 

@@ -2,7 +2,7 @@ package io.holdfast.cluster;
 
 import org.springframework.context.SmartLifecycle;
 
-/** Something that starts and stops with the node, at its place in the order of Spring's lifecycle. */
+/** A component that starts and stops with the node, in a given phase of Spring's lifecycle. */
 public final class LifecycleStep implements SmartLifecycle {
 
     private final int phase;
@@ -10,7 +10,7 @@ public final class LifecycleStep implements SmartLifecycle {
     private final Runnable stop;
     private volatile boolean running;
 
-    /** @param phase the greatest starts last and stops first, see {@link ShutdownPhases} */
+    /** @param phase the highest phase starts last and stops first, see {@link ShutdownPhases} */
     public LifecycleStep(int phase, Runnable start, Runnable stop) {
         this.phase = phase;
         this.start = start;

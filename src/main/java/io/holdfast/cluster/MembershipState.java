@@ -2,20 +2,20 @@ package io.holdfast.cluster;
 
 /** The state of a node's membership in the cluster. */
 public enum MembershipState {
-    /** It has announced itself and waits to be added. */
+    /** The node has announced itself and waits to be added. */
     JOINING,
-    /** It receives the log and snapshots that it lacks, and has no vote yet. */
+    /** The node is catching up on the log and snapshots, and cannot vote yet. */
     CATCHING_UP,
-    /** It has a vote and its share of the data groups. */
+    /** The node has a vote and its share of the data groups. */
     VOTER,
     /**
      * The cluster has all the voters it needs: this node has no replica, forwards requests, and replaces the next voter
      * that leaves.
      */
     SPARE,
-    /** It is being removed. */
+    /** The node is being removed. */
     DRAINING,
-    /** It has been removed, and can join again only with an empty disk. */
+    /** The node has been removed, and can join again only with an empty disk. */
     REMOVED,
     /** This node does not know the state. */
     UNKNOWN

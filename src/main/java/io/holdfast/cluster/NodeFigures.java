@@ -1,14 +1,18 @@
 package io.holdfast.cluster;
 
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a node reports of its own process and disk.
+ * A node's statistics about its process and disk.
  *
- * @param version of the server; empty if its build does not say
- * @param diskFreeBytes what is free on the volume of the data directory; {@link #UNKNOWN} if it cannot tell
- * @param diskTotalBytes the size of that volume; {@link #UNKNOWN} if it cannot tell
+ * @param version the server version; empty if unknown
+ * @param diskFreeBytes the free space on the volume of the data directory; {@link #UNKNOWN} if unavailable
+ * @param diskTotalBytes the size of that volume; {@link #UNKNOWN} if unavailable
  * @param groups the Raft groups of which it has a replica
+ * @param settings the reported settings; null until all nodes support this field
  */
 public record NodeFigures(
         String version,
@@ -17,7 +21,15 @@ public record NodeFigures(
         long heapMaxBytes,
         long diskFreeBytes,
         long diskTotalBytes,
-        List<GroupLag> groups) {
+        List<GroupLag> groups,
+        @Since(FeatureBound.REVISED_RULES) @Nullable Settings settings) {
+
+    /**
+     * The node's settings that are reported to operators.
+     *
+     * @param errors see {@link SettingErrors}
+     */
+    public record Settings(boolean authenticationRequired, List<String> errors) {}
 
     public static final long UNKNOWN = -1;
 
@@ -28,7 +40,8 @@ public record NodeFigures(
     /**
      * How far a replica is behind.
      *
-     * @param lag number of committed log entries that it has yet to apply; {@link #UNKNOWN} if the node hears no leader
+     * @param lag number of committed log entries that it has yet to apply; {@link #UNKNOWN} if the node has no contact
+     *     with a leader
      */
     public record GroupLag(String group, long lag) {
 

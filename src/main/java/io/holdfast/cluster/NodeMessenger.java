@@ -19,7 +19,7 @@ public interface NodeMessenger {
      *
      * @param node its name
      */
-    CompletableFuture<Payload> ask(String node, Payload question, Duration timeout);
+    CompletableFuture<Payload> ask(String node, Payload request, Duration timeout);
 
     /**
      * Registers the handler of requests to this node; it runs on a thread for each request. Called once, before the

@@ -3,7 +3,7 @@ package io.holdfast.cluster;
 import java.util.Collection;
 import java.util.Map;
 
-/** Asks nodes for figures that only they know themselves. */
+/** Collects statistics that are only available on each node itself. */
 public interface NodeSurvey {
 
     /** The result for one node. */
@@ -14,10 +14,10 @@ public interface NodeSurvey {
         /** The node could not be reached, or did not answer in time. */
         record NoAnswer() implements Reply {}
 
-        /** The node runs an earlier version, which does not know the request. */
+        /** The node runs an earlier version, which does not support the request. */
         record EarlierVersion() implements Reply {}
     }
 
-    /** Asks these nodes in parallel, and waits for half a second at most. Returns a reply for each, by its name. */
+    /** Queries these nodes in parallel, with a timeout of half a second. Returns the results by node name. */
     Map<String, Reply> ask(Collection<ClusterNode> nodes);
 }

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Repeats a task with a pause in between, on a thread of its own, while the server runs. A failed round is logged, and the next one
- * tries again.
+ * Runs a task repeatedly with a delay between rounds, on a dedicated thread, until it is stopped. A round that fails
+ * is logged and retried.
  */
 public final class PeriodicTask implements SmartLifecycle {
 
@@ -27,8 +27,8 @@ public final class PeriodicTask implements SmartLifecycle {
     }
 
     /**
-     * @param name for the thread and the log
-     * @param pause between the end of one round and the start of the next
+     * @param name the name of the thread, also used in log messages
+     * @param pause the delay between the end of one round and the start of the next
      */
     public PeriodicTask(String name, Duration pause, Runnable round) {
         this(name, pause, () -> {
@@ -37,18 +37,38 @@ public final class PeriodicTask implements SmartLifecycle {
         });
     }
 
-    /** A task whose rounds return the pause before the next. */
+    /** Creates a task in which each round returns the delay before the next round. */
     public static PeriodicTask selfPaced(String name, Duration pauseAfterFailure, Supplier<Duration> round) {
         return new PeriodicTask(name, pauseAfterFailure, round);
     }
 
     @Override
     public void start() {
-        // Not a virtual thread: its sleep would wake three others, and the Redis client can pin one of few carriers.
-        var starting = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
+        startAfter(Duration.ZERO);
+    }
+
+    /** Starts the task, with a delay before its first round. */
+    public void startAfter(Duration delay) {
+        // Not a virtual thread: each sleep would wake three other threads, and the Redis client can pin one of the few
+        // carriers.
+        startOn(Thread.ofPlatform().daemon(), delay);
+    }
+
+    /** Starts the task on a virtual thread, which suits a task that finishes soon. */
+    public void startVirtual() {
+        startOn(Thread.ofVirtual(), Duration.ZERO);
+    }
+
+    private void startOn(Thread.Builder builder, Duration delay) {
+        var starting = builder.name(name).unstarted(() -> run(delay));
         // The loop runs while this field is set, so it must be set before the thread starts.
         thread = starting;
         starting.start();
+    }
+
+    /** Prevents further rounds. Unlike {@link #stop}, this does not interrupt the current one. */
+    public void finish() {
+        thread = null;
     }
 
     @Override
@@ -65,8 +85,9 @@ public final class PeriodicTask implements SmartLifecycle {
         return thread != null;
     }
 
-    private void run() {
+    private void run(Duration delay) {
         try {
+            Thread.sleep(delay);
             while (isRunning()) {
                 Thread.sleep(attempt());
             }
@@ -79,10 +100,10 @@ public final class PeriodicTask implements SmartLifecycle {
         try {
             return round.get();
         } catch (ClusterException e) {
-            LOG.debug("{}: a round was aborted: {}", name, e.getMessage());
+            LOG.debug("periodic task {} was aborted and will be retried: {}", name, e.getMessage());
         } catch (RuntimeException e) {
             if (isRunning()) {
-                LOG.warn("{}: a round failed", name, e);
+                LOG.warn("periodic task {} failed and will be retried", name, e);
             }
         }
         return pauseAfterFailure;

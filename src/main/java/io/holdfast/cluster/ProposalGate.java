@@ -33,7 +33,7 @@ public interface ProposalGate {
      */
     default void leading(long term) {}
 
-    /** Called when this node stops leading; passes given before become invalid. */
+    /** Called when this node loses leadership; all passes issued earlier become invalid. */
     default void steppedDown() {}
 
     /** Called on the applying thread of every node after each entry that caused events. */
@@ -54,7 +54,7 @@ public interface ProposalGate {
         /**
          * Called on the applying thread when the request has been applied.
          *
-         * @param replayed whether it was a repetition, which changed nothing
+         * @param replayed whether it was a retry, which changed nothing
          */
         void applied(boolean replayed);
 

@@ -12,9 +12,9 @@ public interface QueueMirrorControl {
     enum State {
         /** No mirror is configured. */
         OFF,
-        /** The store does not answer. The mirror catches up when it answers again. */
+        /** The store is unreachable. The mirror catches up once the store is reachable again. */
         UNREACHABLE,
-        /** The mirror follows this cluster. */
+        /** The mirror is replicating this cluster's queues. */
         KEEPING,
         /**
          * The store holds the queues of another cluster. They are not changed until an operator restores or discards
@@ -29,7 +29,7 @@ public interface QueueMirrorControl {
     enum Refusal {
         /** No mirror is configured. */
         OFF,
-        /** The store does not answer. */
+        /** The store is unreachable. */
         UNREACHABLE,
         /** The store holds no queues of another cluster. */
         NOTHING_LEFT,
@@ -66,16 +66,20 @@ public interface QueueMirrorControl {
     View view();
 
     /**
-     * Starts to restore the queues of another cluster into this one, which must not have any; null if it has started.
+     * Starts restoring another cluster's queues into this cluster, which must have no queues. Returns null on success,
+     * otherwise the reason for the refusal.
      */
     @Nullable
     Refusal restore();
 
-    /** Deletes the queues of another cluster from the store and starts to follow this one; null if that is done. */
+    /**
+     * Deletes another cluster's queues from the store and starts mirroring this cluster. Returns null on success,
+     * otherwise the reason for the refusal.
+     */
     @Nullable
     Refusal discard();
 
-    /** The control of a node without a mirror. */
+    /** The implementation for a node without a mirror. */
     QueueMirrorControl NONE = new QueueMirrorControl() {
 
         @Override

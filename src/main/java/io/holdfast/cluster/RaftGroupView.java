@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer this node's peer id in the group
  * @param ready on the leader, whether it may act as one; on a follower, whether it has caught up with a known leader
  * @param leader null if none is known
- * @param sequence of the last step of the replicated state
+ * @param sequence the current sequence number of the replicated state
  * @param stateDigest a hash of the state at {@code digestIndex}, equal on all nodes; empty before the first snapshot
  * @param peers all members; if this node is not a member, those that it has heard of
  */
@@ -44,7 +44,7 @@ public record RaftGroupView(
                                 && peer.lastContactMillis() > SILENCE_MILLIS_MAX);
     }
 
-    /** The same view, but ready only if this condition holds as well. */
+    /** Returns a copy of this view that is ready only if this condition holds as well. */
     public RaftGroupView readyIf(boolean condition) {
         return condition || !ready
                 ? this

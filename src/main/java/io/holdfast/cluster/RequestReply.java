@@ -5,7 +5,7 @@ import io.holdfast.core.Result;
 /**
  * The result of a request to the coordination group.
  *
- * @param sequence of the step that decided the request, the same for every repetition
- * @param replayed whether the request had been answered before and this is the same answer again
+ * @param sequence the sequence number at which the request was first applied
+ * @param replayed whether this is the stored result of an earlier attempt
  */
 public record RequestReply(Result result, long sequence, boolean replayed) {}

@@ -3,7 +3,7 @@ package io.holdfast.cluster;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
-/** Tells whether this node has more work than processors. While it has, a short wait leaves no processor idle. */
+/** Detects whether this node has more runnable work than processors. If so, a short wait leaves no processor idle. */
 public final class Saturation {
 
     private static final VirtualThreadSchedulerMXBean SCHEDULER =

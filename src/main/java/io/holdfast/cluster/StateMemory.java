@@ -1,6 +1,6 @@
 package io.holdfast.cluster;
 
-/** The heap memory that the replicated state takes on this node, and its limit. */
+/** The heap usage of the replicated state on this node, and its limit. */
 public interface StateMemory {
 
     /** The estimated size of the state. */

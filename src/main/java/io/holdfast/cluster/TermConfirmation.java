@@ -1,8 +1,8 @@
 package io.holdfast.cluster;
 
 /**
- * A member's statement that it was in this term when it sent it. The leader of that term counts it as an
- * acknowledgement of its leadership, as ReadIndex needs it, as of that moment.
+ * A member's confirmation of its current term. For ReadIndex, the leader of that term counts it as an acknowledgement
+ * of its leadership at the time the confirmation was sent.
  *
  * @param peer its peer id in the group's configuration
  */

@@ -8,13 +8,13 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Timed waits that share one timer, for requests that nearly always end in time. A timed wait of a virtual thread sets a timer
- * of its own and cancels it, which wakes the JDK's scheduler thread twice. Here the timer is set for the earliest deadline, and a
- * wait that ends in time leaves it alone.
+ * Timed waits that share one timer, for requests that nearly always end in time. A timed wait of a virtual thread sets
+ * its own timer and cancels it, which wakes the JDK's scheduler thread twice. Here the timer is set for the earliest
+ * deadline, and a wait that ends in time leaves it alone.
  */
 public final class Timeouts {
 
-    /** Each check visits all waits, so there is a pause after it. A wait can time out late by as much. */
+    /** Each check scans all waits, so checks are at least this far apart. A timeout can be late by this much. */
     private static final long PAUSE_NANOS = 5_000_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -22,12 +22,12 @@ public final class Timeouts {
     private final long origin = System.nanoTime();
     private final Map<CompletableFuture<Boolean>, Long> deadlines = new ConcurrentHashMap<>();
 
-    /** When the timer checks the waits. Lowered after a wait was added. */
+    /** The time of the timer's next check. It is moved earlier only after the new wait has been registered. */
     private volatile long nextCheck = NEVER;
 
     private @Nullable Thread timer;
 
-    /** Waits until the future is complete, normally or not; false if it is not within the time. */
+    /** Waits until the future is complete, normally or not; false on timeout. */
     public boolean await(CompletableFuture<?> future, long nanos) throws InterruptedException {
         if (future.isDone() || nanos <= 0) {
             return future.isDone();
@@ -42,7 +42,7 @@ public final class Timeouts {
             }
             return wait.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a wait cannot fail", e);
+            throw new IllegalStateException("unexpected failure while waiting", e);
         } finally {
             deadlines.remove(wait);
         }

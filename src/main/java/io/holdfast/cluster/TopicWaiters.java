@@ -8,12 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The threads of this node that wait for an event on a topic (Request Waiting List). Places in a queue are replicated
- * state: only the waiting threads are lost with this node.
+ * The threads of this node that wait for an event on a topic (Request Waiting List). Wait queue positions are
+ * replicated state: only the waiting threads are lost with this node.
  */
 public final class TopicWaiters {
 
-    /** A waiter for the next event on a topic. It serves for one event; register a new one for the next. */
+    /** A waiter for the next event on a topic. It is single-use; register a new one for the next. */
     public final class Parked {
         private final CompletableFuture<Boolean> woken = new CompletableFuture<>();
 

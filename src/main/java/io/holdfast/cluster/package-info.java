@@ -1,6 +1,6 @@
 /**
- * The ports through which the rest of the node uses the Raft groups: propose, read, wait, and who leads; and the loops
- * that work on these groups in the background.
+ * The interfaces through which the rest of the node uses the Raft groups (to propose, read, wait and find the leader),
+ * and background tasks that operate on these groups.
  */
 @NullMarked
 package io.holdfast.cluster;

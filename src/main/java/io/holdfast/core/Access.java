@@ -18,11 +18,11 @@ public record Access(AccessRole role, List<AccessRule> rules) {
     public Access {
         rules = List.copyOf(rules);
         if (rules.size() > RULES_MAX) {
-            throw new IllegalArgumentException("there are at most " + RULES_MAX + " rules");
+            throw new IllegalArgumentException("a principal can have at most " + RULES_MAX + " rules");
         }
     }
 
-    /** Whether no rule restricts it to certain resources. */
+    /** Whether this access applies to all resources, that is, has no rules. */
     public boolean isEverywhere() {
         return rules.isEmpty();
     }

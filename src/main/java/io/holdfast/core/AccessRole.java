@@ -8,7 +8,7 @@ public enum AccessRole {
     WRITER,
     /** Act on resources that others own: force-release, purge, transfer. */
     OPERATOR,
-    /** Manage who may do what. */
+    /** Manage keys and permissions. */
     ADMIN;
 
     /** Parses the form that {@link #word} returns. */
@@ -18,7 +18,8 @@ public enum AccessRole {
                 return role;
             }
         }
-        throw new IllegalArgumentException("a role is one of reader, writer, operator, admin, not \"" + text + "\"");
+        throw new IllegalArgumentException(
+                "a role must be one of reader, writer, operator, admin, not \"" + text + "\"");
     }
 
     public String word() {

@@ -15,7 +15,7 @@ public record AccessRule(String primitive, String prefix, AccessRole role) imple
     public AccessRule {
         if (!primitive.equals(ANY) && !isWord(primitive)) {
             throw new IllegalArgumentException(
-                    "a rule names a type of resource, such as lock or queue, or * for any, not \"" + primitive + "\"");
+                    "a rule must name a resource type, such as lock or queue, or * for any, not \"" + primitive + "\"");
         }
         if (!prefix.isEmpty()) {
             NameSyntax.check("the prefix of a rule", prefix);
@@ -23,16 +23,17 @@ public record AccessRule(String primitive, String prefix, AccessRole role) imple
     }
 
     /**
-     * Parses the form that {@link #toString} writes: {@code writer@lock:team-a.}, or without a role {@code lock:team-a.}.
+     * Parses the form that {@link #toString} writes: {@code writer@lock:team-a.}, or without a role {@code
+     * lock:team-a.}.
      *
-     * @param otherwise the role where none is written
+     * @param otherwise the default role
      */
     public static AccessRule parse(String text, AccessRole otherwise) {
         int colon = text.indexOf(':');
         int at = text.lastIndexOf('@', colon);
         if (colon < 0) {
             throw new IllegalArgumentException(
-                    "a rule is written KIND:PREFIX or ROLE@KIND:PREFIX, such as lock:team-a. or reader@*:, not \""
+                    "a rule must have the form KIND:PREFIX or ROLE@KIND:PREFIX, such as lock:team-a. or reader@*:, not \""
                             + text + "\"");
         }
         var role = at < 0 ? otherwise : AccessRole.parse(text.substring(0, at));

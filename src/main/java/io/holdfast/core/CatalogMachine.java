@@ -18,10 +18,10 @@ public abstract class CatalogMachine<
                 C extends Command, K extends ResourceName<K>, D extends Record & CatalogMachine.Definition>
         implements Machine<C> {
 
-    /** What a catalog has under a name. */
+    /** A named entry of a catalog. */
     public interface Definition {
 
-        /** The sequence of the step that last changed it. */
+        /** The sequence number of the definition's last change. */
         long version();
     }
 
@@ -39,7 +39,7 @@ public abstract class CatalogMachine<
         this.newName = newName;
     }
 
-    /** Whether a version condition of a command holds for this definition; null if there is none. */
+    /** Whether a version condition of a command holds for the given definition, which is null if it does not exist. */
     protected static boolean holds(long ifVersion, @Nullable Definition old) {
         return ifVersion == Command.ANY_VERSION || ifVersion == (old == null ? Command.NO_VERSION : old.version());
     }
@@ -83,7 +83,10 @@ public abstract class CatalogMachine<
         definitions.values().forEach(rows::put);
     }
 
-    /** Reads what {@link #saveDefinitions} wrote, when {@link #changed} and {@link #count} were these. */
+    /**
+     * Reads the rows that {@link #saveDefinitions} wrote, given the values of {@link #changed} and {@link #count} at
+     * that time.
+     */
     protected final void loadDefinitions(RowSource rows, long changedAt, int count) {
         changed = changedAt;
         for (int left = count; left > 0; left--) {

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /** A request to change the state of a {@link Machine}. Commands are records, validated by their constructors. */
 public interface Command {
 
-    /** A condition on the version of what a command changes: always holds. Other numbers are the version it must have. */
+    /** The version condition that always matches. A positive number requires exactly that version. */
     long ANY_VERSION = -1;
-    /** Holds if there is anything to change. Catalogs do not know this condition. */
+    /** The version condition that matches if the target exists. Catalogs do not support it. */
     long SOME_VERSION = -2;
-    /** Holds if there is nothing to change yet. */
+    /** The version condition that matches if the target does not exist. */
     long NO_VERSION = 0;
 
     /** The session on whose behalf the command is made; it must be alive when the command is applied. */

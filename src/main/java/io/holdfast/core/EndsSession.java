@@ -1,6 +1,7 @@
 package io.holdfast.core;
 
 /**
- * Marks an event that ends its session: the same step releases everything that the session holds, in every primitive.
+ * Marks an event that ends its session: everything that the session holds in any primitive is released atomically with
+ * it.
  */
 public interface EndsSession extends Event {}

@@ -6,15 +6,27 @@ package io.holdfast.core;
  */
 public interface FeatureBound {
 
-    /** The level of the first released version. */
+    /** The feature level of release 2b42174. */
     int FIRST = 1;
 
-    /** Names may be any text; holds of locks can be extended with a minimum hold. */
+    /** The level that allows arbitrary text in names, and a minimum hold when a lock is extended. */
     int NAMES = 2;
 
-    /** The level of this version. */
-    int CURRENT = NAMES;
+    /**
+     * The level that adds replica verification: log entries that start a full check, and the running hash in
+     * snapshots.
+     */
+    int VERIFICATION = 3;
 
-    /** The level that a node needs to read this value. */
+    /**
+     * Queue shards and caches follow the revised rules, which are switched on by a component of their commands, so that
+     * older log entries replay unchanged. Snapshots have the id of the last event.
+     */
+    int REVISED_RULES = 4;
+
+    /** The highest feature level that this version supports. */
+    int CURRENT = REVISED_RULES;
+
+    /** The feature level required to read this value. */
     int featureLevel();
 }

@@ -1,11 +1,11 @@
 package io.holdfast.core;
 
 /**
- * A fencing token: a later grant has a greater one. A resource that rejects tokens lower than the highest it has seen
- * is protected from writes by a holder that has lost its lock.
+ * A fencing token: a number that increases with each grant. A resource that rejects tokens lower than the highest it
+ * has seen is protected from writes by a holder that has lost its lock.
  *
- * @param value the sequence of the step that made the grant; grants that one step made together share it, and so do the
- *     holders of a lock that is shared, from the first grant to the last release
+ * @param value the sequence number of the grant. Grants made atomically have the same token, as do the holders of a
+ *     shared lock from the first grant to the last release
  */
 public record FencingToken(long value) implements Comparable<FencingToken> {
 

@@ -17,7 +17,7 @@ public record Guard(String lock, long token) implements FeatureBound {
         return NameSyntax.featureLevel(lock);
     }
 
-    /** Part of a request's fingerprint, which is stored: this text never changes. */
+    /** This text must never change, because it is part of stored request fingerprints. */
     @Override
     public String toString() {
         return "Guard[lock=" + lock + ", token=" + token + "]";

@@ -3,14 +3,14 @@ package io.holdfast.core;
 /** Estimates the heap size of values of variable length, for machines that keep a running total of their memory. */
 public final class HeapSize {
 
-    /** A string object; its array comes on top unless the string is empty. */
+    /** The size of a string object, excluding the array of a non-empty string. */
     private static final long STRING_BYTES = 24;
 
     private static final long ARRAY_BYTES = 20;
 
     private HeapSize() {}
 
-    /** Java stores a string in one byte a character if all of them are Latin-1, else in two. */
+    /** Java uses one byte per character for Latin-1 strings, and two otherwise. */
     public static long of(String text) {
         int length = text.length();
         if (length == 0) {

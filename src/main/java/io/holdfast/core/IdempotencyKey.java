@@ -1,7 +1,7 @@
 package io.holdfast.core;
 
 /**
- * Identifies one request of one principal, so that repetitions are recognised (Idempotent Receiver).
+ * Identifies one request of one principal, so that retries are recognised (Idempotent Receiver).
  *
  * @param principal the authenticated sender of the request; empty without authentication
  * @param key the client's {@code Idempotency-Key}, or one that the node generated in its place
@@ -20,19 +20,19 @@ public record IdempotencyKey(String principal, String key) {
 
     public IdempotencyKey {
         if (principal.length() > PRINCIPAL_LENGTH_MAX) {
-            throw new IllegalArgumentException("a principal has at most " + PRINCIPAL_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException("a principal must have at most " + PRINCIPAL_LENGTH_MAX + " characters");
         }
         Text.check("a principal", principal);
         if (key.isEmpty() || key.length() > KEY_LENGTH_MAX || !key.chars().allMatch(c -> c > 0x20 && c < 0x7f)) {
             throw new IllegalArgumentException(
-                    "an idempotency key is 1 to " + KEY_LENGTH_MAX + " visible ASCII characters without spaces");
+                    "an idempotency key must be 1 to " + KEY_LENGTH_MAX + " visible ASCII characters without spaces");
         }
     }
 
     /**
-     * Whether a node generated the key, so that the client cannot have used it before it got an answer. Keys of parts
-     * of a request do not count: after an unknown outcome the client repeats the request under its generated key, and
-     * what follows a part depends on the outcome of that part.
+     * Whether a node generated the key, so that the client cannot have used it before receiving a response. False for
+     * the derived keys of sub-requests: after an unknown outcome the client retries with the generated key, and later
+     * sub-requests depend on the outcomes of earlier ones.
      */
     public boolean isMinted() {
         return key.charAt(0) == MINTED && key.indexOf(PART) < 0;

@@ -1,11 +1,11 @@
 package io.holdfast.core;
 
 /**
- * An implicit session: opened in the same step as the command that needs it, and ended by the step after which it holds
- * nothing and waits for nothing. With it, a single curl command can acquire a lock.
+ * An implicit session: opened atomically with the command that needs it, and ended as soon as it holds nothing and
+ * waits for nothing. With it, a single curl command can acquire a lock.
  *
- * @param name the human label, usually the owner's
- * @param ttlMillis how long it lives without hearing from its client
+ * @param name a display name, usually the owner's name
+ * @param ttlMillis the session timeout
  */
 public record ImplicitSession(SessionId session, String name, long ttlMillis) {
 

@@ -16,11 +16,11 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         rows.put(key, value);
     }
 
-    /** Checks what the store on disk has to take on trust. */
+    /** Verifies that the key is new, which the on-disk store only assumes. */
     @Override
     public synchronized void insert(byte[] key, byte[] value) {
         if (rows.putIfAbsent(key, value) != null) {
-            throw new IllegalStateException("the key " + HexFormat.of().formatHex(key) + " is not new");
+            throw new IllegalStateException("the key " + HexFormat.of().formatHex(key) + " already exists");
         }
     }
 

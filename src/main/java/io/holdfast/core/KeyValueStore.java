@@ -16,7 +16,10 @@ public interface KeyValueStore {
     /** The store may keep the arrays, which must not change afterwards. */
     void put(byte[] key, byte[] value);
 
-    /** Like {@link #put}, for a key that the store does not have. The row costs much less if it is removed soon. */
+    /**
+     * Like {@link #put}, but the key must not exist yet. Much cheaper than a put if the row is removed soon
+     * afterwards.
+     */
     default void insert(byte[] key, byte[] value) {
         put(key, value);
     }
@@ -28,7 +31,7 @@ public interface KeyValueStore {
 
     /**
      * Removes every key that is at least {@code from} and less than {@code to}, at a cost that hardly depends on their
-     * number. Not for everyday requests: on disk, each removed range slows down reads for a while.
+     * number. Use sparingly: on disk, each removed range slows down reads for a while.
      */
     void removeRange(byte[] from, byte[] to);
 

@@ -5,25 +5,23 @@ import java.util.OptionalLong;
 
 /**
  * A deterministic state machine: the only place where state changes. The same steps in the same order give the same
- * state and the same results on every replica, so a machine reads no clock, uses no random numbers and never depends on
- * the iteration order of a hash table.
+ * state and the same results on every replica, so a machine reads no clock, uses no random numbers and never depends
+ * on the iteration order of a hash table.
  *
  * <p>One thread at a time enters a machine. Broken invariants throw {@link IllegalStateException}, which stops the
- * node.
+ * node. See docs/internals/architecture.md.
  */
 public interface Machine<C extends Command> {
 
     /** Applies one committed command. */
     CommandOutcome<?> apply(Stamp at, C command);
 
-    /**
-     * Releases everything that the session holds, and cancels what it waits for; by default sessions own nothing here.
-     */
+    /** Releases everything that the session holds and cancels its waits. The default implementation does nothing. */
     default List<Event> sessionEnded(Stamp at, SessionId session) {
         return List.of();
     }
 
-    /** Acts on every deadline that is not after {@code at.millis}; by default there are none. */
+    /** Processes all deadlines up to and including {@code at.millis}. The default implementation does nothing. */
     default List<Event> timePassed(Stamp at) {
         return List.of();
     }

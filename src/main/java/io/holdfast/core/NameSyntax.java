@@ -3,13 +3,12 @@ package io.holdfast.core;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The syntax of the names of locks, queues, caches and other resources, on every node and in every log. Nothing here
- * depends on the version of Unicode that a platform knows: all nodes must agree on what a log entry means. Requests of
- * clients are checked more strictly, where they are read.
+ * The syntax of the names of locks, queues, caches and other resources. It is independent of the platform's Unicode
+ * version: all nodes must agree on what a log entry means. The HTTP layer validates client requests more strictly.
  */
 public final class NameSyntax {
 
-    /** In UTF-8. */
+    /** The maximum length of a name in UTF-8 bytes. */
     public static final int BYTES_MAX = 255;
 
     private NameSyntax() {}
@@ -18,7 +17,7 @@ public final class NameSyntax {
         return flaw(name) == null;
     }
 
-    /** @param what whose name it is, such as "a lock's name" */
+    /** @param what describes the name in error messages, such as "a lock's name" */
     public static void check(String what, String name) {
         var flaw = flaw(name);
         if (flaw != null) {
@@ -27,7 +26,7 @@ public final class NameSyntax {
     }
 
     /**
-     * The level that a node needs to read the name, see {@link FeatureBound}: the first version accepted only ASCII
+     * The level that a node needs to read the name, see {@link FeatureBound}: release 2b42174 accepted only ASCII
      * letters, digits and {@code . _ - :}.
      */
     public static int featureLevel(String name) {
@@ -48,28 +47,28 @@ public final class NameSyntax {
      */
     private static @Nullable String flaw(String name) {
         if (name.isEmpty()) {
-            return "is empty; write 1 to " + BYTES_MAX + " bytes of text";
+            return "is empty; use 1 to " + BYTES_MAX + " bytes of text";
         }
         if (name.equals(".") || name.equals("..")) {
-            return "is not . or .. alone: clients and proxies take those out of paths";
+            return "must not be . or .., because clients and proxies remove those from paths";
         }
         int bytes = Text.bytesOf(name);
         if (bytes < 0) {
             return Text.BROKEN;
         }
         if (bytes > BYTES_MAX) {
-            return "has at most " + BYTES_MAX + " bytes in UTF-8, not " + bytes;
+            return "must have at most " + BYTES_MAX + " bytes in UTF-8, not " + bytes;
         }
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if (isControl(c)) {
-                return "has no control characters; take out " + Text.codeOf(c) + " at position " + (i + 1);
+                return "must not contain control characters; remove " + Text.codeOf(c) + " at position " + (i + 1);
             }
         }
         return null;
     }
 
-    /** C0, DEL and C1. */
+    /** Whether the character is a control character: C0, DEL or C1. */
     private static boolean isControl(char c) {
         return c < 0x20 || (c >= 0x7f && c < 0xa0);
     }

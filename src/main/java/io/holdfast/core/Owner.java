@@ -3,8 +3,8 @@ package io.holdfast.core;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a hold or of a place in a queue: a session and a name within it, so that two threads of one session are
- * two owners.
+ * The owner of a hold or of a wait queue position: a session and a name within it, so that two threads of one session
+ * are two owners.
  *
  * @param name a label chosen by the client; empty stands for the session as a whole
  */
@@ -12,7 +12,7 @@ public record Owner(SessionId session, String name) implements Comparable<Owner>
 
     public static final int NAME_LENGTH_MAX = 255;
 
-    /** No owner comes before this one. */
+    /** The owner that sorts before all others. */
     public static final Owner FIRST = new Owner(new SessionId(0, 0), "");
 
     public Owner {
@@ -25,7 +25,7 @@ public record Owner(SessionId session, String name) implements Comparable<Owner>
      */
     public static void checkName(@Nullable String name) {
         if (name != null && name.length() > NAME_LENGTH_MAX) {
-            throw new IllegalArgumentException("an owner's name has at most " + NAME_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException("an owner's name must have at most " + NAME_LENGTH_MAX + " characters");
         }
         Text.check("an owner's name", name);
     }

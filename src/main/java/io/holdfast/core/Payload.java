@@ -2,10 +2,10 @@ package io.holdfast.core;
 
 import java.util.Arrays;
 
-/** Opaque bytes that a machine stores and never interprets. The array is not copied, so nobody may change it. */
+/** Opaque bytes that a machine stores and never interprets. The array is not copied, so it must not be modified. */
 public record Payload(byte[] bytes) {
 
-    /** No bytes. */
+    /** The empty payload. */
     public static final Payload NONE = new Payload(new byte[0]);
 
     public boolean isEmpty() {

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads sorted maps by the beginning of a name, page by page. */
+/** Scans sorted maps by name prefix, page by page. */
 public final class PrefixScan {
 
     private PrefixScan() {}
@@ -15,7 +15,7 @@ public final class PrefixScan {
      * The values whose names begin with the prefix, in order of name.
      *
      * @param after only names after this one; null for the first page
-     * @param newName makes a name of its text
+     * @param newName creates a name from a string
      */
     public static <K extends ResourceName<K>, V> Stream<V> of(
             NavigableMap<K, V> byName, String prefix, @Nullable K after, Function<String, K> newName) {
@@ -24,7 +24,7 @@ public final class PrefixScan {
                 .map(Map.Entry::getValue);
     }
 
-    /** Like {@link #of}, but continues behind the last name that begins with the prefix. */
+    /** Like {@link #of}, but continues past the last name that begins with the prefix. */
     public static <K extends ResourceName<K>, V> NavigableMap<K, V> startingAt(
             NavigableMap<K, V> byName, String prefix, @Nullable K after, Function<String, K> newName) {
         if (after != null && after.value().compareTo(prefix) >= 0) {

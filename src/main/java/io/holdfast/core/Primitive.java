@@ -3,7 +3,7 @@ package io.holdfast.core;
 import java.util.List;
 
 /**
- * One kind of service that the cluster offers, such as locks or sessions. Each has a package of its own and describes
+ * One kind of service that the cluster offers, such as locks or sessions. Each has its own package and describes
  * itself here; the replicated state machine knows primitives only through this class.
  *
  * @param <C> its commands, a sealed interface
@@ -16,8 +16,8 @@ public abstract class Primitive<C extends Command, M extends Machine<C>> {
     private final Class<C> commandType;
 
     /**
-     * @param number identifies the primitive in snapshots and is never reused; 0 is the session primitive. Machines are
-     *     told of ended sessions and of time in the order of these numbers
+     * @param number identifies the primitive in snapshots and is never reused; 0 is the session primitive. Machines
+     *     are notified of ended sessions and of time in the order of these numbers
      * @param name one lower-case word, for logs, metrics and the wire document
      */
     protected Primitive(int number, String name, Class<C> commandType) {
@@ -38,7 +38,7 @@ public abstract class Primitive<C extends Command, M extends Machine<C>> {
         return commandType;
     }
 
-    /** The Raft groups that hold its state. */
+    /** The Raft groups that store this primitive's state. */
     public Scope scope() {
         return Scope.COORDINATION;
     }
@@ -53,10 +53,13 @@ public abstract class Primitive<C extends Command, M extends Machine<C>> {
 
     public abstract List<TypeTag<C>> commands();
 
-    /** The results of its commands, tagged as commands are because the table of idempotency keys stores them. */
+    /**
+     * The result type of this primitive's commands. Results have type tags, like commands, because the idempotency
+     * table stores them.
+     */
     public abstract List<TypeTag<Result>> results();
 
-    /** The queries that other nodes may send to the machine, which then is a {@link QueryableMachine}. */
+    /** The queries that other nodes may send to the machine, which must then implement {@link QueryableMachine}. */
     public List<TypeTag<RemoteQuery<?>>> inquiries() {
         return List.of();
     }
@@ -65,12 +68,18 @@ public abstract class Primitive<C extends Command, M extends Machine<C>> {
         return List.of();
     }
 
-    /** Distributes its state over another number of data groups, if it is in data groups. */
+    /**
+     * Redistributes this primitive's state over a different number of data groups. Applies only to primitives stored
+     * in data groups.
+     */
     public Redistribution redistribution(Redistribution.NewGroups groups) {
-        throw new IllegalStateException(name + " is not in data groups");
+        throw new IllegalStateException(name + " is not stored in data groups");
     }
 
-    /** The version {@link Machine#save} writes now; {@link Machine#load} reads it and the one before. */
+    /**
+     * The snapshot version that {@link Machine#save} writes; {@link Machine#load} reads this version and the previous
+     * one.
+     */
     public int snapshotVersion() {
         return 1;
     }

@@ -17,16 +17,16 @@ public interface QueryableMachine<C extends Command> {
     }
 
     /**
-     * The same for rejections that would have to be remembered if the client could repeat the request under its
-     * idempotency key. Called only for requests that the client cannot repeat.
+     * Predicts rejections without a log entry. Called only for requests that the client cannot retry with the same
+     * idempotency key, so the rejection need not be stored.
      */
     default @Nullable Result rejectWithoutLog(C command, long nowMillis) {
         return null;
     }
 
     /**
-     * Data that the caller gets beside this result of the command, such as message bodies; null if there is none.
-     * Called after the command was applied, which may be long ago if the request is a repetition.
+     * Data that is returned along with this result of the command, such as message bodies; null if there is none.
+     * Called after the command was applied, which may be long ago if the request is a retry.
      */
     @Nullable
     RemoteQueryResult attachment(C command, Result result);

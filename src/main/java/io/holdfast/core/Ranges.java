@@ -10,7 +10,10 @@ public final class Ranges {
 
     private Ranges() {}
 
-    /** Streams the values or entries of a range. Their own {@code stream()} first counts them all, however few are read. */
+    /**
+     * Streams the values or entries of a range lazily. The range's own {@code stream()} counts all elements first,
+     * even if only a few are read.
+     */
     public static <T> Stream<T> stream(Iterable<T> range) {
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(range.iterator(), Spliterator.ORDERED), false);
     }

@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A sorted set that tells the position of an element without counting, for queues of waiters. It is a sorted array: a change
- * shifts the elements after it, which takes microseconds at the 10,000 that such a queue can have.
+ * A sorted set that returns the position of an element without counting, for queues of waiters. It is a sorted array:
+ * a change shifts the elements after it, which takes microseconds at the maximum of 10,000 waiters.
  */
 public final class RankedSet<T extends Comparable<T>> extends AbstractCollection<T> {
 

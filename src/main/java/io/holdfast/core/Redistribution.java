@@ -1,20 +1,20 @@
 package io.holdfast.core;
 
 /**
- * Moves the state of one primitive from the data groups of a backup to another number of new ones. All old groups are
- * added first; then the state of each new group is written.
+ * Moves the state of one primitive from the data groups of a backup to a different number of new data groups. All old
+ * groups are added first; then the state of each new group is written.
  */
 public interface Redistribution {
 
     /** The data groups of the new cluster. */
     interface NewGroups {
 
-        /** The last step of all old groups: each new group continues after it. */
+        /** The latest stamp across all old groups; each new group continues from it. */
         Stamp last();
 
         int count();
 
-        /** The number of the group for a part of something with this name. */
+        /** The number of the new group that holds the given part of the named resource. */
         int groupOf(String name, int part);
 
         /** The primitive's key-value store in a group. */
@@ -24,9 +24,9 @@ public interface Redistribution {
     /**
      * A data group of the backup.
      *
-     * @param last its last step
-     * @param laterMillis what has to be added to its times: each group has a time of its own, and as much has to be left
-     *     of a deadline as before
+     * @param last the group's latest stamp
+     * @param laterMillis the offset to add to its timestamps: each group has its own clock, and deadlines must keep
+     *     their remaining time
      * @param store the primitive's key-value store, which is used only here and may be changed
      */
     record OldGroup(Stamp last, long laterMillis, KeyValueStore store) {}
@@ -42,8 +42,8 @@ public interface Redistribution {
     void save(int group, RowSink rows);
 
     /**
-     * Whether the result of an earlier request still answers its repetition. It does not if it was the result of what
-     * one old group had of the request.
+     * Whether a stored result is still valid for a retry of its request. It is not if it covers only one old group's
+     * part of the request.
      */
     default boolean isStillAnswer(Result result) {
         return true;

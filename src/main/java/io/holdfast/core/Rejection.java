@@ -2,7 +2,7 @@ package io.holdfast.core;
 
 import java.util.List;
 
-/** Rejections of a command before its machine sees it; any command can meet them. */
+/** Rejections of a command before its machine sees it; they apply to all commands. */
 public sealed interface Rejection extends Result {
 
     /** The session has ended or never existed. Session ids are not reused, so this answer is final. */
@@ -11,19 +11,19 @@ public sealed interface Rejection extends Result {
     /** The session was opened by another principal. */
     record SessionForeign(SessionId session) implements Rejection {}
 
-    /** The key was used before, for another request. */
+    /** The idempotency key was already used for a different request. */
     record KeyReused(String key) implements Rejection {}
 
-    /** No further session can be opened. */
+    /** The session limit has been reached. */
     record SessionsExhausted(int limit) implements Rejection {}
 
-    /** Another session has this id already. Ids are random, so the fault lies with the generator of this one. */
+    /** A session with this id already exists. Ids are random, so this indicates a faulty id generator. */
     record SessionTaken(SessionId session) implements Rejection {}
 
-    /** The guard did not hold: the token is not the current one of the lock. */
+    /** The guard failed: the token is not the lock's current fencing token. */
     record GuardFailed(Guard guard) implements Rejection {}
 
-    /** This group already remembers the fencing tokens of as many locks as it can. */
+    /** This group has reached the limit of locks whose fencing tokens it tracks. */
     record FencesExhausted(int limit) implements Rejection {}
 
     static List<TypeTag<Result>> tags() {

@@ -1,8 +1,8 @@
 package io.holdfast.core;
 
 /**
- * The name of a lock, a queue or another resource: a record of one text, which {@link NameSyntax} allows and
- * {@code toString} returns. Names are ordered as their texts are.
+ * The name of a lock, a queue or another resource: a record of one string, which {@link NameSyntax} allows and {@code
+ * toString} returns. Names are ordered by that string.
  *
  * @param <N> the record itself
  */

@@ -4,8 +4,7 @@ package io.holdfast.core;
 public interface Result {
 
     /**
-     * The number of elements that the result lists, each with memory of its own. Counted in the memory estimate of
-     * stored results.
+     * The number of separately allocated elements in the result, used to estimate the memory usage of stored results.
      */
     default int parts() {
         return 0;

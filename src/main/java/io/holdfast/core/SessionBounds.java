@@ -15,7 +15,7 @@ public final class SessionBounds {
 
     public static void check(String name, long ttlMillis) {
         if (name.length() > NAME_LENGTH_MAX) {
-            throw new IllegalArgumentException("a session's name has at most " + NAME_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException("a session's name must have at most " + NAME_LENGTH_MAX + " characters");
         }
         Text.check("a session's name", name);
         Bounds.checkMillis("ttl", ttlMillis, TTL_MILLIS_MIN, TTL_MILLIS_MAX);

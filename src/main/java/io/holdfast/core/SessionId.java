@@ -8,7 +8,7 @@ public record SessionId(long high, long low) implements Comparable<SessionId> {
     private static final int HEX_LENGTH = 32;
     private static final String DIGITS = "0123456789abcdef";
 
-    /** Parses the form that {@link #toString} writes; null if it is not that. */
+    /** Parses the form that {@link #toString} writes; null if the text is malformed. */
     public static @Nullable SessionId parse(String text) {
         if (text.length() != HEX_LENGTH) {
             return null;

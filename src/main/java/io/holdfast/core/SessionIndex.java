@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What each session holds and waits for, in an order that depends on the current state alone, so that all replicas
- * iterate alike.
+ * An index of what each session holds and waits for, in an order that depends on the current state alone, so that all
+ * replicas iterate in the same order.
  *
  * @param <K> the keys of holds
  * @param <H> the holds
@@ -52,14 +52,14 @@ public final class SessionIndex<K extends Comparable<K>, H> {
         dropIfEmpty(session);
     }
 
-    /** @param awaited how many resources the ticket waits for that the session does not hold */
+    /** @param awaited the number of awaited resources that the session does not hold */
     public void addWait(SessionId session, TicketId ticket, int awaited) {
         var entries = ensure(session);
         entries.waits.add(ticket);
         entries.awaited += awaited;
     }
 
-    /** @param awaited as when the wait was added */
+    /** @param awaited the value passed when the wait was added */
     public void removeWait(SessionId session, TicketId ticket, int awaited) {
         var entries = of(session);
         entries.waits.remove(ticket);

@@ -1,7 +1,7 @@
 package io.holdfast.core;
 
 /**
- * The time of a step: a logical clock that counts steps, and the cluster's clock.
+ * The timestamp of a step (one atomic state transition): a sequence number and the cluster time.
  *
  * @param sequence counts the steps of this group; replicated, never reset, so it serves as fencing token and version
  * @param millis cluster time in milliseconds: set by the leader, never running backwards, unrelated to the wall clock
@@ -12,7 +12,7 @@ public record Stamp(long sequence, long millis) {
 
     public Stamp {
         if (sequence < 0 || millis < 0) {
-            throw new IllegalArgumentException("a stamp is never negative: " + sequence + ", " + millis);
+            throw new IllegalArgumentException("a stamp must not be negative: " + sequence + ", " + millis);
         }
     }
 }

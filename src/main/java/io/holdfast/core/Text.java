@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 /** Checks text that clients send. The log stores it as UTF-8, which cannot encode half a surrogate pair. */
 public final class Text {
 
-    static final String BROKEN = "has half a surrogate pair, which is no character; send text in whole characters";
+    static final String BROKEN = "has half a surrogate pair, which is not a character; send valid Unicode text";
 
     private Text() {}
 
     /**
      * Throws if the text could not be written to the log.
      *
-     * @param what names the field
+     * @param what the field name for the error message
      */
     public static void check(String what, @Nullable String text) {
         if (text != null && bytesOf(text) < 0) {
@@ -20,7 +20,7 @@ public final class Text {
         }
     }
 
-    /** How many bytes of UTF-8 the text has; negative if half a surrogate pair is in it. */
+    /** The length of the text in UTF-8 bytes; negative if it contains an unpaired surrogate. */
     public static int bytesOf(String text) {
         int bytes = 0;
         for (int i = 0; i < text.length(); i++) {

@@ -1,7 +1,7 @@
 package io.holdfast.core;
 
 /**
- * Identifies a place in the queue of waiters of one or several locks, of a semaphore, or of an election.
+ * Identifies a position in the wait queue of one or more locks, a semaphore or an election.
  *
  * @param value the sequence of the request that joined the queue
  */

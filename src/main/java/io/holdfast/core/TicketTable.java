@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  * Tickets by their id: waiting ones with their timeouts, grants that still have to be claimed, and the most recently
  * ended ones.
  *
- * @param <W> what is known of a waiting ticket
- * @param <G> what is known of an unclaimed grant
+ * @param <W> the state of a waiting ticket
+ * @param <G> the state of an unclaimed grant
  * @param <E> the ended tickets
  */
 public class TicketTable<W, G, E extends TicketTable.Ended> {
 
-    /** A ticket that has ended, and how. */
+    /** An ended ticket and its outcome. */
     public interface Ended {
         TicketId ticket();
     }
@@ -46,7 +46,7 @@ public class TicketTable<W, G, E extends TicketTable.Ended> {
         timeouts.clear(ticket);
     }
 
-    /** Null if the ticket does not wait. */
+    /** Returns the waiting ticket; null if it is not waiting. */
     public final @Nullable W waiting(TicketId ticket) {
         return waiting.get(ticket);
     }
@@ -79,7 +79,10 @@ public class TicketTable<W, G, E extends TicketTable.Ended> {
         return unclaimed.values();
     }
 
-    /** Remembers an ended ticket, whose grant needs no claim any more, and drops the oldest one if there are too many. */
+    /**
+     * Records an ended ticket that no longer needs a claim, and evicts the oldest ended ticket if the limit is
+     * exceeded.
+     */
     public final void end(E ticket) {
         unclaimed.remove(ticket.ticket());
         ended.put(ticket.ticket(), ticket);
@@ -90,7 +93,7 @@ public class TicketTable<W, G, E extends TicketTable.Ended> {
         }
     }
 
-    /** Null if the ticket has not ended, or ended long ago. */
+    /** Returns the ended ticket; null if it has not ended or is no longer retained. */
     public final @Nullable E ended(TicketId ticket) {
         return ended.get(ticket);
     }

@@ -2,7 +2,7 @@ package io.holdfast.core;
 
 /**
  * The number and version that identify a record on the wire. A released pair is frozen, in layout and in meaning;
- * components are only added at the end, under a new version.
+ * components are only added at the end, marked with {@link Since} or under a new version.
  */
 public record TypeTag<T>(int number, int version, Class<? extends T> type) {
 

@@ -20,7 +20,7 @@ public record Candidate(SessionId session, String name) {
     static void checkName(String name) {
         if (name.isEmpty() || name.length() > ElectionLimits.NAME_LENGTH_MAX) {
             throw new IllegalArgumentException(
-                    "a candidate's name has 1 to " + ElectionLimits.NAME_LENGTH_MAX + " characters");
+                    "a candidate's name must have 1 to " + ElectionLimits.NAME_LENGTH_MAX + " characters");
         }
         Text.check("a candidate's name", name);
     }

@@ -61,6 +61,8 @@ public sealed interface ElectionCommand extends Command {
     /** Withdraws a candidate. If it was elected already, it resigns. */
     record Withdraw(TicketId ticket, SessionId session) implements ElectionCommand {}
 
-    /** Confirms the leadership of an elected candidate. It is committed before the client is told of the election. */
+    /**
+     * Confirms the leadership of an elected candidate. It is committed before the client is notified of the election.
+     */
     record Claim(TicketId ticket, SessionId session) implements ElectionCommand {}
 }

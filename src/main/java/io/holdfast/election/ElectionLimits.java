@@ -13,7 +13,7 @@ public final class ElectionLimits {
 
     public static final int NAME_LENGTH_MAX = 255;
     public static final int VALUE_LENGTH_MAX = 1_024;
-    /** Priorities are between minus this and plus this. */
+    /** The maximum absolute value of a priority. */
     public static final int PRIORITY_MAX = 10;
 
     public static final long WAIT_MILLIS_MAX = 600_000;
@@ -28,7 +28,7 @@ public final class ElectionLimits {
 
     static void checkValue(String value) {
         if (value.length() > VALUE_LENGTH_MAX) {
-            throw new IllegalArgumentException("a value has at most " + VALUE_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException("a value must have at most " + VALUE_LENGTH_MAX + " characters");
         }
         Text.check("a value", value);
     }

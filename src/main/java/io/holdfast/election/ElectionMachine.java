@@ -27,15 +27,15 @@ import java.util.TreeSet;
  *
  * <p>A candidate is elected at once if there is no leader. When a leader resigns, or its session ends, the first
  * waiting candidate is elected in the same step. It has to claim the leadership in time, or the next candidate is
- * elected, because the client that waited may be gone. Invariants, checked by the model under these numbers:
+ * elected, because the client that waited may be gone. Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 an election has at most one leader, and its terms grow;
- *   <li>INV-2 an election with waiting candidates has a leader;
- *   <li>INV-3 no candidate is elected while one with precedence waits, except by a transfer;
- *   <li>INV-4 a candidate waits in an election with at most one ticket, and never while it leads;
- *   <li>INV-5 a version never decreases, and grows with each change of the leader or of its value;
- *   <li>INV-6 every unclaimed leadership has a deadline.
+ * <li>INV-1 an election has at most one leader, and its terms grow;
+ * <li>INV-2 an election with waiting candidates has a leader;
+ * <li>INV-3 no candidate is elected while one with precedence waits, except by a transfer;
+ * <li>INV-4 a candidate waits in an election with at most one ticket, and never while it leads;
+ * <li>INV-5 a version never decreases, and grows with each change of the leader or of its value;
+ * <li>INV-6 every unclaimed leadership has a deadline.
  * </ul>
  */
 public final class ElectionMachine implements Machine<ElectionCommand> {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElectionQueries {
 
-    /** The most candidates that one result lists; counts include all. */
+    /** The maximum number of candidates that one result lists; the total counts are not capped. */
     public static final int SHOWN_MAX = 100;
 
     private final ElectionTable table;
@@ -107,5 +107,15 @@ public final class ElectionQueries {
             }
         }
         return waits;
+    }
+
+    /** The total number of elections that the session leads; the list may be truncated. */
+    public int holdCount(SessionId session) {
+        return table.sessionIndex.holds(session).size();
+    }
+
+    /** The total number of the session's waits; the list may be truncated. */
+    public int waitCount(SessionId session) {
+        return table.sessionIndex.waits(session).size();
     }
 }

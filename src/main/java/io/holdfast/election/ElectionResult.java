@@ -28,7 +28,7 @@ public sealed interface ElectionResult extends Result {
     /** The leadership was transferred to this candidate. */
     record Transferred(Candidate candidate, ElectionTerm term) implements ElectionResult {}
 
-    /** The wait is over; {@code resigned} if the candidate had been elected, and resigned. */
+    /** The wait was cancelled; {@code resigned} is true if the candidate had been elected, and resigned. */
     record Withdrawn(boolean resigned) implements ElectionResult {}
 
     /** The leadership is claimed; claiming it again changes nothing. */

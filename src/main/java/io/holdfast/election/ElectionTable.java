@@ -19,7 +19,7 @@ final class ElectionTable {
 
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Estimated heap of an election with its leader, a candidate and an ended ticket, with short names. */
+    /** Estimated heap size of an election with its leader, a candidate and an ended ticket, with short names. */
     private static final int ELECTION_HEAP_BYTES = 600;
 
     private static final int WAIT_HEAP_BYTES = 900;
@@ -27,7 +27,7 @@ final class ElectionTable {
     private static final ElectionTerm NONE = new ElectionTerm(0);
 
     final TreeMap<ElectionName, Election> elections = new TreeMap<>();
-    /** The versions of elections that no longer have a leader, so that their observers learn that. */
+    /** The versions of elections that no longer have a leader, so that their observers see the vacancy. */
     final Map<ElectionName, Long> vacant = new LinkedHashMap<>();
 
     /** A candidate in the queue of an election. */
@@ -65,7 +65,7 @@ final class ElectionTable {
         return candidacy;
     }
 
-    /** Sets the leader of an election, or the same leader with another value; nothing else does. */
+    /** Sets the leader of an election, or the same leader with another value. This is the only method that does so. */
     void lead(Election election, @Nullable ElectionLeader leader) {
         valueBytes += valueBytes(leader) - valueBytes(election.leader);
         election.leader = leader;
@@ -101,10 +101,10 @@ final class ElectionTable {
         sessionIndex.removeWait(waiter.candidate().session(), waiter.ticket(), 1);
     }
 
-    /** Begins the term of a leader; nothing else does. */
+    /** Begins the term of a leader. This is the only method that does so. */
     void elect(Stamp at, Election election, ElectionLeader leader, List<Event> events) {
         if (election.leader != null) {
-            throw new IllegalStateException("INV-1: " + election.name + " is led already");
+            throw new IllegalStateException("INV-1: " + election.name + " already has a leader");
         }
         install(election, leader);
         election.version = at.sequence();
@@ -120,7 +120,7 @@ final class ElectionTable {
         }
     }
 
-    /** Makes a waiting candidate the leader; nothing else does. */
+    /** Makes a waiting candidate the leader. This is the only method that does so. */
     void promote(Stamp at, Election election, ElectionWaiter waiter, List<Event> events) {
         remove(election, waiter);
         events.add(new ElectionEvent.WaitEnded(
@@ -167,7 +167,7 @@ final class ElectionTable {
     }
 
     /**
-     * Ends the term of a leader; nothing else does. Afterwards the caller elects the next one.
+     * Ends the term of a leader. This is the only method that does so. Afterwards the caller elects the next one.
      *
      * @param state the final state of the leader's ticket, if the leadership was not claimed
      */
@@ -186,7 +186,7 @@ final class ElectionTable {
         return new EndedElectionTicket(ticket, election.name, leader.candidate(), state, leader.term());
     }
 
-    /** Ends the wait of a candidate that was not elected; nothing else does. */
+    /** Ends the wait of a candidate that was not elected. This is the only method that does so. */
     void endWait(Candidacy candidacy, ElectionTicketState state, List<Event> events) {
         var election = candidacy.election();
         var waiter = candidacy.waiter();
@@ -205,7 +205,7 @@ final class ElectionTable {
     }
 
     /**
-     * Handles expired deadlines in order of time, however late the call comes; at the same instant claims end before
+     * Handles expired deadlines in chronological order, even if called late; at the same instant claims end before
      * waits do.
      */
     List<Event> timePassed(Stamp at) {

@@ -5,8 +5,8 @@ import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 
 /**
- * Has the new data groups begin without tokens. A restore releases all locks, so the coordination group refuses every
- * token from before; and the tokens of all old groups together could be more than a new one can remember.
+ * Starts the new data groups without tokens. A restore releases all locks, so the coordination group refuses every
+ * earlier token; and the tokens of all old groups together could exceed the capacity of a new one.
  */
 final class FenceRedistribution implements Redistribution {
 

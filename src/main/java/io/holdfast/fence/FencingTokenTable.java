@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * request is proposed, the coordination group is asked whether the token was ever issued: an invented one would lock
  * out the real holders.
  *
- * <p>Tokens are never removed, or an old token would be accepted again. When the table is full, guards with further
+ * <p>Tokens are never removed, or an old token would be accepted again. When the table is full, guards for additional
  * locks are rejected.
  *
  * <p>Invariant: INV-1 the token of a lock never decreases.

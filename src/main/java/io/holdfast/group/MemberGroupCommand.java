@@ -14,7 +14,7 @@ public sealed interface MemberGroupCommand extends Command {
         public Join {
             if (value.length() > MemberGroupLimits.VALUE_LENGTH_MAX) {
                 throw new IllegalArgumentException(
-                        "a value has at most " + MemberGroupLimits.VALUE_LENGTH_MAX + " characters");
+                        "a value must have at most " + MemberGroupLimits.VALUE_LENGTH_MAX + " characters");
             }
             Text.check("a value", value);
         }

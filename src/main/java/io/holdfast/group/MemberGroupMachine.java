@@ -22,12 +22,13 @@ import java.util.TreeMap;
 /**
  * The replicated state machine of member groups: each member stays as long as its session lives.
  *
- * <p>Invariants, checked by the model under these numbers:
+ * <p>Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 a member belongs to exactly one session, and that session lives;
- *   <li>INV-2 members are ordered by the time they joined; a new value does not move them;
- *   <li>INV-3 a group's version never decreases, and increases with each change of its members, also when the last one leaves.
+ * <li>INV-1 a member belongs to exactly one session, and that session lives;
+ * <li>INV-2 members are ordered by the time they joined; a new value does not move them;
+ * <li>INV-3 a group's version never decreases, and increases with each change of its members, also when the last one
+ * leaves.
  * </ul>
  */
 public final class MemberGroupMachine implements Machine<MemberGroupCommand> {
@@ -50,7 +51,7 @@ public final class MemberGroupMachine implements Machine<MemberGroupCommand> {
 
     private record EmptyRow(MemberGroupName group, long version) {}
 
-    /** Estimated heap of a group and of a member with short names, without the member's value. */
+    /** Estimated heap size of a group and of a member with short names, without the member's value. */
     private static final int GROUP_HEAP_BYTES = 350;
 
     private static final int MEMBER_HEAP_BYTES = 370;
@@ -157,7 +158,9 @@ public final class MemberGroupMachine implements Machine<MemberGroupCommand> {
         return new MemberGroupEvent.Left(group.name, member.member(), member.session(), cause);
     }
 
-    /** Removes a member; every end of a membership passes through here. Of an empty group only the version is kept. */
+    /**
+     * Removes a member; all memberships end through this method. If the group becomes empty, only its version is kept.
+     */
     private void remove(Stamp at, MemberGroup group, GroupMember member) {
         group.remove(member);
         group.version = at.sequence();
@@ -267,5 +270,10 @@ public final class MemberGroupMachine implements Machine<MemberGroupCommand> {
             var row = source.take(EmptyRow.class);
             empty.put(row.group(), row.version());
         }
+    }
+
+    /** The number of the session's memberships. */
+    public int membershipCount(SessionId session) {
+        return sessionIndex.holds(session).size();
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Read-only queries of member groups. Results are copies; call it on the thread that may read the state machine. */
 public final class MemberGroupQueries {
 
-    /** The largest number of memberships of a session in one result. */
+    /** Maximum number of memberships of a session in one result. */
     public static final int SHOWN_MAX = 100;
 
     private final MemberGroupMachine machine;

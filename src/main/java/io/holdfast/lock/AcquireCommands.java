@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the commands that can end up in a queue: acquire and convert. */
+/** Applies the commands that may have to wait: acquire and convert. */
 final class AcquireCommands {
 
     private final LockTable table;
@@ -167,7 +167,7 @@ final class AcquireCommands {
         var granted = table.claim(waiter.ticket());
         var past = granted == null ? table.tickets.past(waiter.ticket()) : granted;
         if (past == null) {
-            throw new IllegalStateException("a wait that is over left no trace: " + waiter);
+            throw new IllegalStateException("no outcome was recorded for the ended wait: " + waiter);
         }
         if (past.state() == LockTicketState.DEADLOCKED) {
             return new LockResult.Deadlocked(waiter.ticket(), past.deadlock());

@@ -6,17 +6,16 @@ import io.holdfast.core.Bounds;
  * The options of a request for locks. Times are milliseconds.
  *
  * @param waitMillis how long to wait in the queue; 0 does not queue
- * @param leaseMillis after how long a hold ends even if its session lives; 0 is no lease
- * @param minHoldMillis how long after the grant the lock stays closed to others even if it is released earlier
- * @param delayMillis the lock-delay: how long the lock stays closed to others after the hold was lost rather than
- *     released, so that a holder that has not noticed does no harm (Burrows, The Chubby lock service, 2.4);
- *     {@link #DELAY_OF_THE_SESSION} takes the session's
- * @param claimMillis how soon a grant after a wait must be claimed before it passes to the next waiter; 0 needs no
- *     claim
- * @param strategy whether later requests that conflict have to wait behind this one; those behind a conversion always
- *     do
+ * @param leaseMillis after how long a hold ends even if its session lives; 0 means no lease
+ * @param minHoldMillis how long after the grant the lock stays unavailable to others even if it is released earlier
+ * @param delayMillis the lock-delay: how long the lock stays unavailable to others after the hold was lost rather than
+ *     released, so that a holder that has not noticed does no harm (Burrows, The Chubby lock service, 2.4); {@link
+ *     #DELAY_OF_THE_SESSION} takes the session's
+ * @param claimMillis how soon a grant to a queued request must be claimed before it passes to the next waiter; 0 needs
+ *     no claim
+ * @param strategy whether later requests that conflict must wait behind this one; those behind a conversion always do
  * @param deadlockPriority the victim of a deadlock is a request with the lowest priority
- * @param victimPolicy how the victim is chosen when this request closes a deadlock
+ * @param victimPolicy how the victim is chosen when this request causes a deadlock
  * @param onDeadlock what happens to this request's owner when it is the victim
  * @param comment shown with the hold or the wait; may be empty
  */

@@ -5,17 +5,17 @@ import io.holdfast.core.TicketId;
 import java.util.List;
 
 /**
- * The record of a deadlock that was found and broken.
+ * The record of a deadlock that was detected and resolved.
  *
- * @param number counts the deadlocks of this cluster, from 1
+ * @param number the serial number of the deadlock, starting at 1
  * @param atMillis cluster time
  * @param closedBy the owner whose request closed the cycle
  * @param victim the owner whose wait was ended
  * @param ticket the ticket of that wait
  * @param cycle its edges, each from an owner to the next one that it waits for, back to the first
- * @param heldByVictim the locks that the victim holds, and should release so that others can go on
- * @param retryAfterMillis how long the victim should wait before it tries again; doubles each time it is a victim again
- *     within a minute, up to 64 times the first
+ * @param heldByVictim the locks that the victim holds, and should release so that others can proceed
+ * @param retryAfterMillis how long the victim should wait before it tries again; doubles each time it is a victim
+ *     again within a minute, up to 64 times the initial delay
  */
 public record Deadlock(
         long number,

@@ -10,10 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Breaks the deadlocks that a new wait closes, by ending the wait of a victim and never a hold, and keeps a record of
- * them.
- */
+/** Resolves and records the deadlocks that a new wait causes. It aborts a victim's wait, and never revokes a hold. */
 final class DeadlockResolver {
 
     private static final long RETRY_MILLIS = 100;
@@ -65,7 +62,7 @@ final class DeadlockResolver {
         table.endWait(victim, LockTicketState.DEADLOCKED, found, events);
         events.add(new LockEvent.DeadlockBroken(victim.wants().getFirst().lock(), owner, found));
         if (victim.options().onDeadlock() == OnDeadlock.END_SESSION) {
-            events.add(new LockEvent.SessionGivenUp(owner));
+            events.add(new LockEvent.VictimSessionEnded(owner));
         }
         table.promoteAll(at, victim.wants(), events);
     }
@@ -108,7 +105,7 @@ final class DeadlockResolver {
         }
     }
 
-    /** The recorded deadlocks, the latest last. */
+    /** The recorded deadlocks, oldest first. */
     Collection<Deadlock> records() {
         return records;
     }
@@ -123,7 +120,7 @@ final class DeadlockResolver {
         return null;
     }
 
-    /** How many deadlocks were ever found in this cluster. */
+    /** Total number of deadlocks detected in this cluster. */
     long found() {
         return found;
     }

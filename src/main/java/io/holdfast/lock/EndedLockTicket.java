@@ -10,7 +10,7 @@ import java.util.List;
  * A ticket whose wait is over, and how it ended.
  *
  * @param grants the requested locks, with the tokens of the grant; token 0 if it was not granted
- * @param grantedAt log sequence of the grant, which tells its holds from later ones; 0 if it was not granted
+ * @param grantedAt log sequence of the grant, which distinguishes its holds from later ones; 0 if it was not granted
  * @param deadlock the number of the deadlock whose victim it was; 0 if it was none
  */
 record EndedLockTicket(

@@ -4,7 +4,7 @@ import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
 
 /**
- * The record of a hold that was ended by force.
+ * The record of a hold that was force-released.
  *
  * @param atMillis cluster time
  * @param by who ended it; empty if the grace period of a request to revoke ended

@@ -63,8 +63,8 @@ final class HoldCommands {
     }
 
     /**
-     * Adds the holds that the references name to {@code found}; returns why the first that is missing is refused, or
-     * null.
+     * Adds the referenced holds to {@code found}. Returns the refusal for the first missing hold, or null if all
+     * exist.
      */
     @Nullable
     Refused find(List<HoldRef> holdRefs, SessionId session, @Nullable String owner, List<LockHold> found) {
@@ -120,7 +120,8 @@ final class HoldCommands {
             return new LockResult.Cancelled(false);
         }
         if (past.conversion()) {
-            return converted(at, holds.getFirst()); // a granted conversion stands; its owner needs the new token
+            return converted(
+                    at, holds.getFirst()); // a granted conversion remains in effect; its owner needs the new token
         }
         table.claim(command.ticket());
         table.tickets.end(past.in(LockTicketState.CANCELLED));

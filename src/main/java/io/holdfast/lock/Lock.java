@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one lock that is held, waited for or closed by a lock-delay: its holders and its queue. */
+/** The state of one lock that is held, waited for or blocked by a lock-delay: its holders and its queue. */
 final class Lock {
 
     /** {@link LockMode#values} makes a copy each time, and every request goes through these checks. */
@@ -18,7 +18,10 @@ final class Lock {
     private final Map<Owner, LockHold> holders = new LinkedHashMap<>();
     private final LockQueue queue = new LockQueue();
     private final int[] held = new int[LockMode.COUNT];
-    /** By mode: until when a lock-delay or minimum hold blocks the lock as if it were still held so; 0 if none does. */
+    /**
+     * For each mode, the time until which a lock-delay or minimum hold acts like a holder in that mode; 0 if none
+     * does.
+     */
     private final long[] delayEndMillis = new long[LockMode.COUNT];
 
     Lock(LockName name) {
@@ -38,7 +41,7 @@ final class Lock {
         return queue.all();
     }
 
-    /** The waiters with sort keys from {@code from} on and below {@code to}, in order. */
+    /** The waiters with sort keys from {@code from} (inclusive) to {@code to} (exclusive), in order. */
     Collection<LockWaiter> queueBefore(long from, long to) {
         return queue.before(from, to);
     }
@@ -81,7 +84,7 @@ final class Lock {
         queue.remove(waiter, waiter.mode(name));
     }
 
-    /** Treats the lock as held in this mode until then, at least. */
+    /** Treats the lock as held in this mode at least until the given time. */
     void delay(LockMode mode, long untilMillis) {
         delayEndMillis[mode.ordinal()] = Math.max(delayEndMillis[mode.ordinal()], untilMillis);
     }
@@ -152,13 +155,13 @@ final class Lock {
     }
 
     /** Checks whether a waiter can be granted all its other locks. */
-    interface Elsewhere {
+    interface OtherLocksCheck {
         boolean admits(LockWaiter waiter, Lock but);
     }
 
     /** The first waiter that can be granted all its locks; null if there is none. */
     @Nullable
-    LockWaiter next(Elsewhere elsewhere) {
+    LockWaiter next(OtherLocksCheck elsewhere) {
         var earlier = new int[LockMode.COUNT];
         for (var waiter : queue.all()) {
             var mode = waiter.mode(name);
@@ -192,7 +195,7 @@ final class Lock {
         return false;
     }
 
-    /** The token of the running epoch, which all holders share; null if there is none. */
+    /** The token of the current epoch, which all holders share; null if there is none. */
     @Nullable
     FencingToken token() {
         return holders.isEmpty() ? null : holders.values().iterator().next().token;

@@ -27,12 +27,12 @@ public sealed interface LockCommand extends Command {
                     .sorted(Comparator.comparing(LockRequest::lock))
                     .toList();
             if (wants.isEmpty() || wants.size() > LockLimits.WANTS_MAX) {
-                throw new IllegalArgumentException("a request asks for 1 to " + LockLimits.WANTS_MAX + " locks");
+                throw new IllegalArgumentException("a request must name 1 to " + LockLimits.WANTS_MAX + " locks");
             }
             for (int i = 1; i < wants.size(); i++) {
                 if (wants.get(i).lock().equals(wants.get(i - 1).lock())) {
-                    throw new IllegalArgumentException(
-                            "a request names each lock once: " + wants.get(i).lock());
+                    throw new IllegalArgumentException("a request must name each lock once: "
+                            + wants.get(i).lock());
                 }
             }
         }
@@ -93,7 +93,7 @@ public sealed interface LockCommand extends Command {
             Bounds.checkMillis("lease", leaseMillis, 0, LockLimits.LEASE_MILLIS_MAX);
             if (leaseMillis == 0) {
                 throw new IllegalArgumentException(
-                        "lease must be longer than 0s: that is a hold without an end, and what is extended has one");
+                        "lease must be longer than 0s; an extension cannot make a lease unlimited");
             }
         }
 
@@ -103,8 +103,8 @@ public sealed interface LockCommand extends Command {
     }
 
     /**
-     * Extends holds, and keeps their locks closed to others for at least this long from now, even if they are released
-     * earlier. Nodes of the first version do not know this command.
+     * Extends holds, and keeps their locks unavailable to others for at least this long from now, even if they are
+     * released earlier. Release 2b42174 does not support this command.
      */
     record ExtendMinHold(Extend extension, long minHoldMillis) implements LockCommand, FeatureBound {
 
@@ -139,7 +139,10 @@ public sealed interface LockCommand extends Command {
         }
     }
 
-    /** Cancels a wait. If the ticket was granted already, its locks are released, but a granted conversion stands. */
+    /**
+     * Cancels a wait. If the ticket was granted already, its locks are released, but a granted conversion remains in
+     * effect.
+     */
     record Cancel(TicketId ticket, SessionId session) implements LockCommand {}
 
     /** Confirms the grant of a ticket; a grant that is not claimed in time passes to the next waiter. */
@@ -149,7 +152,7 @@ public sealed interface LockCommand extends Command {
      * Asks the holders to release the lock.
      *
      * @param graceMillis how long they have to release it
-     * @param force whether the remaining holds are ended by force after that time
+     * @param force whether the remaining holds are force-released after that time
      */
     record RequestRevoke(LockName lock, String reason, long graceMillis, boolean force) implements LockCommand {
 
@@ -160,12 +163,12 @@ public sealed interface LockCommand extends Command {
     }
 
     /**
-     * Ends holds of the lock by force.
+     * Force-releases holds of the lock.
      *
      * @param token only the holds with this token; null for all
      * @param owner only the holds of owners with this name; null for all
-     * @param by who ends them, for the record
-     * @param delayMillis how long the lock stays closed to others, at least
+     * @param by the actor, recorded for auditing
+     * @param delayMillis how long the lock stays unavailable to others, at least
      */
     record ForceRelease(
             LockName lock,
@@ -186,14 +189,14 @@ public sealed interface LockCommand extends Command {
 
     private static List<HoldRef> checked(List<HoldRef> holdRefs) {
         if (holdRefs.isEmpty() || holdRefs.size() > LockLimits.WANTS_MAX) {
-            throw new IllegalArgumentException("a request names 1 to " + LockLimits.WANTS_MAX + " locks");
+            throw new IllegalArgumentException("a request must name 1 to " + LockLimits.WANTS_MAX + " locks");
         }
         var sorted =
                 holdRefs.stream().sorted(Comparator.comparing(HoldRef::lock)).toList();
         for (int i = 1; i < sorted.size(); i++) {
             if (sorted.get(i).lock().equals(sorted.get(i - 1).lock())) {
                 throw new IllegalArgumentException(
-                        "a request names each lock once: " + sorted.get(i).lock());
+                        "a request must name each lock once: " + sorted.get(i).lock());
             }
         }
         return sorted;

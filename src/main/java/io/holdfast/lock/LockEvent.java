@@ -39,7 +39,7 @@ public sealed interface LockEvent extends Event {
     record Released(LockName lock, Owner owner, FencingToken token) implements OfLock {}
 
     /** A waiter was granted this lock, one of those of its ticket. */
-    record Handed(TicketId ticket, LockName lock, Owner owner, FencingToken token) implements LockEvent {
+    record GrantedToWaiter(TicketId ticket, LockName lock, Owner owner, FencingToken token) implements LockEvent {
 
         @Override
         public Topic topic() {
@@ -65,8 +65,8 @@ public sealed interface LockEvent extends Event {
     /** A deadlock was found, and this owner's wait ended as its victim. */
     record DeadlockBroken(LockName lock, Owner owner, long deadlock) implements OfLock {}
 
-    /** The victim of a deadlock had asked for its session to end in that case. */
-    record SessionGivenUp(Owner owner) implements LockEvent, EndsSession {
+    /** A deadlock victim's session is to be ended, as its request specified. */
+    record VictimSessionEnded(Owner owner) implements LockEvent, EndsSession {
 
         @Override
         public Topic topic() {

@@ -29,7 +29,8 @@ final class LockHold {
      * A hold in a snapshot. Times are cluster milliseconds.
      *
      * @param sequence log sequence of the command that granted the hold, which gives its age; the token may be older
-     * @param minUntilMillis until when the lock stays closed even if the hold is released earlier; 0 if it does not
+     * @param minUntilMillis until when the lock stays unavailable even if the hold is released earlier; 0 if it does
+     *     not
      * @param unclaimed the ticket whose grant still has to be claimed; null if there is none
      */
     record Row(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A hold as clients see it. Times are cluster milliseconds.
  *
  * @param leaseUntilMillis {@link Long#MAX_VALUE} if the hold has no lease
- * @param claimed false while a grant after a wait has not been claimed
+ * @param claimed false while a grant to a queued request has not been claimed
  * @param revocation the request to release the lock; null if there is none
  */
 public record LockHolder(

@@ -21,7 +21,7 @@ public final class LockLimits {
     public static final long DELAY_MILLIS_MAX = SessionBounds.LOCK_DELAY_MILLIS_MAX;
     public static final long CLAIM_MILLIS_MAX = 60_000;
     public static final long REVOKE_GRACE_MILLIS_MAX = 3_600_000;
-    /** Deadlock priorities are between minus this and plus this. */
+    /** The maximum absolute value of a deadlock priority. */
     public static final int DEADLOCK_PRIORITY_MAX = 10;
     /** Characters of a comment or a reason. */
     public static final int TEXT_LENGTH_MAX = 255;
@@ -46,7 +46,7 @@ public final class LockLimits {
 
     static void checkText(String what, String text) {
         if (text.length() > TEXT_LENGTH_MAX) {
-            throw new IllegalArgumentException(what + " has at most " + TEXT_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException(what + " must have at most " + TEXT_LENGTH_MAX + " characters");
         }
         Text.check(what, text);
     }

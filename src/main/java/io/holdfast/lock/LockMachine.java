@@ -34,17 +34,17 @@ import org.jspecify.annotations.Nullable;
  * for several locks at once.
  *
  * <p>A request is granted when, in all the locks it asks for, it conflicts with no holder and with no earlier waiter
- * (the rule of PostgreSQL's lock manager). So no request barges in, and neither readers nor writers starve. Invariants,
- * checked by the model and the simulation under these numbers:
+ * (the rule of PostgreSQL's lock manager). So no request barges in, and neither readers nor writers starve. Invariants
+ * (the model tests and the simulation use the same numbers):
  *
  * <ul>
- *   <li>INV-1 no two holders of a lock conflict;
- *   <li>INV-2 a lock's token never decreases, and grows with each grant that does not join a running epoch;
- *   <li>INV-3 no request is granted a lock while it conflicts with an earlier waiter that may not be overtaken, except
- *       for counted re-entries and conversions;
- *   <li>INV-4 no waiter could be granted now;
- *   <li>INV-5 an owner waits with at most one ticket;
- *   <li>INV-6 the wait-for graph has no cycle.
+ * <li>INV-1 no two holders of a lock conflict;
+ * <li>INV-2 a lock's token never decreases, and grows with each grant that does not join a current epoch;
+ * <li>INV-3 no request is granted a lock while it conflicts with an earlier waiter that may not be overtaken, except
+ * for counted re-entries and conversions;
+ * <li>INV-4 no waiter could be granted now;
+ * <li>INV-5 an owner waits with at most one ticket;
+ * <li>INV-6 the wait-for graph has no cycle.
  * </ul>
  */
 public final class LockMachine implements Machine<LockCommand>, GuardVerifier, SessionAware {
@@ -93,7 +93,7 @@ public final class LockMachine implements Machine<LockCommand>, GuardVerifier, S
     }
 
     /**
-     * Handles expired deadlines in order of time, however late the call comes. At the same instant holds end before
+     * Handles expired deadlines in chronological order, even if called late. At the same instant holds end before
      * waits do, so that a lock that comes free at the deadline of a wait is still granted.
      */
     @Override
@@ -137,7 +137,7 @@ public final class LockMachine implements Machine<LockCommand>, GuardVerifier, S
         }
     }
 
-    /** Takes back a grant that was not claimed in time, and promotes the next waiters. */
+    /** Revokes a grant that was not claimed in time, and promotes the next waiters. */
     private void endUnclaimedGrant(Stamp at, TicketId ticket, List<Event> events) {
         var granted = table.tickets.unclaimed(ticket);
         if (granted == null) {

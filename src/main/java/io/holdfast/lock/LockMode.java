@@ -21,7 +21,7 @@ public enum LockMode {
         return this == X || other == X || (this == U && other == U);
     }
 
-    /** Whether this mode allows all that the other one does. */
+    /** Whether this mode is at least as strong as the other. */
     boolean covers(LockMode other) {
         return this == other || this == X || other == S;
     }

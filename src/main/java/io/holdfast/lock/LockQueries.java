@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockQueries {
 
-    /** The most holders or waiters that one result lists; counts include all. */
+    /** The maximum number of holders or waiters that one result lists; the total counts are not capped. */
     public static final int SHOWN_MAX = 100;
 
     /** How many locks one listing scans before it returns with a cursor. */
     private static final int SCANNED_MAX = 10_000;
 
-    /** The most edges of the wait-for graph in one result. */
+    /** The maximum number of edges of the wait-for graph in one result. */
     public static final int EDGES_MAX = 10_000;
 
     private final LockTable table;
@@ -203,12 +203,12 @@ public final class LockQueries {
         return deadlockResolver.record(number);
     }
 
-    /** The recorded deadlocks, the latest first. */
+    /** The recorded deadlocks, newest first. */
     public List<Deadlock> deadlocks() {
         return new ArrayList<>(deadlockResolver.records()).reversed();
     }
 
-    /** The recorded forced releases, the latest first. */
+    /** The recorded forced releases, newest first. */
     public List<ForcedRelease> forcedReleases() {
         return new ArrayList<>(revokeCommands.records()).reversed();
     }
@@ -297,5 +297,15 @@ public final class LockQueries {
             }
         }
         return waits;
+    }
+
+    /** The total number of the session's holds; the list may be truncated. */
+    public int holdCount(SessionId session) {
+        return table.sessionIndex.holds(session).size();
+    }
+
+    /** The total number of the session's waits; the list may be truncated. */
+    public int waitCount(SessionId session) {
+        return table.sessionIndex.waits(session).size();
     }
 }

@@ -25,7 +25,7 @@ final class LockQueue {
         return waiters.values();
     }
 
-    /** The waiters with sort keys from {@code from} on and below {@code to}, in order. */
+    /** The waiters with sort keys from {@code from} (inclusive) to {@code to} (exclusive), in order. */
     Collection<LockWaiter> before(long from, long to) {
         return waiters.subMap(from, to).values();
     }

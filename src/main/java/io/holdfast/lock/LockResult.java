@@ -26,10 +26,10 @@ public sealed interface LockResult extends Result {
     record Waiting(TicketId ticket) implements LockResult {}
 
     /**
-     * The request does not wait, and a lock is held, waited for by others or closed by a lock-delay.
+     * The request does not wait, and a lock is held, waited for by others or blocked by a lock-delay.
      *
      * @param lock the first of the requested locks that cannot be granted
-     * @param delayMillis how much longer the lock is closed by a lock-delay or minimum hold; 0 if it is not
+     * @param delayMillis how much longer the lock is blocked by a lock-delay or minimum hold; 0 if it is not
      */
     record LockUnavailable(LockName lock, int holders, int waiters, long delayMillis) implements LockResult {}
 
@@ -47,7 +47,7 @@ public sealed interface LockResult extends Result {
     record Converted(LockName lock, Owner owner, LockMode mode, FencingToken token, int holdCount, long leaseMillis)
             implements LockResult {}
 
-    /** The wait is over; {@code released} if it had been granted, and the locks were released. */
+    /** The wait was cancelled; {@code released} is true if it had been granted, and the locks were released. */
     record Cancelled(boolean released) implements LockResult {}
 
     /** The grant is claimed, so that it no longer passes to the next waiter. */

@@ -21,9 +21,9 @@ final class LockSnapshot {
             int forced,
             long deadlocksFound) {}
 
-    private record LockRow(LockName lock, List<LockHold.Row> holders, List<ShutRow> shut) {}
+    private record LockRow(LockName lock, List<LockHold.Row> holders, List<DelayRow> shut) {}
 
-    private record ShutRow(LockMode gone, long untilMillis) {}
+    private record DelayRow(LockMode gone, long untilMillis) {}
 
     private LockSnapshot() {}
 
@@ -50,10 +50,10 @@ final class LockSnapshot {
     }
 
     private static LockRow row(Lock lock) {
-        var shut = new ArrayList<ShutRow>(0);
+        var shut = new ArrayList<DelayRow>(0);
         for (var mode : LockMode.values()) {
             if (lock.delayEndMillis(mode) > 0) {
-                shut.add(new ShutRow(mode, lock.delayEndMillis(mode)));
+                shut.add(new DelayRow(mode, lock.delayEndMillis(mode)));
             }
         }
         return new LockRow(lock.name, lock.holders().stream().map(LockHold::row).toList(), shut);
@@ -75,7 +75,7 @@ final class LockSnapshot {
             table.tickets.end(source.take(EndedLockTicket.class));
         }
         for (int i = 0; i < counts.defeats; i++) {
-            machine.deadlockResolver.victimHistory().add(source.take(VictimHistory.Defeat.class));
+            machine.deadlockResolver.victimHistory().add(source.take(VictimHistory.VictimRecord.class));
         }
         var records = new ArrayList<Deadlock>();
         for (int i = 0; i < counts.deadlocks; i++) {

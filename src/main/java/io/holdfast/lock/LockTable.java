@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class LockTable {
 
     /**
-     * A lock-delay or minimum hold in progress: after a hold in mode {@code gone} has ended, the lock stays closed to
-     * conflicting requests.
+     * A lock-delay or minimum hold in progress: after a hold in mode {@code gone} has ended, the lock stays
+     * unavailable to conflicting requests.
      */
     record LockDelay(LockName lock, LockMode gone) implements Comparable<LockDelay> {
 
@@ -36,7 +36,7 @@ final class LockTable {
         }
     }
 
-    /** Estimated heap of a lock, a hold, a wait and an ended ticket, without their texts. */
+    /** Estimated heap size of a lock, a hold, a wait and an ended ticket, excluding strings. */
     private static final int LOCK_HEAP_BYTES = 340;
 
     private static final int HOLD_HEAP_BYTES = 400;
@@ -126,7 +126,7 @@ final class LockTable {
         return waiter;
     }
 
-    /** Creates a hold; nothing else does. */
+    /** Creates a hold. This is the only method that does so. */
     LockHold grant(
             Stamp at,
             Lock lock,
@@ -135,9 +135,10 @@ final class LockTable {
             AcquireOptions acquireOptions,
             @Nullable TicketId unclaimed) {
         if (lock.conflictsWithHolders(mode, null)) {
-            throw new IllegalStateException("INV-1: " + mode + " granted on " + lock.name + " against its holders");
+            throw new IllegalStateException(
+                    "INV-1: " + mode + " granted on " + lock.name + " in conflict with its holders");
         }
-        var running = lock.token(); // further holders of a shared lock join the running epoch
+        var running = lock.token(); // further holders of a shared lock join the current epoch
         var row = new LockHold.Row(
                 owner,
                 mode,
@@ -156,7 +157,7 @@ final class LockTable {
         return hold;
     }
 
-    /** Read when the lock is granted: when the delay is due, the session may have ended. */
+    /** Read the lock-delay at grant time, because the session may have ended by the time it is needed. */
     private long delayMillis(Owner owner, AcquireOptions acquireOptions) {
         return acquireOptions.delayMillis() == AcquireOptions.DELAY_OF_THE_SESSION
                 ? sessions.lockDelayMillis(owner.session())
@@ -190,16 +191,20 @@ final class LockTable {
         }
     }
 
-    /** Changes the mode of a hold; nothing else does. A change to or from exclusive begins a new epoch. */
+    /**
+     * Changes the mode of a hold. This is the only method that does so. A change to or from exclusive begins a new
+     * epoch.
+     */
     void convert(Stamp at, LockHold hold, LockMode to) {
         if (hold.lock.conflictsWithHolders(to, hold)) {
-            throw new IllegalStateException("INV-1: converted to " + to + " against the holders of " + hold.lock.name);
+            throw new IllegalStateException(
+                    "INV-1: converted to " + to + " in conflict with the holders of " + hold.lock.name);
         }
         boolean epochBegins = hold.mode != to && (hold.mode == LockMode.X || to == LockMode.X);
         hold.lock.convert(hold, to, epochBegins ? new FencingToken(at.sequence()) : hold.token);
     }
 
-    /** Ends a hold that was released. The lock stays closed for the rest of the minimum hold. */
+    /** Ends a hold that was released. The lock stays unavailable for the rest of the minimum hold. */
     void giveBack(Stamp at, LockHold hold, List<Event> events) {
         drop(hold, LockTicketState.CANCELLED, events);
         events.add(new LockEvent.Released(hold.lock.name, hold.owner(), hold.token));
@@ -207,8 +212,8 @@ final class LockTable {
     }
 
     /**
-     * Ends a hold that its holder lost. The lock stays closed for the hold's own lock-delay, {@code delayMillis} or the
-     * rest of the minimum hold, whichever is longest.
+     * Ends a hold that its holder lost. The lock stays unavailable for the hold's own lock-delay, {@code delayMillis}
+     * or the rest of the minimum hold, whichever is longest.
      */
     void lose(Stamp at, LockHold hold, LockEvent.Cause cause, long delayMillis, List<Event> events) {
         drop(hold, LockTicketState.LOST, events);
@@ -223,7 +228,7 @@ final class LockTable {
         }
     }
 
-    /** Removes a hold; nothing else does. */
+    /** Removes a hold. This is the only method that does so. */
     private void drop(LockHold hold, LockTicketState conversion, List<Event> events) {
         var waiter = tickets.of(hold.owner());
         if (waiter != null && waiter.converts(hold.lock.name)) {
@@ -281,7 +286,7 @@ final class LockTable {
         return past.conversion() ? hold.token.equals(grant.token()) : hold.sequence == past.grantedAt();
     }
 
-    /** Adds a waiter to the queues of its locks; nothing else does. */
+    /** Adds a waiter to the queues of its locks. This is the only method that does so. */
     void add(LockWaiter waiter) {
         for (var lockRequest : waiter.wants()) {
             ensure(lockRequest.lock()).add(waiter);
@@ -298,7 +303,7 @@ final class LockTable {
         sessionIndex.removeWait(waiter.owner().session(), waiter.ticket(), waiter.newLocks());
     }
 
-    /** Ends a wait without a grant; nothing else does. */
+    /** Ends a wait without a grant. This is the only method that does so. */
     void endWait(LockWaiter waiter, LockTicketState state, long deadlock, List<Event> events) {
         remove(waiter);
         tickets.end(EndedLockTicket.of(waiter, state, deadlock));
@@ -321,8 +326,8 @@ final class LockTable {
     }
 
     /**
-     * Grants the lock, in order, to each waiter that conflicts with no holder and no earlier waiter; nothing else does.
-     * Removes the lock if it is idle afterwards.
+     * Grants the lock, in order, to each waiter that conflicts with no holder and no earlier waiter. This is the only
+     * method that does so. Removes the lock if it is idle afterwards.
      */
     void promote(Stamp at, LockName name, List<Event> events) {
         var lock = locks.get(name);
@@ -355,7 +360,7 @@ final class LockTable {
         for (var lockRequest : waiter.wants()) {
             var hold = grantWaiter(at, waiter, lockRequest, mustClaim ? waiter.ticket() : null);
             grants.add(hold.grant());
-            events.add(new LockEvent.Handed(waiter.ticket(), lockRequest.lock(), waiter.owner(), hold.token));
+            events.add(new LockEvent.GrantedToWaiter(waiter.ticket(), lockRequest.lock(), waiter.owner(), hold.token));
         }
         var granted = EndedLockTicket.granted(waiter, grants, at.sequence());
         if (mustClaim) {

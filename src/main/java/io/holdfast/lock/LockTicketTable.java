@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The tickets of all locks. An owner waits with one ticket at a time. */
 final class LockTicketTable extends TicketTable<LockWaiter, LockTicketTable.Unclaimed, EndedLockTicket> {
 
-    /** A grant that has to be claimed until {@code untilMillis}, in cluster time. */
+    /** A grant that must be claimed by {@code untilMillis}, in cluster time. */
     record Unclaimed(EndedLockTicket ticket, long untilMillis) {}
 
     private final Map<Owner, LockWaiter> byOwner = new LinkedHashMap<>();

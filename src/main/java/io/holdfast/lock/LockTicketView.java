@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     Waiters that may be overtaken do not count
  * @param ahead the first waiters before it in the queues, while it waits
  * @param holders the holders of the requested locks, while it waits
- * @param delayedUntilMillis until which cluster time a lock-delay or minimum hold blocks it; 0 if none does, or it does
- *     not wait
+ * @param delayedUntilMillis the cluster time until which a lock-delay or minimum hold blocks it; 0 if none does, or it
+ *     does not wait
  * @param deadlock the number of the deadlock whose victim it was; 0 if it was none
  */
 public record LockTicketView(

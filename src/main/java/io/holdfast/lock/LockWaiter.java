@@ -42,7 +42,7 @@ public record LockWaiter(
         return conversion ? 0 : wants.size();
     }
 
-    /** Whether later requests that conflict with this one have to wait behind it. */
+    /** Whether later requests that conflict with this one must wait behind it. */
     public boolean reserves() {
         return conversion || options.strategy() == AcquireOptions.Strategy.RESERVE;
     }

@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 
-/** Applies requests to revoke a lock and forced releases, and keeps a record of the holds that were ended by force. */
+/** Applies requests to revoke a lock and forced releases, and keeps a record of the holds that were force-released. */
 final class RevokeCommands {
 
     private final LockTable table;
@@ -71,7 +71,7 @@ final class RevokeCommands {
         }
     }
 
-    /** The last forced releases, the latest last. */
+    /** The last forced releases, oldest first. */
     Collection<ForcedRelease> records() {
         return records;
     }

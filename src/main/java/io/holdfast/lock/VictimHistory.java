@@ -12,22 +12,24 @@ import java.util.Map;
  */
 final class VictimHistory {
 
-    /** @param born the age of the owner at its first defeat, as a log sequence */
-    record Defeat(Owner owner, long born, int times, long atMillis) {}
+    /** @param born the owner's age when it first became a victim, as a log sequence */
+    record VictimRecord(Owner owner, long born, int times, long atMillis) {}
 
-    private final Map<Owner, Defeat> byOwner = new LinkedHashMap<>();
+    private final Map<Owner, VictimRecord> byOwner = new LinkedHashMap<>();
 
-    /** The age that the owner keeps from its last defeat, or {@code otherwise} if that is older or there is none. */
+    /**
+     * The age that the owner retains from its last deadlock, or {@code otherwise} if that is older or there is none.
+     */
     long born(Owner owner, long now, long otherwise) {
         var defeat = byOwner.get(owner);
         return defeat == null || isOver(defeat, now) ? otherwise : Math.min(defeat.born, otherwise);
     }
 
-    /** Records a defeat; returns how many the owner has had in a row. */
+    /** Records a victim; returns how many times in a row the owner has been one. */
     int note(Owner owner, long born, long now) {
         var before = byOwner.remove(owner);
         int times = before == null || isOver(before, now) ? 1 : before.times + 1;
-        add(new Defeat(owner, born, times, now));
+        add(new VictimRecord(owner, born, times, now));
         var oldest = byOwner.values().iterator();
         while (oldest.hasNext() && isOver(oldest.next(), now)) {
             oldest.remove();
@@ -35,11 +37,11 @@ final class VictimHistory {
         return times;
     }
 
-    private static boolean isOver(Defeat defeat, long now) {
+    private static boolean isOver(VictimRecord defeat, long now) {
         return now - defeat.atMillis > LockLimits.AGE_KEPT_MILLIS;
     }
 
-    void add(Defeat defeat) {
+    void add(VictimRecord defeat) {
         byOwner.put(defeat.owner, defeat);
         if (byOwner.size() > LockLimits.ENDED_TICKETS_MAX) {
             var oldest = byOwner.keySet().iterator();
@@ -48,8 +50,8 @@ final class VictimHistory {
         }
     }
 
-    /** All defeats, the oldest first. */
-    Collection<Defeat> all() {
+    /** All recorded victims, oldest first. */
+    Collection<VictimRecord> all() {
         return byOwner.values();
     }
 }

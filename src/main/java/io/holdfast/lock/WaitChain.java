@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a ticket waits: the edges from its owner to an owner that waits for nobody.
+ * Why a ticket waits: the edges from its owner to an owner that is not waiting.
  *
- * @param state of the ticket
+ * @param state the state of the ticket
  * @param links empty if the ticket does not wait for another owner
- * @param delayedUntilMillis until which cluster time a lock-delay or minimum hold blocks the last waiter of the chain; 0 if
- *     none does
- * @param isTruncated whether the chain goes on after the last link
+ * @param delayedUntilMillis the cluster time until which a lock-delay or minimum hold blocks the last waiter of the
+ *     chain; 0 if none does
+ * @param isTruncated whether the chain continues after the last link
  */
 public record WaitChain(LockTicketState state, List<WaitEdge> links, long delayedUntilMillis, boolean isTruncated) {
 

@@ -78,7 +78,7 @@ final class WaitForGraph {
                 return true;
             }
         }
-        // Both ways give the same answer; the shorter list decides what it costs.
+        // Both directions give the same result, so scan the shorter list.
         var holds = table.sessionIndex.holds(waiter.owner().session()).values();
         var waiters = table.tickets.waiting();
         return holds.size() <= waiters.size()

@@ -3,7 +3,7 @@ package io.holdfast.nodes;
 import io.holdfast.core.Command;
 import java.util.List;
 
-/** The commands of the roster, the registry of the cluster's nodes. */
+/** The commands of the node registry. */
 public sealed interface NodeCommand extends Command {
 
     /**
@@ -52,10 +52,12 @@ public sealed interface NodeCommand extends Command {
 
         public Allot {
             if (group < 0 || group >= NodeLimits.GROUPS_MAX) {
-                throw new IllegalArgumentException("data groups have the numbers 0 to " + (NodeLimits.GROUPS_MAX - 1));
+                throw new IllegalArgumentException(
+                        "a data group number must be from 0 to " + (NodeLimits.GROUPS_MAX - 1));
             }
             if (nodes.isEmpty() || nodes.size() > NodeLimits.COPIES_MAX) {
-                throw new IllegalArgumentException("1 to " + NodeLimits.COPIES_MAX + " nodes have a data group");
+                throw new IllegalArgumentException(
+                        "a data group must be assigned to 1 to " + NodeLimits.COPIES_MAX + " nodes");
             }
             nodes.forEach(NodeLimits::checkName);
             nodes = nodes.stream().sorted().distinct().toList();
@@ -65,7 +67,7 @@ public sealed interface NodeCommand extends Command {
     /** Why a node is removed. The order is part of the wire format. */
     enum Cause {
         REQUESTED,
-        /** It was unreachable for too long, and a spare node replaces it. */
+        /** The node was unreachable for too long, and a spare node replaces it. */
         FAILED
     }
 }

@@ -3,35 +3,36 @@ package io.holdfast.nodes;
 import io.holdfast.core.Text;
 
 /**
- * The limits of the roster. They never change and are not configurable, because they decide how a log entry is applied.
+ * The limits of the node registry. They never change and are not configurable, because they decide how a log entry is
+ * applied.
  */
 public final class NodeLimits {
 
-    /** Nodes in the roster, including removed ones as long as there is room. */
+    /** The maximum number of registered nodes. Removed nodes are kept until their space is needed. */
     public static final int NODES_MAX = 64;
 
     public static final int NAME_LENGTH_MAX = 64;
-    public static final int PLACE_LENGTH_MAX = 512;
+    public static final int ADDRESS_LENGTH_MAX = 512;
 
-    /** Data groups that can be assigned to particular nodes. */
+    /** The maximum number of data groups that can be assigned to particular nodes. */
     public static final int GROUPS_MAX = 64;
 
-    /** Nodes that a data group can be assigned to. */
+    /** The maximum number of nodes that a data group can be assigned to. */
     public static final int COPIES_MAX = 16;
 
     private NodeLimits() {}
 
     static void checkName(String name) {
         if (name.isEmpty() || name.length() > NAME_LENGTH_MAX) {
-            throw new IllegalArgumentException("a node's name has 1 to " + NAME_LENGTH_MAX + " characters");
+            throw new IllegalArgumentException("a node's name must have 1 to " + NAME_LENGTH_MAX + " characters");
         }
         Text.check("a node's name", name);
     }
 
     static void checkPlace(String place) {
-        if (place.isEmpty() || place.length() > PLACE_LENGTH_MAX) {
-            throw new IllegalArgumentException("where a node is reached has 1 to " + PLACE_LENGTH_MAX + " characters");
+        if (place.isEmpty() || place.length() > ADDRESS_LENGTH_MAX) {
+            throw new IllegalArgumentException("a node's address must have 1 to " + ADDRESS_LENGTH_MAX + " characters");
         }
-        Text.check("where a node is reached", place);
+        Text.check("a node's address", place);
     }
 }

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of the roster, the registry of the cluster's nodes. It has the nodes' addresses, which nodes the
- * groups have to remove, and which nodes each data group is assigned to. It does not decide which nodes vote; the
- * configurations of the Raft groups do.
+ * The state machine of the node registry. It stores the nodes' addresses, which nodes the groups have to remove, and
+ * which nodes each data group is assigned to. It does not decide which nodes vote; the configurations of the Raft
+ * groups do.
  *
- * <p>Invariants: INV-1 at most one node is being removed at a time; INV-2 a removed node comes back as another peer or
- * not at all; INV-3 at least one node is active as soon as there is any; INV-4 no data group is assigned to a node that
- * is leaving at that time.
+ * <p>Invariants: INV-1 at most one node is being removed at a time; INV-2 a removed node can rejoin only with a new
+ * peer id; INV-3 at least one node is active unless the registry is empty; INV-4 no data group is assigned to a node
+ * that is leaving at that time.
  */
 public final class NodeMachine implements Machine<NodeCommand> {
 
@@ -59,7 +59,7 @@ public final class NodeMachine implements Machine<NodeCommand> {
                 enlisted, new NodeRegistryEvent.Enlisted(place.node(), place.peer(), place.address(), place.client()));
     }
 
-    /** Whether the node cannot be registered: it is being removed, or was removed as this very peer. */
+    /** Whether the node cannot be registered: it is being removed, or was removed under the same peer id. */
     private static boolean isOut(NodeRecord known, Enlist place) {
         return switch (known.standing()) {
             case ACTIVE -> false;
@@ -157,7 +157,7 @@ public final class NodeMachine implements Machine<NodeCommand> {
         return List.copyOf(replicaAssignments.values());
     }
 
-    /** Grows with each change. */
+    /** The registry's version, which increases with each change. */
     public long version() {
         return version;
     }
@@ -182,7 +182,7 @@ public final class NodeMachine implements Machine<NodeCommand> {
     @Override
     public void load(RowSource source, int saved) {
         version = source.take(Head.class).version();
-        // Snapshots of the first version have no assignments: all nodes had all groups.
+        // Snapshots of release 2b42174 have no assignments: all nodes had all groups.
         int left = saved < 2 ? 0 : source.take(AllotmentCount.class).count();
         for (; left > 0; left--) {
             var replicaAssignment = source.take(ReplicaAssignment.class);

@@ -6,10 +6,10 @@ import io.holdfast.core.Result;
 import io.holdfast.core.TypeTag;
 import java.util.List;
 
-/** Registers the roster with the replica, and its commands and results with the wire format. */
+/** Registers the node registry with the replica, and its commands and results with the wire format. */
 public final class NodePrimitive extends Primitive<NodeCommand, NodeMachine> {
 
-    public static final NodePrimitive ROSTER = new NodePrimitive();
+    public static final NodePrimitive NODES = new NodePrimitive();
 
     private NodePrimitive() {
         super(11, "roster", NodeCommand.class);

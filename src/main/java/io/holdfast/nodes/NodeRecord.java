@@ -13,11 +13,11 @@ public record NodeRecord(Enlist place, Status standing, long sinceMillis) {
 
     /** The status of a node. The order is part of the wire format. */
     public enum Status {
-        /** It is a member of its groups, or waits to become one. */
+        /** The node is a member of its groups, or waits to become one. */
         ACTIVE,
-        /** It is being removed from its groups. */
+        /** The node is being removed from its groups. */
         RETIRING,
-        /** It was removed, and never comes back as this peer. */
+        /** The node was removed and cannot rejoin with this peer id. */
         REMOVED
     }
 

@@ -5,12 +5,12 @@ import io.holdfast.core.Topic;
 import io.holdfast.nodes.NodeCommand.Cause;
 import java.util.List;
 
-/** The events of the roster: changes to nodes and to the assignment of data groups. */
+/** The events of the node registry: changes to nodes and to the assignment of data groups. */
 public sealed interface NodeRegistryEvent extends Event {
 
     @Override
     default Topic topic() {
-        return new RosterTopic();
+        return new RegistryTopic();
     }
 
     /** The node was registered, or its peer id or addresses changed. */
@@ -20,9 +20,9 @@ public sealed interface NodeRegistryEvent extends Event {
 
     record Removed(String node, String peer) implements NodeRegistryEvent {}
 
-    /** The data group was assigned to exactly these nodes; from now on its replicas move, if they have to. */
+    /** The data group was assigned to exactly these nodes; its replicas are then migrated as needed. */
     record Allotted(int group, List<String> nodes) implements NodeRegistryEvent {}
 
-    /** The topic of all changes to the roster. */
-    record RosterTopic() implements Topic {}
+    /** The topic of all changes to the node registry. */
+    record RegistryTopic() implements Topic {}
 }

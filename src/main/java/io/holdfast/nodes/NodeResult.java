@@ -25,8 +25,8 @@ public sealed interface NodeResult extends Result {
         /** Another node is being removed. */
         BUSY,
         /**
-         * The node is being removed, or this peer of it was: the node can join again when that is complete, with an
-         * empty disk.
+         * The node is being removed, or was removed under this peer id. It can rejoin with an empty disk once the
+         * removal is complete.
          */
         OUT,
         LAST_NODE,

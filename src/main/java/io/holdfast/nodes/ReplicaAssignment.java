@@ -7,7 +7,7 @@ import java.util.List;
  * configuration; the group's leader changes that configuration to match.
  *
  * @param group the data group's number
- * @param nodes by name
+ * @param nodes the node names
  * @param sinceMillis the cluster time of the assignment
  */
 public record ReplicaAssignment(int group, List<String> nodes, long sinceMillis) {

@@ -1,6 +1,6 @@
 /**
- * The roster: a replicated registry of the cluster's nodes with their addresses, their removal, and the assignment of
- * data groups to them.
+ * A replicated registry of the cluster's nodes with their addresses, their removal, and the assignment of data groups
+ * to them.
  */
 @NullMarked
 package io.holdfast.nodes;

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Chooses a leader for each group among the group's nodes, so that the number of groups that a node leads differs by at
- * most one. A group is led by the node for which it scores highest, if that keeps the balance; if not, other groups'
- * leaders are moved to make room (augmenting paths in a bipartite graph), first until each node has its share without
- * the remainder, then for the remainder.
+ * Chooses a leader for each group among the group's nodes, so that the number of groups that a node leads differs by
+ * at most one. A group is led by the node for which it scores highest, if that keeps the balance; if not, other
+ * groups' leaders are moved to make room (augmenting paths in a bipartite graph), first until each node has its share
+ * rounded down, then for the remaining groups.
  */
 final class BalancedLeaders {
 

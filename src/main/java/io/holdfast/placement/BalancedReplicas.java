@@ -13,8 +13,8 @@ import java.util.TreeSet;
  * the number of groups on each node differs by at most one. Ties are decided by the scores of rendezvous hashing, so
  * that the same input always gives the same result.
  *
- * <p>{@link Placement} needs only the names of the nodes, but its loads differ more. Here the current assignment is
- * known, and moving a replica costs more than remembering where it is.
+ * <p>{@link Placement} needs only the names of the nodes, but balances less evenly. This class starts from the stored
+ * assignment, because moving a replica is expensive.
  */
 final class BalancedReplicas {
 
@@ -65,8 +65,8 @@ final class BalancedReplicas {
     }
 
     /**
-     * Moves groups from a node with the most to one with the fewest until the loads are even. There always is a group
-     * that only the first one has, as it has more.
+     * Moves groups from the most loaded node to the least loaded one until the loads are even. The former has more
+     * groups, so it always has one that the latter lacks.
      */
     private void even() {
         while (true) {

@@ -49,7 +49,7 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
     public static Placement of(int groups, Collection<String> nodes, int copies) {
         var names = new TreeSet<>(nodes);
         if (names.isEmpty() || copies < 1) {
-            throw new IllegalArgumentException("a group needs a node");
+            throw new IllegalArgumentException("a group requires at least one node");
         }
         var pairs = pairs(groups, names);
         var placed = seat(pairs, groups, names, Math.min(copies, names.size()));
@@ -65,7 +65,7 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
      */
     public static Placement moved(List<? extends Collection<String>> before, Collection<String> nodes, int copies) {
         if (nodes.isEmpty() || copies < 1) {
-            throw new IllegalArgumentException("a group needs a node");
+            throw new IllegalArgumentException("a group requires at least one node");
         }
         return among(BalancedReplicas.of(before, nodes, copies));
     }
@@ -75,7 +75,7 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
         var names = new TreeSet<String>();
         nodes.forEach(names::addAll);
         if (nodes.stream().anyMatch(Collection::isEmpty)) {
-            throw new IllegalArgumentException("a group needs a node");
+            throw new IllegalArgumentException("a group requires at least one node");
         }
         var pairs = pairs(nodes.size(), names);
         List<List<String>> placed =
@@ -108,7 +108,7 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
         }
         Map<String, Integer> loads = new LinkedHashMap<>();
         seatWithin(pairs, placed, loads, copies, most);
-        // All nodes with room may already have the group; then the bound is dropped.
+        // If every node below the load limit already has the group, ignore the limit.
         seatWithin(pairs, placed, loads, copies, Integer.MAX_VALUE);
         return placed;
     }

@@ -13,7 +13,8 @@ public record SlotTable(long epoch, List<Integer> groups) {
 
     public SlotTable {
         if (groups.size() != HashSlots.COUNT) {
-            throw new IllegalArgumentException("a table has " + HashSlots.COUNT + " slots, not " + groups.size());
+            throw new IllegalArgumentException(
+                    "a slot table must have " + HashSlots.COUNT + " slots, not " + groups.size());
         }
         groups = List.copyOf(groups);
     }
@@ -24,7 +25,7 @@ public record SlotTable(long epoch, List<Integer> groups) {
      */
     public static SlotTable striped(int groups) {
         if (groups < 1) {
-            throw new IllegalArgumentException("without a group there is no place for a slot");
+            throw new IllegalArgumentException("a slot table requires at least one group");
         }
         var striped = new ArrayList<Integer>(HashSlots.COUNT);
         for (int slot = 0; slot < HashSlots.COUNT; slot++) {

@@ -9,9 +9,9 @@ public enum MessageState {
     /** The message cannot be received yet: it was sent with a delay, or waits for its next attempt. */
     DELAYED,
     /**
-     * A dead letter: its failures or attempts are used up, it expired, a consumer buried it, or an earlier message of
-     * its group failed. Kept until it is redriven, purged or cancelled, or until the queue's {@code keepDead} has
-     * passed.
+     * A dead letter: it reached the failure or delivery limit, it expired, a consumer dead-lettered it, or an earlier
+     * message of its group failed. Kept until it is redriven, purged or cancelled, or until the queue's {@code
+     * keepDead} has passed.
      */
     DEAD
 }

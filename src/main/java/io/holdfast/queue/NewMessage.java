@@ -43,7 +43,7 @@ public record NewMessage(
         Bounds.check("priority", priority, 0, QueueLimits.PRIORITY_MAX);
         if (group != null && priority != 0) {
             throw new IllegalArgumentException(
-                    "a message of a group has no priority, because the group keeps its order: leave one of them out");
+                    "a message in a group cannot have a priority, because groups are ordered; omit one of them");
         }
         Bounds.checkMillis("delay", delayMillis, 0, QueueLimits.DELAY_MILLIS_MAX);
         Bounds.checkMillis("ttl", ttlMillis, 0, QueueLimits.TTL_MILLIS_MAX);

@@ -2,6 +2,8 @@ package io.holdfast.queue;
 
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 import io.holdfast.core.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,17 +15,31 @@ public sealed interface QueueCommand extends Command {
 
     /**
      * Creates the shard or updates its settings. A version that is not higher than the shard's changes nothing. A
-     * higher birth replaces the shard by an empty one; a lower one changes nothing.
+     * higher {@code birth} replaces the shard by an empty one; a lower one changes nothing.
      *
-     * @param birth the version at which the queue was created, which tells it from an earlier queue of the same name
+     * @param birth the version at which the queue was created, which distinguishes it from an earlier queue of the
+     *     same name
      * @param version version of the settings in the catalog
+     * @param revised whether the shard follows the rules of {@link FeatureBound#REVISED_RULES} from now on, whatever
+     *     the version
      */
-    record Configure(Shard shard, long birth, long version, QueueSettings settings) implements QueueCommand {}
+    record Configure(
+            Shard shard,
+            long birth,
+            long version,
+            QueueSettings settings,
+            @Since(FeatureBound.REVISED_RULES) boolean revised)
+            implements QueueCommand {
+
+        public Configure(Shard shard, long birth, long version, QueueSettings settings) {
+            this(shard, birth, version, settings, false);
+        }
+    }
 
     /** Deletes the shard with all its messages, unless its birth is higher than this one. */
     record Drop(Shard shard, long birth) implements QueueCommand {}
 
-    /** Adds messages. Each is accepted or rejected on its own. */
+    /** Adds messages. Each is accepted or rejected independently. */
     record Send(Shard shard, List<NewMessage> messages) implements QueueCommand {
 
         public Send {
@@ -48,7 +64,7 @@ public sealed interface QueueCommand extends Command {
      * @param max at most this many
      * @param bytesMax limit on the sum of the payloads; the first message is delivered whatever its size
      * @param visibilityMillis visibility timeout; 0 for the queue's setting
-     * @param consumer name that the consumer gives itself; empty for none
+     * @param consumer the name supplied by the consumer; empty for none
      * @param nonce random number in the receipts, which makes them unguessable
      */
     record Receive(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer, long nonce)
@@ -69,7 +85,7 @@ public sealed interface QueueCommand extends Command {
         }
     }
 
-    /** Settles received messages: acknowledges, fails, releases, extends or buries each one on its own. */
+    /** Settles received messages: acknowledges, fails, releases, extends or dead-letters each one independently. */
     record Settle(Shard shard, List<Settlement> settlements) implements QueueCommand {
 
         public Settle {
@@ -79,11 +95,11 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** Settles messages and receives the next ones, in one log entry. */
-    record Turn(Settle settle, Receive receive) implements QueueCommand {
+    record SettleAndReceive(Settle settle, Receive receive) implements QueueCommand {
 
-        public Turn {
+        public SettleAndReceive {
             if (!settle.shard().equals(receive.shard())) {
-                throw new IllegalArgumentException("a turn is taken at one shard");
+                throw new IllegalArgumentException("a combined settle and receive must address a single shard");
             }
         }
 
@@ -141,27 +157,35 @@ public sealed interface QueueCommand extends Command {
     }
 
     /**
-     * Starts a task that returns dead messages to the queue, oldest death first, at a limited rate. The task runs until
-     * it has checked all messages that were dead when it began. Their attempts and failures are reset to 0, and their
-     * time to live starts again with the queue's present setting. A shard has one such task at a time.
+     * Starts a task that returns dead messages to the queue, in the order in which they were dead-lettered, at a
+     * limited rate. The task runs until it has checked all messages that were dead when it began. Their attempts and
+     * failures are reset to 0, and their time to live starts again. A shard has one such task at a time.
      *
      * @param task name of the task, chosen by the caller
      * @param group only messages of this group; null for all
-     * @param reason only messages whose reason has this prefix; null for all
+     * @param reason only messages whose reason or last failure has this prefix; null for all
      * @param perSecond messages per second; 0 for no limit
+     * @param sharedBy the number of shards that share this rate; 0 if it is the rate of this shard alone
      */
     record Redrive(
             Shard shard,
             String task,
             @Nullable String group,
             @Nullable String reason,
-            int perSecond) implements QueueCommand {
+            int perSecond,
+            @Since(FeatureBound.REVISED_RULES) int sharedBy)
+            implements QueueCommand {
+
+        public Redrive(Shard shard, String task, @Nullable String group, @Nullable String reason, int perSecond) {
+            this(shard, task, group, reason, perSecond, 0);
+        }
 
         public Redrive {
             Bounds.check("the length of a task's name", task.length(), 1, QueueLimits.CONSUMER_LENGTH_MAX);
             Text.check("a group", group);
             Text.check("a reason", reason);
             Bounds.check("perSecond", perSecond, 0, QueueLimits.REDRIVE_PER_SECOND_MAX);
+            Bounds.check("sharedBy", sharedBy, 0, QueueLimits.SHARDS_MAX);
         }
     }
 

@@ -44,7 +44,7 @@ public sealed interface QueueEvent extends Event {
     record Buried(Shard shard, long message, @Nullable String group, String reason) implements QueueEvent {}
 
     /**
-     * Messages were deleted because their time to live was over, or because they had been dead for the queue's
+     * Messages were deleted because their time to live had expired, or because they had been dead for the queue's
      * {@code keepDead}.
      */
     record Expired(Shard shard, int messages) implements QueueEvent {}
@@ -59,7 +59,7 @@ public sealed interface QueueEvent extends Event {
     /** @param total dead messages when the task began */
     record RedriveBegun(Shard shard, String task, long total) implements QueueEvent {}
 
-    /** @param cancelled whether the task was cancelled before it had checked all */
+    /** @param cancelled whether the task was cancelled before it had checked all dead letters */
     record RedriveEnded(Shard shard, String task, long redriven, boolean cancelled) implements QueueEvent {}
 
     /** Topic on which receives wait: the shard may have a message to receive. */

@@ -34,7 +34,7 @@ public final class QueueLimits {
     public static final int SWEEP_MAX = 1_000;
 
     /** Messages that one query or one purge command scans, matching or not. */
-    public static final int LOOK_MAX = 5_000;
+    public static final int SCAN_MAX = 5_000;
     /**
      * Deadlines that one clock tick handles. The rest is left to the next tick, so that commands can run in between.
      */
@@ -47,14 +47,14 @@ public final class QueueLimits {
     public static final int REDRIVE_PER_SECOND_MAX = 100_000;
     /** Messages on one page of a peek. */
     public static final int PAGE_MAX = 100;
-    /** Shards on one page of a {@link QueueQuery.Roll}. */
-    public static final int ROLL_MAX = 1_000;
+    /** Shards on one page of a {@link QueueQuery.ListShards}. */
+    public static final int SHARD_PAGE_MAX = 1_000;
 
     private QueueLimits() {}
 
     static void checkLength(String what, int length, int most) {
         if (length > most) {
-            throw new IllegalArgumentException(what + " has at most " + most + " characters, not " + length);
+            throw new IllegalArgumentException(what + " must have at most " + most + " characters, not " + length);
         }
     }
 }

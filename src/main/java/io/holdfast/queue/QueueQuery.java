@@ -46,20 +46,20 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     /**
      * Whether there is anything to receive. Cheaper than {@link OfShard}, because nodes run it before each receive.
      */
-    record Glance(Shard shard) implements QueueQuery<QueueQueryResult.Glimpse> {}
+    record CheckAvailability(Shard shard) implements QueueQuery<QueueQueryResult.Availability> {}
 
     /**
      * A page of the shards in this data group, in their order.
      *
      * @param shard where the page begins; this shard need not exist
      */
-    record Roll(Shard shard, int limit) implements QueueQuery<QueueQueryResult.Rolled> {
+    record ListShards(Shard shard, int limit) implements QueueQuery<QueueQueryResult.ShardPage> {
 
         /** No shard comes before this one. */
         public static final Shard FIRST = new Shard(new QueueName("-"), 0);
 
-        public Roll {
-            Bounds.check("limit", limit, 1, QueueLimits.ROLL_MAX);
+        public ListShards {
+            Bounds.check("limit", limit, 1, QueueLimits.SHARD_PAGE_MAX);
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQueryResult;
+import io.holdfast.core.Since;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +18,9 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      * @param oldestInFlightMillis age of the oldest delivery that is not settled; 0 if there is none
      * @param blockedGroups groups of which no message can be received, because one is in flight or waits for its next
      *     attempt
-     * @param pauseEndsMillis time until the pause ends; 0 for a pause without an end, or if there is none
+     * @param pauseEndsMillis time until the pause ends; 0 if the queue is paused indefinitely or not paused
      * @param redrive the running redrive; null if there is none
+     * @param lastRedrive the redrive that ended last; null if none has
      */
     record ShardView(
             boolean exists,
@@ -36,7 +39,8 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             boolean receivingPaused,
             long pauseEndsMillis,
             @Nullable RedriveView redrive,
-            Counts counts)
+            Counts counts,
+            @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive)
             implements QueueQueryResult {}
 
     /**
@@ -45,8 +49,9 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      * @param refused messages that were rejected, duplicates excluded
      * @param delivered deliveries, redeliveries included
      * @param released messages returned to the queue without a failure, whether or not the attempt counts
-     * @param expired messages deleted because their time to live was over, or because they had been dead for the
-     *     queue's {@code keepDead}
+     * @param expired messages deleted because their time to live had expired; under the rules before feature level 4
+     *     also the dead letters of {@code deadExpired}
+     * @param deadExpired dead letters deleted because they had been kept for the queue's {@code keepDead}
      * @param buried how often a message became a dead letter, for any reason
      */
     record Counts(
@@ -63,10 +68,14 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             long buried,
             long redriven,
             long cancelled,
-            long purged) {}
+            long purged,
+            @Since(FeatureBound.REVISED_RULES) long deadExpired) {}
 
     /** @param total messages that were dead when the task began */
     record RedriveView(String task, long total, long seen, long redriven, int perSecond) {}
+
+    /** @param cancelled whether it was cancelled before it had checked all dead letters */
+    record EndedRedrive(RedriveView progress, boolean cancelled) {}
 
     /**
      * @param next {@code after} of the next page; 0 if this is the last. A page can be short or even empty without
@@ -106,7 +115,7 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             long bytes,
             @Nullable Payload payload) {}
 
-    /** @param next {@code after} of the next page; empty if this is the last */
+    /** @param next the cursor to pass as {@code after} for the next page; empty on the last page */
     record GroupViews(List<GroupView> groups, String next) implements QueueQueryResult {
         public GroupViews {
             groups = List.copyOf(groups);
@@ -131,15 +140,19 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
     record Body(@Nullable Payload payload) {}
 
     /** @param claimable how many receives of one message each could succeed now; 0 if receiving is paused */
-    record Glimpse(boolean exists, long claimable) implements QueueQueryResult {}
+    record Availability(boolean exists, long claimable) implements QueueQueryResult {}
 
     /** @param next first shard of the next page; null if this is the last */
-    record Rolled(List<ShardMark> shards, @Nullable Shard next) implements QueueQueryResult {
-        public Rolled {
+    record ShardPage(List<ShardMark> shards, @Nullable Shard next) implements QueueQueryResult {
+        public ShardPage {
             shards = List.copyOf(shards);
         }
     }
 
     /** A shard, and the version of the queue's settings that it has. */
-    record ShardMark(Shard shard, long birth, long version) {}
+    record ShardMark(
+            Shard shard,
+            long birth,
+            long version,
+            @Since(FeatureBound.REVISED_RULES) boolean revised) {}
 }

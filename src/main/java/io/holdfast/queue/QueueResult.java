@@ -39,7 +39,7 @@ public sealed interface QueueResult extends Result {
     }
 
     /** One result for each settlement, in the same order. */
-    record Settled(List<Settling> settlements) implements QueueResult {
+    record Settled(List<SettleOutcome> settlements) implements QueueResult {
         public Settled {
             settlements = List.copyOf(settlements);
         }
@@ -50,8 +50,8 @@ public sealed interface QueueResult extends Result {
         }
     }
 
-    record Turned(List<Settling> settlements, List<MessageLease> leases) implements QueueResult {
-        public Turned {
+    record SettledAndReceived(List<SettleOutcome> settlements, List<MessageLease> leases) implements QueueResult {
+        public SettledAndReceived {
             settlements = List.copyOf(settlements);
             leases = List.copyOf(leases);
         }
@@ -102,9 +102,9 @@ public sealed interface QueueResult extends Result {
      *
      * @param message number of the message; for a duplicate, that of the earlier message; 0 if it was rejected
      */
-    record Acceptance(Fate fate, long message) {}
+    record Acceptance(SendOutcome fate, long message) {}
 
-    enum Fate {
+    enum SendOutcome {
         SENT,
         DUPLICATE,
         /** A different message was sent under the same deduplication id. */
@@ -118,7 +118,7 @@ public sealed interface QueueResult extends Result {
     }
 
     /** The result of one settlement. */
-    enum Settling {
+    enum SettleOutcome {
         DONE,
         /** This receipt had already settled the message in the same way. */
         ALREADY,

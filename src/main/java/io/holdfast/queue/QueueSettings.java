@@ -1,6 +1,8 @@
 package io.holdfast.queue;
 
 import io.holdfast.core.Bounds;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 
 /**
  * The settings of a queue. Limits of the whole queue are divided evenly among its shards.
@@ -17,11 +19,12 @@ import io.holdfast.core.Bounds;
  * @param expiry what happens to an expired message
  * @param deduplicationMillis deduplication window: for how long a deduplication id is remembered; 0 for no
  *     deduplication
- * @param messagesMax limit of messages in the queue, dead ones included
- * @param bytesMax limit of payload bytes in the queue, dead messages included
- * @param inFlightMax limit of messages that are received and not yet settled
+ * @param messagesMax the maximum number of messages in the queue, dead ones included
+ * @param bytesMax the maximum number of payload bytes in the queue, dead messages included
+ * @param inFlightMax the maximum number of messages that are received and not yet settled
  * @param onFailure what happens to a message group after one of its messages failed
  * @param deadMillis how long a dead message is kept; 0 for no limit
+ * @param deduplicationMode whether an id is taken for the window, or while its message is pending
  */
 public record QueueSettings(
         int shards,
@@ -37,7 +40,16 @@ public record QueueSettings(
         long bytesMax,
         int inFlightMax,
         OnFailure onFailure,
-        long deadMillis) {
+        long deadMillis,
+        @Since(FeatureBound.REVISED_RULES) DeduplicationMode deduplicationMode) {
+
+    /** How long a deduplication id stays in use. */
+    public enum DeduplicationMode {
+        /** For {@code deduplicationMillis} after the send, whatever becomes of the message. */
+        WINDOW,
+        /** While the message is ready, delayed or in flight. */
+        PENDING
+    }
 
     /** What happens to a message that was not received within its time to live. */
     public enum Expiry {
@@ -64,7 +76,7 @@ public record QueueSettings(
         BURY_GROUP
     }
 
-    /** The settings of a queue that was created without any: one shard. */
+    /** The default queue settings, with one shard. */
     public static final QueueSettings DEFAULT = new QueueSettings(
             1,
             30_000,
@@ -79,7 +91,8 @@ public record QueueSettings(
             64L << 30,
             20_000,
             OnFailure.BLOCK,
-            0);
+            0,
+            DeduplicationMode.WINDOW);
 
     public QueueSettings {
         Bounds.check("shards", shards, 1, QueueLimits.SHARDS_MAX);
@@ -95,5 +108,10 @@ public record QueueSettings(
         Bounds.check("bytesMax", bytesMax, 1, QueueLimits.BYTES_MAX);
         Bounds.check("inFlightMax", inFlightMax, 1, QueueLimits.IN_FLIGHT_MAX);
         Bounds.checkMillis("keepDead", deadMillis, 0, QueueLimits.TTL_MILLIS_MAX);
+    }
+
+    /** A shard's part of a limit of the whole queue. The parts add up to the limit, but each is at least 1. */
+    public long share(long limit, int shard) {
+        return Math.max(1, limit / shards + (shard < limit % shards ? 1 : 0));
     }
 }

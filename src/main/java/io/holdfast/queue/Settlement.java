@@ -5,9 +5,9 @@ import io.holdfast.core.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer decides about one received message.
+ * A consumer's decision about one received message.
  *
- * @param message number, {@code lease} and {@code nonce} as in the {@link MessageLease}
+ * @param message the message number; like {@code lease} and {@code nonce}, it is copied from the {@link MessageLease}
  */
 public record Settlement(
         long message,
@@ -17,7 +17,7 @@ public record Settlement(
         long millis,
         @Nullable String reason) {
 
-    /** Value of {@link #millis} for the queue's own delay. */
+    /** The value of {@link #millis} that selects the queue's default delay. */
     public static final long BY_QUEUE = -1;
 
     /** The decision. */

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One request to the leader of its group, here or on another node. Retries until the deadline while the request cannot
- * have taken effect. After an ambiguous failure, retries only requests that can be recognised as a repetition.
+ * have taken effect. After an ambiguous failure, retries only requests that can be recognised as a retry.
  */
 final class LeaderRequest {
 
     private static final long PAUSE_NANOS = 20_000_000;
 
     /**
-     * What the requests of one group have in common: how to find the leader and how to reach it.
+     * Shared by all requests to one group: how to find the leader and how to reach it.
      *
      * @param here this node's replica; null if it has none
      * @param hintedLeader the leader according to other nodes; null if none is named
@@ -48,7 +48,7 @@ final class LeaderRequest {
         }
 
         /**
-         * The leader as far as this node knows; if the node is no member, according to other nodes; null if none is
+         * The leader as far as this node knows; if the node is not a member, according to other nodes; null if none is
          * known.
          */
         @Nullable
@@ -57,9 +57,9 @@ final class LeaderRequest {
             if (part != null && part.isMember()) {
                 return part.leader();
             }
-            // The replica of a node that is no member may only know the leader that last sent it something.
-            var said = hintedLeader.get();
-            return said != null || part == null ? said : part.leader();
+            // The replica of a non-member may know only a stale leader: the last one that contacted it.
+            var reported = hintedLeader.get();
+            return reported != null || part == null ? reported : part.leader();
         }
     }
 
@@ -130,7 +130,7 @@ final class LeaderRequest {
     }
 
     /**
-     * Waits a moment before the next attempt; false if no time is left for one, or there has been no leader for too
+     * Waits briefly before the next attempt; false if no time is left for one, or there has been no leader for too
      * long.
      */
     private boolean pause() {
@@ -213,7 +213,7 @@ final class LeaderRequest {
                 };
             }
             case PeerResponse.Declined declined -> new NoLeaderException(declined.reason());
-            default -> new OutcomeUnknownException("node " + target.node() + " answered something else");
+            default -> new OutcomeUnknownException("node " + target.node() + " sent an unexpected response");
         };
     }
 }

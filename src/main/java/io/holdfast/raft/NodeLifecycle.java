@@ -1,40 +1,46 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.RaftRole;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReplicationWatchdog;
+import io.holdfast.raft.group.SilentLeaderWatchdog;
 import io.holdfast.raft.group.StalledLogDetector;
 import io.holdfast.raft.storage.StorageRefusedException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the Raft node before the web server, stops it after, and runs its periodic checks in between. If the Ratis
- * server closed itself (a broken invariant, an unreadable entry, a pause of a minute), the process ends, because the
- * node could no longer take part in the cluster.
+ * Starts the Raft node before the web server, stops it after the web server, and runs its periodic checks in between.
+ * If the Ratis server closed itself (a broken invariant, an unreadable entry, a pause of a minute), the process exits,
+ * because the node could no longer take part in the cluster.
  */
 final class NodeLifecycle implements SmartLifecycle {
 
     /** The exit code of the process if the Ratis server has stopped by itself. */
-    static final int ENGINE_GONE = 70;
+    static final int RAFT_STOPPED = 70;
 
-    private static final long LOOK_MILLIS = 250;
+    /** The exit code of a node that must be restarted to rebuild its replicas; service managers restart it. */
+    static final int REBUILD = 75;
+
+    private static final Duration TICK = Duration.ofMillis(250);
     private static final long WATCHDOG_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
     private final RaftNode raftNode;
     private final Map<String, ReplicationWatchdog> watchdogs = new HashMap<>();
     private final Map<String, StalledLogDetector> stalledLogs = new HashMap<>();
+    private final Map<String, SilentLeaderWatchdog> silentLeaders = new HashMap<>();
     private final IntConsumer exit;
-    private @Nullable Thread watch;
+    private final PeriodicTask checks = new PeriodicTask("node-watch", TICK, this::check);
+    private long nextWatchdogMillis;
     private volatile boolean running;
 
     /** @param exit ends the process with a code; does not return control to the application */
@@ -47,37 +53,27 @@ final class NodeLifecycle implements SmartLifecycle {
     public void start() {
         raftNode.start();
         running = true;
-        watch = Thread.ofPlatform().daemon().name("node-watch").start(this::watch);
+        checks.startAfter(TICK);
     }
 
-    private void watch() {
-        long nextWatchdog = 0;
-        while (running) {
-            try {
-                Thread.sleep(LOOK_MILLIS);
-                raftNode.clusterMembership().tick();
-                raftNode.stateChangeLogs().forEach(StateChangeLog::tick);
-                if (hasEnded()) {
-                    return;
-                }
-                long now = System.nanoTime() / 1_000_000;
-                if (raftNode.ratisServer() == null) {
-                    continue;
-                }
-                raftNode.groups().forEach(this::checkDisk);
-                if (now >= nextWatchdog) {
-                    nextWatchdog = now + WATCHDOG_MILLIS;
-                    raftNode.groups().forEach(group -> tick(group, now));
-                    raftNode.clusterMembership().maintain(now);
-                    raftNode.memory().tick();
-                }
-            } catch (InterruptedException e) {
-                return;
-            } catch (ClusterException e) {
-                LOG.debug("periodic checks wait while the state is being loaded", e);
-            } catch (RuntimeException e) {
-                LOG.warn("a periodic check failed and is repeated", e);
-            }
+    private void check() {
+        raftNode.clusterMembership().tick();
+        raftNode.stateChangeLogs().forEach(StateChangeLog::tick);
+        if (hasEnded()) {
+            checks.finish();
+            return;
+        }
+        long now = System.nanoTime() / 1_000_000;
+        if (raftNode.ratisServer() == null) {
+            return;
+        }
+        raftNode.verifier().tick();
+        raftNode.groups().forEach(this::checkDisk);
+        if (now >= nextWatchdogMillis) {
+            nextWatchdogMillis = now + WATCHDOG_MILLIS;
+            raftNode.groups().forEach(group -> tick(group, now));
+            raftNode.clusterMembership().maintain(now);
+            raftNode.memory().tick();
         }
     }
 
@@ -85,6 +81,9 @@ final class NodeLifecycle implements SmartLifecycle {
         watchdogs
                 .computeIfAbsent(group.name(), _ -> new ReplicationWatchdog())
                 .tick(group, raftNode.clusterMembership()::isAlive, nowMillis);
+        silentLeaders
+                .computeIfAbsent(group.name(), _ -> new SilentLeaderWatchdog())
+                .tick(group);
         raftNode.clusterMembership().leaderBalancer().tick(group, nowMillis);
     }
 
@@ -99,22 +98,31 @@ final class NodeLifecycle implements SmartLifecycle {
     private boolean hasEnded() {
         var refusal = raftNode.refusal();
         if (refusal != null) {
-            LOG.error("{}; this node ends with exit code {}", refusal, ConfigurationRefusedException.EXIT_CODE);
+            LOG.error("{}; this node is stopping with exit code {}", refusal, ConfigurationRefusedException.EXIT_CODE);
             exit.accept(ConfigurationRefusedException.EXIT_CODE);
             return true;
         }
         if (raftNode.sharedStorage().failure() != null) {
             LOG.error(
-                    "this node ends with exit code {}: it can keep no more, or its state could come to differ",
+                    "this node is stopping with exit code {}: its storage has failed, so its state could diverge",
                     StorageRefusedException.EXIT_CODE);
             exit.accept(StorageRefusedException.EXIT_CODE);
             return true;
         }
-        // Ratis also stops if the other members tell it that this node was removed while it was away; the process then
+        var quarantine = raftNode.verifier().scheduledQuarantine();
+        if (quarantine != null) {
+            LOG.error(
+                    "this node is stopping with exit code {}; at its next start it moves its data to {} and joins with an empty disk",
+                    REBUILD,
+                    quarantine);
+            exit.accept(REBUILD);
+            return true;
+        }
+        // Ratis also stops if the other members tell it that this node was removed while it was down; the process then
         // keeps running, to report that.
         if (isGone() && !raftNode.clusterMembership().isBeingRemoved()) {
-            LOG.error("consensus has stopped by itself; this node ends with exit code {}", ENGINE_GONE);
-            exit.accept(ENGINE_GONE);
+            LOG.error("the Raft server stopped unexpectedly; this node is stopping with exit code {}", RAFT_STOPPED);
+            exit.accept(RAFT_STOPPED);
             return true;
         }
         return false;
@@ -132,10 +140,7 @@ final class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        var thread = watch;
-        if (thread != null) {
-            thread.interrupt();
-        }
+        checks.stop();
         raftNode.stop();
     }
 
@@ -144,16 +149,16 @@ final class NodeLifecycle implements SmartLifecycle {
         return running;
     }
 
-    /** Starts before the web server, which has the highest phase but one. */
+    /** Starts before the web server, which has the second-highest phase. */
     @Override
     public int getPhase() {
         return 0;
     }
 
     /**
-     * Transfers leadership of each group when the process is asked to end, as one of the first steps of the shutdown:
-     * closing Ratis does not, and the cluster would have to wait for elections. Requests that wait on this node are
-     * then released, so that clients go to another node.
+     * Transfers leadership of each group as one of the first steps of the shutdown: closing Ratis does not, and the
+     * cluster would have to wait for elections. Requests that wait on this node are then released, so that clients go
+     * to another node.
      */
     static final class Handover implements SmartLifecycle {
 

@@ -24,7 +24,7 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Condition;
 import io.holdfast.raft.peer.PeerResponse.Failed;
-import io.holdfast.raft.ratis.QuietLogAppender;
+import io.holdfast.raft.verify.ReplicaVerifier;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
 import java.util.List;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers the requests of other nodes. */
 final class PeerRequestDispatcher {
 
-    /** This node's own state, as far as others may ask for it. */
+    /** The parts of this node's state that other nodes can query. */
     record Self(
             String cluster,
             int dataGroups,
@@ -50,7 +50,8 @@ final class PeerRequestDispatcher {
             Supplier<NodeFigures> figures,
             SnapshotCopies snapshotCopies,
             AcknowledgedPositions acknowledgedPositions,
-            LeaderLossDetector leaderLossDetector) {}
+            LeaderLossDetector leaderLossDetector,
+            ReplicaVerifier verifier) {}
 
     private final Self self;
     private final Function<String, @Nullable LocalGroup> groups;
@@ -72,8 +73,8 @@ final class PeerRequestDispatcher {
         this.codec = codec;
     }
 
-    PeerResponse answer(PeerRequest question) {
-        return switch (question) {
+    PeerResponse answer(PeerRequest peerRequest) {
+        return switch (peerRequest) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked -> inGroup(asked.group(), PeerRequestDispatcher::confirmIndex);
@@ -101,8 +102,14 @@ final class PeerRequestDispatcher {
             case PeerRequest.ReadSnapshot asked -> self.snapshotCopies().read(asked);
             case PeerRequest.DropSnapshot asked -> self.snapshotCopies().drop(asked.copy());
             case PeerRequest.AskLeaderLoss asked ->
-                inGroup(asked.group(), group -> self.leaderLossDetector().look(group, asked.leader()));
+                inGroup(asked.group(), group -> self.leaderLossDetector().probe(group, asked.leader()));
             case PeerRequest.AskPositions asked -> self.acknowledgedPositions().of(asked.peer());
+            case PeerRequest.AskAcknowledged asked ->
+                self.acknowledgedPositions().historyOf(asked.peer());
+            case PeerRequest.AskHash asked ->
+                inGroup(asked.group(), group -> self.verifier().hashOf(group, asked.index()));
+            case PeerRequest.ExchangeVerdicts asked -> self.verifier().exchange(asked.own());
+            case PeerRequest.AskToRebuild asked -> self.verifier().judgeRebuild(asked.own());
             case PeerRequest.ReportPositions report -> {
                 self.acknowledgedPositions().heard(report);
                 yield new PeerResponse.Noted();
@@ -112,7 +119,7 @@ final class PeerRequestDispatcher {
 
     private PeerResponse introduce(PeerRequest.Introduce introduce) {
         if (!introduce.cluster().equals(self.cluster())) {
-            return new PeerResponse.Declined("this is cluster " + self.cluster());
+            return new PeerResponse.Declined("this node belongs to cluster " + self.cluster());
         }
         var known = self.identity().get();
         int dataGroups = known.clusterId().isEmpty() ? self.dataGroups() : known.dataGroups();
@@ -135,24 +142,24 @@ final class PeerRequestDispatcher {
                 self.led().get());
     }
 
-    /** Registers the address of a voter. A node that is no voter is registered when it asks to join. */
+    /** Registers the address of a voter. A node that is not a voter is registered when it asks to join. */
     private PeerResponse announce(Enlist member) {
         if (!self.nodeRegistry().currentVoters().contains(member.peer())) {
-            return new PeerResponse.Declined(member.peer() + " has no place in the coordination group");
+            return new PeerResponse.Declined(member.peer() + " is not a member of the coordination group");
         }
         return self.nodeRegistry().submit(member) instanceof NodeResult.Refused refused
-                ? new PeerResponse.Declined("the roster refuses " + member.peer() + ": " + refused.reason())
+                ? new PeerResponse.Declined("the node registry rejected " + member.peer() + ": " + refused.reason())
                 : new PeerResponse.Noted();
     }
 
     /**
-     * Passes on a message for this node. One for another node is declined: an answer in that node's place could claim
-     * that it has done something, such as drop a cached copy.
+     * Delivers a message addressed to this node. Messages for other nodes are declined, because a response could
+     * falsely confirm an action of that node, such as dropping a cached copy.
      */
     private PeerResponse carry(PeerRequest.ComponentMessage asked) {
         var node = peerDirectory.self().node();
         return asked.node().equals(node)
-                ? new PeerResponse.Carried(messenger.answer(asked.question()))
+                ? new PeerResponse.Carried(messenger.answer(asked.payload()))
                 : new PeerResponse.Declined("this is " + node + ", not " + asked.node());
     }
 
@@ -169,28 +176,25 @@ final class PeerRequestDispatcher {
     }
 
     private static PeerResponse confirmIndex(LocalGroup group) {
-        var here = group.division();
-        if (here != null) {
-            QuietLogAppender.readAtFollower(here);
-        }
+
         return new PeerResponse.Confirmed(group.confirmIndex());
     }
 
     private static PeerResponse termOf(LocalGroup group) {
         var here = group.division();
-        return here == null
-                ? new PeerResponse.Declined("this node has left the group")
+        return here == null || !group.state().trust().mayParticipate()
+                ? new PeerResponse.Declined("this node is not a member of the group")
                 : new PeerResponse.Term(here.getId().toString(), here.getInfo().getCurrentTerm());
     }
 
     /**
-     * Whether this node would take over leadership: not while it is shutting down or being removed, or lags, nor soon
-     * after its disk hung.
+     * Whether this node would accept leadership: not while it is stopping, being removed or lagging, nor shortly after
+     * a disk stall.
      */
     private PeerResponse readinessToLead(LocalGroup group) {
         if (self.leaving().getAsBoolean()
                 || self.nodeRegistry().isLeaving(peerDirectory.self().node())) {
-            return new PeerResponse.Declined("this node is stopping, or its disk hung lately");
+            return new PeerResponse.Declined("this node is stopping, or its disk stalled recently");
         }
         return RaftGroupStatuses.of(group, peerDirectory).ready()
                 ? new PeerResponse.ReadyToLead()

@@ -2,14 +2,18 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.StateMemory;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeSetup;
@@ -33,12 +37,13 @@ import org.springframework.context.annotation.Configuration;
     ClusterProperties.class,
     ConsensusProperties.class,
     GroupProperties.class,
+    VerifyProperties.class,
     MemoryProperties.class
 })
 class RaftBeans {
 
     /** If closing the application takes longer than this, the process is halted. */
-    private static final long EXIT_PATIENCE_MILLIS = 5_000;
+    private static final long EXIT_TIMEOUT_MILLIS = 5_000;
 
     @Bean
     PeerDirectory peerDirectory(
@@ -63,6 +68,7 @@ class RaftBeans {
             ClusterProperties cluster,
             ConsensusProperties tuning,
             GroupProperties groups,
+            VerifyProperties verify,
             PeerDirectory peerDirectory,
             PeerTls tls,
             List<Primitive<?, ?>> primitives,
@@ -77,6 +83,7 @@ class RaftBeans {
                 cluster,
                 tuning,
                 groups,
+                verify,
                 peerDirectory,
                 tls,
                 List.copyOf(sorted),
@@ -103,13 +110,19 @@ class RaftBeans {
     }
 
     @Bean
-    NodeSurvey nodeSurvey(RaftNode raftNode) {
+    NodeSurvey nodeSurvey(RaftNode raftNode, FeatureLevel level, NodeFigures.Settings settings) {
+        raftNode.figures().settings(() -> level.agreed() >= FeatureBound.REVISED_RULES ? settings : null);
         return raftNode.survey();
     }
 
     @Bean
     SnapshotBackup snapshotBackup(RaftNode raftNode) {
         return raftNode.backup();
+    }
+
+    @Bean
+    ReplicaVerification replicaVerification(RaftNode raftNode) {
+        return new ClusterVerification(raftNode);
     }
 
     @Bean
@@ -140,7 +153,7 @@ class RaftBeans {
     private static void exit(int code) {
         Thread.ofPlatform().daemon().start(() -> {
             try {
-                Thread.sleep(EXIT_PATIENCE_MILLIS);
+                Thread.sleep(EXIT_TIMEOUT_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

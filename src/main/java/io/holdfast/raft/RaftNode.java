@@ -32,6 +32,7 @@ import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.SnapshotTrigger;
+import io.holdfast.raft.verify.ReplicaVerifier;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
@@ -46,6 +47,7 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's Raft server and groups, from start to stop. A data directory that has an identity is recovered at once;
  * with an empty one, the node first finds out from the others whether it founds the cluster or joins it as a new peer.
+ * See docs/internals/architecture.md.
  */
 final class RaftNode {
 
@@ -74,6 +76,7 @@ final class RaftNode {
     private final MemoryLimit memory;
     private final LocalNodeFigures figures;
     private final SnapshotBackup backup;
+    private final ReplicaVerifier verifier;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile Identity identity;
     private volatile @Nullable RatisServer ratisServer;
@@ -84,8 +87,8 @@ final class RaftNode {
     private volatile boolean leaving;
 
     /**
-     * @param tolerance how much obsolete data may stay on disk before a snapshot frees it; null for the default of the
-     *     volume's size
+     * @param tolerance how much obsolete data may stay on disk before a snapshot frees it; null for a default based on
+     *     the volume size
      */
     RaftNode(NodeSetup setup, SnapshotTrigger.@Nullable Tolerance tolerance) {
         this.setup = setup;
@@ -97,7 +100,7 @@ final class RaftNode {
         this.sharedStorage =
                 new SharedStorage(root, tolerance == null ? SnapshotTrigger.Tolerance.usual(volumeBytes) : tolerance);
         var codec = new Codec(
-                setup.primitives(), () -> clusterMembership().features().isCurrent());
+                setup.primitives(), () -> clusterMembership().features().agreed());
         var messages = new PeerMessages(codec);
         int dataGroups = setup.groups().dataGroups();
         var budget = LogBudget.of(setup.tuning(), volumeBytes, 1 + dataGroups);
@@ -125,6 +128,7 @@ final class RaftNode {
                 disk,
                 clusterMembership::membershipChanges);
         this.groups = new LocalGroups(setup, data, sharedStorage, budget, groupDependencies, this::noteChange);
+        this.verifier = new ReplicaVerifier(setup, data, groups, peerClients, clusterMembership);
         var self = new PeerRequestDispatcher.Self(
                 setup.cluster().name(),
                 dataGroups,
@@ -133,30 +137,30 @@ final class RaftNode {
                 clusterMembership.nodeRegistry(),
                 clusterMembership::led,
                 memory::own,
-                clusterMembership.features()::level,
+                clusterMembership.features()::reported,
                 figures,
                 new SnapshotCopies(data.backupDirectory(), groups::machine),
                 clusterMembership.acknowledgedPositions(),
-                clusterMembership.leaderLossDetector());
-        this.outdatedDisk = new OutdatedDisk(data, groups, setup.members(), peerClients, sharedStorage);
+                clusterMembership.leaderLossDetector(),
+                verifier);
+        this.outdatedDisk = new OutdatedDisk(data, groups, setup, peerClients, sharedStorage);
         this.messenger = new PeerMessenger(setup.members(), peerClients, threads);
         var requestRouter = new PeerRequestDispatcher(self, groups::named, setup.members(), codec, messenger);
-        this.backup = new SnapshotBackup(this, setup.cluster().name(), peerClients, requestRouter::answer);
         var service = new PeerService(messages, requestRouter::answer, threads, () -> identity.clusterMark());
         this.engineStart = new RatisServerStarter(setup, data.raft(), budget, sharedStorage, groups, service);
         this.stateChangeLogs = LocalGroups.names(dataGroups).stream()
                 .map(name -> new StateChangeLog(name, () -> view(name)))
                 .toList();
         this.leaderCalls = new LeaderCalls(peerClients);
-        this.ports = RoutedDataGroups.of(setup, groups, clusterMembership.leaderHints(), leaderCalls, codec);
+        var hints = clusterMembership.leaderHints();
+        this.ports = RoutedDataGroups.of(setup, groups, hints, leaderCalls, codec, verifier::divergences);
+        this.backup = new SnapshotBackup(
+                setup.cluster().name(), this::clusterId, groups, ports, hints, peerClients, requestRouter::answer);
         this.groupTicker = new GroupTicker(groups::all);
         this.dataGroupMemberships = new DataGroupMemberships(threads, clusterMembership::placed);
     }
 
-    /**
-     * Recovers what is on disk. Returns with the engine running; joining the cluster, where needed, continues in the
-     * background.
-     */
+    /** Recovers the state on disk and starts the Raft server. Joining the cluster continues in the background. */
     void start() {
         var known = identity;
         boolean isIn = !known.removed() && !known.clusterId().isEmpty();
@@ -196,7 +200,7 @@ final class RaftNode {
     private RatisServer runningEngine() {
         var running = ratisServer;
         if (running == null) {
-            throw new IllegalStateException("the engine has not been started");
+            throw new IllegalStateException("the Raft server has not been started");
         }
         return running;
     }
@@ -206,7 +210,7 @@ final class RaftNode {
             case ClusterBootstrap.Verdict.Found found -> found(found.identity());
             case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
             case ClusterBootstrap.Verdict.Refuse refuse -> refusal = refuse.reason();
-            case ClusterBootstrap.Verdict.Wait _ -> LOG.debug("the node stops before it has joined");
+            case ClusterBootstrap.Verdict.Wait _ -> LOG.debug("the node is stopping before it has joined the cluster");
         }
     }
 
@@ -231,10 +235,10 @@ final class RaftNode {
         enter(restartEngine(newcomer));
     }
 
-    /** For groups that are on disk already, and for another peer id. */
+    /** Restarts the Raft server, to load restored groups from disk or to use a new peer id. */
     private List<Prepared> restartEngine(Identity self) {
         var before = runningEngine();
-        ratisServer = null; // or its end would be taken for a failure
+        ratisServer = null; // otherwise closing it would look like a failure
         before.close();
         var prepared = groups.prepare(self);
         ratisServer = engineStart.start(self.peer(), prepared);
@@ -263,22 +267,22 @@ final class RaftNode {
         dataGroupMemberships.begin(prepared.subList(1, prepared.size()), identity, context, running);
     }
 
-    /** Called when the cluster has removed this node: it stops taking part in all groups, and says so when asked. */
+    /**
+     * Called when the cluster has removed this node: it stops taking part in all groups, and reports its removal to
+     * callers.
+     */
     private synchronized void onRemoved() {
         if (identity.removed()) {
             return;
         }
-        settle(identity.takenOut());
+        settle(identity.asRemoved());
         resigned = true;
         clusterMembership.logRemoved(identity);
         leaderCalls.close();
         threads.execute(this::linger);
     }
 
-    /**
-     * Keeps the engine running for a while: other nodes may still rely on what this node has in memory, and call it
-     * back.
-     */
+    /** Keeps the Raft server running for a while: other nodes may still invalidate this node's cached copies. */
     private void linger() {
         try {
             Thread.sleep(LINGER);
@@ -296,7 +300,7 @@ final class RaftNode {
         threads.execute(() -> stateChangeLogs.forEach(StateChangeLog::tick));
     }
 
-    /** One for each group, the coordination group's first. */
+    /** The state change log of each group, the coordination group first. */
     List<StateChangeLog> stateChangeLogs() {
         return stateChangeLogs;
     }
@@ -315,6 +319,10 @@ final class RaftNode {
 
     SnapshotBackup backup() {
         return backup;
+    }
+
+    ReplicaVerifier verifier() {
+        return verifier;
     }
 
     PeerSurvey survey() {
@@ -410,7 +418,7 @@ final class RaftNode {
                 : dataGroupMemberships.show(RaftGroupStatuses.of(group, setup.members()));
     }
 
-    /** From now on this node does not take over leadership. */
+    /** Makes this node decline leadership transfers from now on. */
     void resign() {
         resigned = true;
     }

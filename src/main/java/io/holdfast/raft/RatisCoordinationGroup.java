@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The port to the coordination group, implemented with this node's own replica. */
+/** Provides access to the coordination group through the local replica. */
 final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     private final RaftNode raftNode;
@@ -74,6 +74,7 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
         var pending = group.state().topicWaiters();
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
+            group.state().trust().requireNotRevoked();
             var parked = pending.park(topic);
             var answer = ask(group, primitive, stateReader);
             long left = deadline - System.nanoTime();
@@ -95,7 +96,9 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     @Override
     public EventFeed events() {
-        return coordination().state().feed();
+        var state = coordination().state();
+        state.trust().requireNotRevoked();
+        return state.feed();
     }
 
     @Override

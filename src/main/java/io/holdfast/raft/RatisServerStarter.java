@@ -81,7 +81,7 @@ final class RatisServerStarter {
         return new RatisSettings.Place(storage, segmentBytes, isAlone());
     }
 
-    /** Whether the configuration names no other node; nodes that join later count only from the next start on. */
+    /** Whether this is the only configured node. Nodes that join later are taken into account at the next start. */
     private boolean isAlone() {
         return setup.cluster().members().size() <= 1 && setup.cluster().join().isEmpty();
     }

@@ -20,19 +20,25 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The port to one data group: sends requests to the group's leader, whichever node that is. */
+/**
+ * Provides access to one data group: sends requests to the group's leader, whichever node that is. See
+ * docs/internals/routing.md.
+ */
 final class RoutedDataGroup implements DataGroup {
 
     /** How often a waiting request polls on a node that has no replica, and so is not notified of changes. */
-    private static final Duration DEAF = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final LeaderRequest.Dependencies context;
     private final Codec codec;
     private final Duration readTimeout;
+    private final LongSupplier divergences;
 
-    RoutedDataGroup(LeaderRequest.Dependencies context, Codec codec, Duration readTimeout) {
+    RoutedDataGroup(LeaderRequest.Dependencies context, Codec codec, Duration readTimeout, LongSupplier divergences) {
+        this.divergences = divergences;
         this.context = context;
         this.codec = codec;
         this.readTimeout = readTimeout;
@@ -43,16 +49,21 @@ final class RoutedDataGroup implements DataGroup {
         return context.group();
     }
 
-    /** This node's replica, if it is a member and so kept up to date; else null. */
+    /** This node's replica, if it is a member and so kept up to date, and has not diverged; otherwise null. */
     private @Nullable LocalGroup here() {
         var here = context.here().get();
-        return here != null && here.isMember() ? here : null;
+        return here != null && here.isMember() && here.state().trust().divergence() == null ? here : null;
     }
 
     @Override
     public boolean leads() {
         var here = here();
         return here != null && here.leads();
+    }
+
+    @Override
+    public long divergences() {
+        return divergences.getAsLong();
     }
 
     @Override
@@ -136,7 +147,7 @@ final class RoutedDataGroup implements DataGroup {
     public long confirmTerm(@Nullable TermConfirmation asker) {
         var here = here();
         if (here == null) {
-            throw new NoLeaderException("this node has no copy of " + name());
+            throw new NoLeaderException("this node has no replica of " + name());
         }
         return here.confirmTerm(asker);
     }
@@ -163,7 +174,7 @@ final class RoutedDataGroup implements DataGroup {
         }
     }
 
-    @SuppressWarnings("unchecked") // the type of a query includes that of its result
+    @SuppressWarnings("unchecked") // the query's type parameter determines the result type
     private static <A extends RemoteQueryResult> A typed(RemoteQueryResult remoteQueryResult) {
         return (A) remoteQueryResult;
     }
@@ -171,7 +182,7 @@ final class RoutedDataGroup implements DataGroup {
     @Override
     public Parked park(Topic topic) {
         var here = here();
-        return here == null ? new Deaf() : new Listening(here.state().topicWaiters(), topic);
+        return here == null ? new PollingWaiter() : new TopicWaiter(here.state().topicWaiters(), topic);
     }
 
     @Override
@@ -180,26 +191,26 @@ final class RoutedDataGroup implements DataGroup {
         return here == null ? null : here.state().feed();
     }
 
-    private static final class Deaf implements Parked {
+    private static final class PollingWaiter implements Parked {
 
         @Override
         public boolean await(Duration timeout) throws InterruptedException {
-            Thread.sleep(timeout.compareTo(DEAF) < 0 ? timeout : DEAF);
+            Thread.sleep(timeout.compareTo(POLL_INTERVAL) < 0 ? timeout : POLL_INTERVAL);
             return false;
         }
 
         @Override
         public void close() {
-            // holds nothing
+            // nothing to release
         }
     }
 
-    private static final class Listening implements Parked {
+    private static final class TopicWaiter implements Parked {
         private final TopicWaiters pending;
         private final Topic topic;
         private final TopicWaiters.Parked parked;
 
-        private Listening(TopicWaiters pending, Topic topic) {
+        private TopicWaiter(TopicWaiters pending, Topic topic) {
             this.pending = pending;
             this.topic = topic;
             this.parked = pending.park(topic);

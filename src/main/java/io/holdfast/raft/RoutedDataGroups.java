@@ -9,8 +9,9 @@ import io.holdfast.raft.peer.LeaderCalls;
 import io.holdfast.wire.Codec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
-/** The ports to all data groups, by number. */
+/** Provides access to all data groups by number. */
 record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
 
     RoutedDataGroups {
@@ -19,7 +20,12 @@ record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
 
     /** @param groups this node's replicas */
     static RoutedDataGroups of(
-            NodeSetup setup, LocalGroups groups, LeaderHints leaderHints, LeaderCalls leaderCalls, Codec codec) {
+            NodeSetup setup,
+            LocalGroups groups,
+            LeaderHints leaderHints,
+            LeaderCalls leaderCalls,
+            Codec codec,
+            ToLongFunction<String> divergences) {
         var made = new ArrayList<DataGroup>();
         for (int number = 0; number < setup.groups().dataGroups(); number++) {
             var name = LocalGroups.dataGroup(number);
@@ -30,7 +36,8 @@ record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
                     () -> leaderHints.leader(name),
                     leaderCalls,
                     setup.groups());
-            made.add(new RoutedDataGroup(context, codec, setup.tuning().readTimeout()));
+            made.add(new RoutedDataGroup(
+                    context, codec, setup.tuning().readTimeout(), () -> divergences.applyAsLong(name)));
         }
         return new RoutedDataGroups(made);
     }

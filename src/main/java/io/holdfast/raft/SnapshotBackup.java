@@ -10,6 +10,7 @@ import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.backup.CopyRenewal;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.membership.LeaderHints;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -28,57 +29,70 @@ import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes backups of the whole cluster from snapshots of all groups. A snapshot is copied by a node that has the group,
  * and read from there part by part.
  *
- * <p>The coordination group is copied last. What the other groups refer to, such as the definition of a queue, was
- * decided there before, so it is in the backup.
+ * <p>The coordination group is copied last. Anything that the other groups refer to, such as the definition of a
+ * queue, was committed there earlier, so it is in the backup.
  */
 final class SnapshotBackup implements ClusterBackup {
 
     private static final long READ_MILLIS = 30_000;
     private static final long DROP_MILLIS = 1_000;
 
-    /** Sends a request to a node; null is this one. */
+    /** Sends a request to a node; null means the local node. */
     private interface Nodes {
 
-        PeerResponse ask(@Nullable ClusterNode node, PeerRequest question, long timeoutMillis);
+        PeerResponse ask(@Nullable ClusterNode node, PeerRequest request, long timeoutMillis);
     }
 
-    /** The copied snapshot of a group, and the node that has it; null is this one. */
-    private record GroupCopy(String group, @Nullable ClusterNode node, SnapshotCopied copied) {}
+    /** The copied snapshot of a group, and the node that has it; null means the local node. */
+    private record CopiedGroup(String group, @Nullable ClusterNode node, SnapshotCopied copied) {}
 
-    private final RaftNode raftNode;
     private final String cluster;
+    private final Supplier<String> clusterId;
+    private final LocalGroups localGroups;
+    private final RoutedDataGroups dataGroups;
+    private final LeaderHints leaderHints;
     private final Nodes nodes;
 
     /** @param own answers the requests to this node */
     SnapshotBackup(
-            RaftNode raftNode, String cluster, PeerClients peerClients, Function<PeerRequest, PeerResponse> own) {
-        this.raftNode = raftNode;
+            String cluster,
+            Supplier<String> clusterId,
+            LocalGroups localGroups,
+            RoutedDataGroups dataGroups,
+            LeaderHints leaderHints,
+            PeerClients peerClients,
+            Function<PeerRequest, PeerResponse> own) {
         this.cluster = cluster;
-        this.nodes = (node, question, timeoutMillis) -> node == null
-                ? own.apply(question)
+        this.clusterId = clusterId;
+        this.localGroups = localGroups;
+        this.dataGroups = dataGroups;
+        this.leaderHints = leaderHints;
+        this.nodes = (node, request, timeoutMillis) -> node == null
+                ? own.apply(request)
                 : peerClients
-                        .ask(node.address(), question, timeoutMillis)
+                        .ask(node.address(), request, timeoutMillis)
                         .exceptionally(failure -> new PeerResponse.Declined(reason(failure)))
                         .join();
     }
 
     private static String reason(Throwable failure) {
         return failure instanceof PeerClients.NoAnswerException
-                ? "it runs an earlier version, which cannot be asked for a backup"
+                ? "it runs an earlier version, which does not support backups"
                 : String.valueOf(failure.getMessage());
     }
 
     @Override
     public Archive take() {
         var taken = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        var names = raftNode.views().stream().map(view -> view.group()).toList().reversed();
-        var copies = new ArrayList<GroupCopy>();
+        var names = LocalGroups.names(dataGroups.count()).reversed();
+        var copies = new ArrayList<CopiedGroup>();
         try {
             names.forEach(name -> copies.add(copy(name)));
         } catch (RuntimeException e) {
@@ -86,7 +100,7 @@ final class SnapshotBackup implements ClusterBackup {
             throw e;
         }
         var description = new ArchiveDescription(
-                ArchiveDescription.FORMAT, cluster, raftNode.clusterId(), taken.toString(), names.size() - 1);
+                ArchiveDescription.FORMAT, cluster, clusterId.get(), taken.toString(), names.size() - 1);
         return new Archive() {
             @Override
             public void writeTo(OutputStream out) throws IOException {
@@ -109,50 +123,48 @@ final class SnapshotBackup implements ClusterBackup {
         };
     }
 
-    private GroupCopy copy(String group) {
+    private CopiedGroup copy(String group) {
         int number = LocalGroups.numberOf(group);
         if (number >= 0) {
-            // Changes nothing, but a group that nobody has used yet has nothing to take a snapshot of.
-            raftNode.ports().group(number).submit(new Request(null, 0, null, new AdvanceSequence(0)));
+            // A no-op entry: a group that has never been used has nothing to snapshot.
+            dataGroups.group(number).submit(new Request(null, 0, null, new AdvanceSequence(0)));
         }
-        var local = raftNode.groups().stream()
+        var local = localGroups.all().stream()
                 .filter(one -> one.name().equals(group) && one.isOpen() && one.isMember())
                 .findFirst();
-        var node = local.isPresent()
-                ? null
-                : raftNode.clusterMembership().leaderHints().leader(group);
+        var node = local.isPresent() ? null : leaderHints.leader(group);
         if (local.isEmpty() && node == null) {
-            throw new NoLeaderException("no node is known that has " + group);
+            throw new NoLeaderException("no known node has a replica of " + group);
         }
-        var answer = nodes.ask(node, new PeerRequest.CopySnapshot(group), SnapshotCopies.PATIENCE.toMillis());
+        var answer = nodes.ask(node, new PeerRequest.CopySnapshot(group), SnapshotCopies.TIMEOUT.toMillis());
         if (answer instanceof SnapshotCopied copied) {
-            return new GroupCopy(group, node, copied);
+            return new CopiedGroup(group, node, copied);
         }
-        throw new NoLeaderException("no snapshot of " + group + (node == null ? "" : " from " + node.node())
+        throw new NoLeaderException("cannot get a snapshot of " + group + (node == null ? "" : " from " + node.node())
                 + (answer instanceof PeerResponse.Declined declined ? ": " + declined.reason() : ""));
     }
 
-    /** Reads nothing, so that a copy whose turn is still to come is not taken for abandoned. */
-    private void renew(GroupCopy copy) {
+    /** Sends an empty read, so that a copy that has not been read yet is not discarded as abandoned. */
+    private void renew(CopiedGroup copy) {
         var end = new PeerRequest.ReadSnapshot(copy.copied().copy(), SnapshotCopy.SNAPSHOT, Long.MAX_VALUE);
         nodes.ask(copy.node(), end, READ_MILLIS);
     }
 
-    private void drop(List<GroupCopy> copies) {
+    private void drop(List<CopiedGroup> copies) {
         copies.forEach(copy -> nodes.ask(
                 copy.node(), new PeerRequest.DropSnapshot(copy.copied().copy()), DROP_MILLIS));
     }
 
-    /** The parts of a file, one in memory at a time. */
+    /** Reads a file in chunks, keeping only one chunk in memory. */
     private final class PartStream implements Enumeration<InputStream> {
 
-        private final GroupCopy copy;
+        private final CopiedGroup copy;
         private final StoreFile file;
         private final CopyRenewal renewal;
         private final BackupPace pace;
         private long position;
 
-        private PartStream(GroupCopy copy, StoreFile file, CopyRenewal renewal, BackupPace pace) {
+        private PartStream(CopiedGroup copy, StoreFile file, CopyRenewal renewal, BackupPace pace) {
             this.copy = copy;
             this.file = file;
             this.renewal = renewal;
@@ -171,8 +183,8 @@ final class SnapshotBackup implements ClusterBackup {
         @Override
         public InputStream nextElement() {
             renewal.renewIfDue();
-            var question = new PeerRequest.ReadSnapshot(copy.copied().copy(), file.name(), position);
-            var answer = nodes.ask(copy.node(), question, READ_MILLIS);
+            var request = new PeerRequest.ReadSnapshot(copy.copied().copy(), file.name(), position);
+            var answer = nodes.ask(copy.node(), request, READ_MILLIS);
             if (answer instanceof PeerResponse.SnapshotBytes part
                     && !part.bytes().isEmpty()) {
                 var bytes = part.bytes().bytes();
@@ -181,7 +193,7 @@ final class SnapshotBackup implements ClusterBackup {
                 return new ByteArrayInputStream(bytes);
             }
             throw new NoLeaderException(
-                    "the backup breaks off in " + file.name() + " of " + copy.group() + ": " + answer);
+                    "the backup failed while reading " + file.name() + " of " + copy.group() + ": " + answer);
         }
     }
 }

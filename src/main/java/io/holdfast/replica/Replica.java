@@ -40,20 +40,20 @@ import org.jspecify.annotations.Nullable;
  * The replicated state machine of one Raft group: sessions, idempotency keys and the group's primitives. It advances
  * only by applying log entries, request by request.
  *
- * <p>Before the requests of an entry, it acts on all deadlines up to the entry's time. Then, for each request: a
- * repetition gets the same answer again; the guard must hold; the implicit session is opened; the session must be alive
- * and belong to the principal of the request; the machine applies the command; every primitive is told of the sessions
+ * <p>Before the requests of an entry, it acts on all deadlines up to the entry's time. Then, for each request: a retry
+ * gets the same result again; the guard must hold; the implicit session is opened; the session must be alive and
+ * belong to the principal of the request; the machine applies the command; every primitive is notified of the sessions
  * that ended; implicit sessions that no primitive uses end.
  *
- * <p>Invariants: INV-1 sequence grows with each step, by one unless a command asks for more, and never goes back; INV-2
- * time never runs backwards; INV-3 no primitive keeps a row for a session that is not alive.
+ * <p>Invariants: INV-1 sequence grows with each step, by one unless a command asks for more, and never goes back;
+ * INV-2 time never runs backwards; INV-3 no primitive keeps a row for a session that is not alive.
  */
 public final class Replica {
 
-    /** Takes the state of a replica for a snapshot, one section for each primitive. */
+    /** Receives the state of a replica for a snapshot, one section for each primitive. */
     public interface SectionSink {
 
-        /** Starts a section; the one before is complete. */
+        /** Completes the previous section and starts a new one. */
         RowSink section(int number, int version);
     }
 
@@ -205,7 +205,7 @@ public final class Replica {
                 return fencingGuardCheck.refusal(guard);
             }
         }
-        throw new IllegalStateException("no primitive of this group knows fencing tokens");
+        throw new IllegalStateException("no primitive of this group checks fencing tokens");
     }
 
     private CommandOutcome<?> act(Stamp at, Command command, String principal) {
@@ -224,15 +224,12 @@ public final class Replica {
     private PrimitiveBinding<?, ?> bindingOf(Command command) {
         var binding = byCommand.get(command.getClass());
         if (binding == null) {
-            throw new IllegalStateException("no primitive of this group knows " + command.getClass());
+            throw new IllegalStateException("no primitive of this group handles " + command.getClass());
         }
         return binding;
     }
 
-    /**
-     * Handles the consequences of the events since {@code first}, and of the events that this adds, until there are no
-     * more.
-     */
+    /** Processes the events from index {@code first} on, including any further events that this produces. */
     private void settle(Stamp at, @Nullable SessionId actor, List<Event> events, int first) {
         if (actor != null) {
             endIfUnused(actor, events);
@@ -273,8 +270,9 @@ public final class Replica {
     }
 
     /**
-     * The result of the request, if that is certain now and the request would change nothing; null if it has to be
-     * applied. A repetition always has to be: it gets the same answer as before, whatever the state is now.
+     * The result of the request, if it is already certain and the request would change nothing; null if the request
+     * must be applied. A retry must always be applied, so that it gets its original result regardless of the current
+     * state.
      */
     public @Nullable Result answerWithoutLog(Request request, long nowMillis) {
         boolean hasConditions = request.guard() != null
@@ -286,12 +284,12 @@ public final class Replica {
                 : bindingOf(request.command()).answerWithoutLog(request.command(), isRemembered, nowMillis);
     }
 
-    /** Whether this is a repetition: a request under the same key has been answered before. */
+    /** Whether this is a retry: a request under the same key has been answered before. */
     public boolean isAnswered(Request request) {
         return request.key() != null && idempotencyTable.find(request.key()) != null;
     }
 
-    /** Data that the caller gets beside the result of this command; null if there is none. */
+    /** Additional data to return with this command's result; null if there is none. */
     public @Nullable RemoteQueryResult attachment(Command command, Result result) {
         return result instanceof Rejection ? null : bindingOf(command).attachment(command, result);
     }
@@ -305,7 +303,7 @@ public final class Replica {
         return earliest == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(earliest);
     }
 
-    /** The stamp of the last step. */
+    /** The sequence number and cluster time of the last state transition. */
     public Stamp last() {
         return last;
     }
@@ -331,9 +329,9 @@ public final class Replica {
     public <M extends Machine<?>> M machine(Primitive<?, M> primitive) {
         var binding = bindings.get(primitive.number());
         if (binding == null) {
-            throw new IllegalArgumentException(primitive.name() + " does not live in this group");
+            throw new IllegalArgumentException(primitive.name() + " is not hosted by this group");
         }
-        @SuppressWarnings("unchecked") // the binding was made by this primitive's number, which is unique
+        @SuppressWarnings("unchecked") // the binding is looked up by the primitive's unique number
         var machine = (M) binding.machine();
         return machine;
     }

@@ -5,7 +5,7 @@ import io.holdfast.core.Result;
 /**
  * The outcome of one applied request.
  *
- * @param sequence of the step that decided it; for a repetition, of the step that decided it first
- * @param replayed whether the request is a repetition that got the same answer again
+ * @param sequence the sequence number at which the request was first applied
+ * @param replayed whether this is the stored result of an earlier attempt
  */
 public record RequestOutcome(Result result, long sequence, boolean replayed) {}

@@ -5,7 +5,7 @@ import io.holdfast.web.ProblemType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** The port to the audit trail: records mutations and rejected requests. */
+/** Records mutations and rejected requests in the audit trail. */
 interface Audit {
 
     /** Records nothing. */

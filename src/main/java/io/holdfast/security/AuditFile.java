@@ -20,7 +20,7 @@ final class AuditFile implements AutoCloseable {
 
     static final String NAME = "audit.jsonl";
 
-    /** The previous hash in the first line. */
+    /** The value used as the previous hash in the first line. */
     static final String BEGINNING = "0".repeat(64);
 
     private static final int TAIL_BYTES = 64 * 1_024;

@@ -25,7 +25,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Writes the audit trail: each mutation on the node that carries it out, each rejection on the node that rejects. A
+ * Writes the audit trail: each mutation and backup on the node that carries it out, each rejection on the node that rejects. A
  * separate thread writes the records from a bounded queue. Requests block only when the queue is full, so no record is
  * lost; only rejections of unauthenticated requests are left out above a rate limit. If the file cannot be written any
  * more, the node accepts no further mutations.
@@ -45,7 +45,10 @@ final class AuditTrail implements Audit, SmartLifecycle {
     /** Keep-alives come every few seconds and are not recorded. */
     private static final String KEEPALIVE = "keepSessionAlive";
 
-    /** A receipt authorizes whoever knows it, so it is not recorded. */
+    /** The only read that is recorded, because it exports all data. */
+    private static final String BACKUP = "getBackup";
+
+    /** A receipt is a bearer credential, so it is not recorded. */
     private static final String RECEIPT = "receipt";
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
@@ -84,7 +87,9 @@ final class AuditTrail implements Audit, SmartLifecycle {
         boolean changes =
                 !request.getMethod().equals("GET") && !request.getMethod().equals("HEAD");
         var operation = operation(request);
-        if (response.getStatus() == FORBIDDEN || (changes && !operation.equals(KEEPALIVE))) {
+        if (response.getStatus() == FORBIDDEN
+                || operation.equals(BACKUP)
+                || (changes && !operation.equals(KEEPALIVE))) {
             enqueue(line(request, Caller.of(request), operation, response.getStatus(), "", response));
         }
     }

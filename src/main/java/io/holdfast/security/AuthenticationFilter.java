@@ -71,7 +71,7 @@ final class AuthenticationFilter extends HttpFilter {
         } catch (ClusterException _) {
             throw new ProblemException(Problem.of(
                             ProblemType.NO_LEADER,
-                            "this node does not know the key, and reaches no majority to look it up; try again")
+                            "this node does not know the key, and cannot reach a majority to look it up; try again")
                     .retryAfterSeconds(1));
         }
         throw refused(

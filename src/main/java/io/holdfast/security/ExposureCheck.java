@@ -27,13 +27,13 @@ final class ExposureCheck {
                 throw new UnsafeSettingException(
                         "holdfast.security.authentication=required, and there are several nodes: set"
                                 + " holdfast.security.cluster-secret or holdfast.security.cluster-secret-file to the"
-                                + " same secret on all of them, such as openssl rand -hex 32 prints");
+                                + " same secret on all of them, for example the output of openssl rand -hex 32");
             }
             return;
         }
         if (!access.trustedNetwork() && !isLoopback(address)) {
             throw new UnsafeSettingException("server.address=" + (address == null ? "" : address)
-                    + " can be reached by others, and authentication is off: set"
+                    + " is reachable from other hosts, and authentication is off: set"
                     + " holdfast.security.authentication=required, or server.address=127.0.0.1, or, if the network"
                     + " itself is protected, holdfast.security.trusted-network=true");
         }

@@ -21,7 +21,7 @@ final class JwksFetchLimit implements ClientHttpRequestInterceptor {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** Includes the few requests that discover the address of the keys. */
+    /** The limit includes the few discovery requests that locate the JWKS endpoint. */
     private static final int REQUESTS_MAX = 20;
 
     private static final Duration PERIOD = Duration.ofSeconds(10);

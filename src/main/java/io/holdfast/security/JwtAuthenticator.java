@@ -23,8 +23,8 @@ import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException
 import org.springframework.security.oauth2.jwt.JwtException;
 
 /**
- * Authenticates JWTs of the configured issuer. The access is in the claims: the highest of the roles, and rules in the
- * form that API keys have. The principal has a prefix, so it is never the principal of an API key.
+ * Authenticates JWTs of the configured issuer. Permissions come from the claims: the highest listed role, and rules in
+ * the same format as for API keys. The principal has a prefix, so it cannot collide with the principal of an API key.
  */
 final class JwtAuthenticator implements TokenAuthenticator {
 

@@ -13,8 +13,9 @@ import java.security.Principal;
 import java.util.Set;
 
 /**
- * Protects the management endpoints: health is public, metrics and info need the role reader, everything else the role
- * operator. The framework decides who sees health details, by the principal and role that this filter provides.
+ * Protects the management endpoints: health is public, metrics and info need the role reader (metrics also a rule for
+ * them, if the key has rules), everything else the role operator. The framework decides who sees health details, by the
+ * principal and role that this filter provides.
  */
 final class ManagementFilter extends HttpFilter {
 
@@ -24,6 +25,7 @@ final class ManagementFilter extends HttpFilter {
     private static final String HEALTH = ROOT + "/health";
     private static final Set<String> PROBES = Set.of("/livez", "/readyz");
     private static final Set<String> READER_ENDPOINTS = Set.of("info", "prometheus", "metrics", "raft");
+    private static final Set<String> METRICS_ENDPOINTS = Set.of("prometheus", "metrics");
 
     private final transient AuthenticationFilter callers;
 
@@ -53,8 +55,19 @@ final class ManagementFilter extends HttpFilter {
             var caller = Caller.of(request);
             var needed = health || READER_ENDPOINTS.contains(endpoint(path)) ? AccessRole.READER : AccessRole.OPERATOR;
             caller.require(needed);
+            if (METRICS_ENDPOINTS.contains(endpoint(path))) {
+                requireAllMetrics(caller);
+            }
             chain.doFilter(new AuthenticatedRequest(request, caller), response);
         });
+    }
+
+    /** Metrics name the queues and caches of all tenants. */
+    private static void requireAllMetrics(Caller caller) {
+        if (!caller.access().allows(AccessRole.READER, "metrics", "")) {
+            throw caller.forbidden(
+                    "read the metrics, which name all queues and caches; use a key without rules, or with the rule metrics:");
+        }
     }
 
     private static String endpoint(String path) {

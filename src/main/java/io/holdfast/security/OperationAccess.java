@@ -75,7 +75,7 @@ final class OperationAccess {
             .row(READER, LISTED, "listEvents")
             .kind("cluster")
             .row(READER, NONE, "getCluster")
-            .row(OPERATOR, ALL, "removeNode")
+            .row(OPERATOR, ALL, "removeNode", "verifyCluster")
             .row(ADMIN, ALL, "getBackup")
             .kind("key")
             .row(READER, NONE, "getCaller")
@@ -107,7 +107,7 @@ final class OperationAccess {
         private Table row(AccessRole role, RequiredAccess.Extent extent, String... operations) {
             for (var operation : operations) {
                 if (rows.put(operation, new RequiredAccess(operation, role, kind, extent)) != null) {
-                    throw new IllegalStateException(operation + " has two rows");
+                    throw new IllegalStateException(operation + " is listed twice in the access table");
                 }
             }
             return this;

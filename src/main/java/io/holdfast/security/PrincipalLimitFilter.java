@@ -29,7 +29,7 @@ final class PrincipalLimitFilter extends HttpFilter {
     /** Above this number of principals, idle ones are removed; an issuer can have any number of subjects. */
     private static final int PRINCIPALS_MAX = 10_000;
 
-    private static final int PERIODS_A_SECOND = 10;
+    private static final int PERIODS_PER_SECOND = 10;
 
     private record Allowance(RateLimiter rate, AtomicInteger inFlight) {}
 
@@ -40,8 +40,8 @@ final class PrincipalLimitFilter extends HttpFilter {
     PrincipalLimitFilter(SecurityProperties.Limits limits) {
         this.limits = limits;
         rate = RateLimiterConfig.custom()
-                .limitForPeriod(Math.max(1, limits.requestsPerSecond() / PERIODS_A_SECOND))
-                .limitRefreshPeriod(Duration.ofMillis(1_000 / PERIODS_A_SECOND))
+                .limitForPeriod(Math.max(1, limits.requestsPerSecond() / PERIODS_PER_SECOND))
+                .limitRefreshPeriod(Duration.ofMillis(1_000 / PERIODS_PER_SECOND))
                 .timeoutDuration(Duration.ZERO)
                 .build();
     }
@@ -58,8 +58,8 @@ final class PrincipalLimitFilter extends HttpFilter {
         if (!allowance.rate().acquirePermission()) {
             throw new ProblemException(Problem.of(
                             ProblemType.RATE_LIMIT,
-                            caller.principal() + " can send " + limits.requestsPerSecond()
-                                    + " requests a second to a node; send fewer, or use several nodes")
+                            caller.principal() + " is limited to " + limits.requestsPerSecond()
+                                    + " requests per second on each node; send fewer, or use several nodes")
                     .with("limit", limits.requestsPerSecond())
                     .retryAfterSeconds(1));
         }
@@ -69,7 +69,7 @@ final class PrincipalLimitFilter extends HttpFilter {
                             ProblemType.WAIT_LIMIT,
                             caller.principal() + " has " + limits.requestsUnderWay()
                                     + " requests in flight on this node, which is the limit; waits and streams"
-                                    + " count, so end some")
+                                    + " count, so close some of them")
                     .with("limit", limits.requestsUnderWay())
                     .retryAfterSeconds(1));
         }

@@ -12,13 +12,13 @@ record RequiredAccess(String operation, AccessRole role, String kind, Extent ext
 
     /** Where a request names the resources that its caller must have access to. */
     enum Extent {
-        /** In the path. */
+        /** The resource is named in the path. */
         NAMED,
-        /** In the parameter {@code prefix}: all names that begin with it. */
+        /** The parameter {@code prefix} selects all resources whose names begin with it. */
         LISTED,
-        /** In the body, which the operation reads and checks itself. */
+        /** The resources are named in the body, which the operation reads and checks itself. */
         IN_BODY,
-        /** Nowhere: the resource belongs to a session, and the session to a principal. */
+        /** No name is checked: the resource belongs to a session, and the session to a principal. */
         OWNED,
         /** The operation concerns all resources of the type. */
         ALL,

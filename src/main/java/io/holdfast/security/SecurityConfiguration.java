@@ -1,5 +1,11 @@
 package io.holdfast.security;
 
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.NodeDirectory;
+import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.cluster.SettingErrors;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.Api;
 import io.holdfast.web.TokenAuthenticator;
@@ -7,14 +13,15 @@ import io.holdfast.web.routing.ForwardSignature;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.security.config.observation.SecurityObservationSettings;
@@ -35,7 +42,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @EnableConfigurationProperties(SecurityProperties.class)
 class SecurityConfiguration {
 
-    /** Wraps the filter so that it is no bean itself: the container would apply a filter bean to all requests. */
+    /** Wraps the filter so that it is not a bean itself: the container would apply a filter bean to all requests. */
     private record CallerFilterHolder(AuthenticationFilter callers) {}
 
     @Bean
@@ -47,10 +54,30 @@ class SecurityConfiguration {
             ObjectProvider<ForwardSignature> forwardSignature,
             Audit audit) {
         ExposureCheck.check(environment, access);
+        new AuthenticationRecord(environment, access).check();
         var all = new ArrayList<>(tokenAuthenticator.stream().toList());
         issuer.ifAvailable(decoder -> all.add(new JwtAuthenticator(decoder)));
         var credentials = new CredentialCheck(all, forwardSignature.getIfAvailable());
         return new CallerFilterHolder(new AuthenticationFilter(credentials, audit, access.isRequired()));
+    }
+
+    @Bean
+    ApplicationListener<ContextRefreshedEvent> authenticationRecord(Environment environment, AccessProperties access) {
+        return _ -> new AuthenticationRecord(environment, access).store();
+    }
+
+    @Bean
+    PeriodicTask authenticationComparison(CoordinationGroup coordinationGroup, NodeSurvey survey) {
+        return new PeriodicTask(
+                "authentication-comparison",
+                AuthenticationComparison.PAUSE,
+                new AuthenticationComparison(coordinationGroup, survey)::compare);
+    }
+
+    /** The settings that this node reports to the other nodes. */
+    @Bean
+    NodeFigures.Settings reportedSettings(AccessProperties access, SettingErrors errors) {
+        return new NodeFigures.Settings(access.isRequired(), errors.messages());
     }
 
     @Bean
@@ -97,10 +124,10 @@ class SecurityConfiguration {
         if (wanted == null ? !access.isRequired() : !wanted) {
             return Audit.NONE;
         }
-        var node = environment.getProperty("holdfast.node.id", "n1");
-        var data = environment.getProperty("holdfast.node.data-dir", "data/" + node);
+        var node = environment.getProperty("holdfast.node.id", NodeDirectory.DEFAULT_NODE);
+
         var given = settings.directory();
-        var directory = given == null ? Path.of(data, "audit") : given;
+        var directory = given == null ? NodeDirectory.of(environment).resolve("audit") : given;
         var file = new AuditFile(directory, node, settings.fileMax().toBytes(), settings.filesMax());
         return new AuditTrail(file, Clock.systemUTC());
     }
@@ -144,7 +171,7 @@ class SecurityConfiguration {
     }
 
     /**
-     * Turns off the framework's observations of the filters: nobody uses them, and they cost more time than the
+     * Turns off the framework's observations of the filters: they are unused, and they cost more time than the
      * filters.
      */
     @Bean

@@ -4,7 +4,7 @@ import org.springframework.boot.ExitCodeGenerator;
 
 /**
  * Thrown at startup when a setting would leave the node unprotected; the message says which setting to change. The
- * process ends with {@link #EXIT_CODE}.
+ * process exits with {@link #EXIT_CODE}.
  */
 final class UnsafeSettingException extends IllegalArgumentException implements ExitCodeGenerator {
 

@@ -2,9 +2,11 @@ package io.holdfast.semaphore;
 
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.Since;
 import io.holdfast.core.TicketId;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +14,19 @@ import org.jspecify.annotations.Nullable;
 public sealed interface SemaphoreCommand extends Command {
 
     /**
-     * Creates or resizes a semaphore. If it was drained, it grants permits again. Waits for more permits than its new
-     * size end.
+     * Creates or resizes a semaphore. If it was drained, it grants permits again. Waiting requests that exceed the new
+     * size fail.
+     *
+     * @param onlyIfAbsent whether an existing semaphore is left as it is, and the command refused
      */
-    record Define(SemaphoreName semaphore, int permits) implements SemaphoreCommand {
+    record Define(
+            SemaphoreName semaphore,
+            int permits,
+            @Since(FeatureBound.REVISED_RULES) boolean onlyIfAbsent) implements SemaphoreCommand {
+
+        public Define(SemaphoreName semaphore, int permits) {
+            this(semaphore, permits, false);
+        }
 
         public Define {
             SemaphoreLimits.checkPermits(permits);
@@ -43,8 +54,8 @@ public sealed interface SemaphoreCommand extends Command {
      * Acquires permits, or joins the queue. Each grant is a hold of its own, even if the owner already has others.
      *
      * @param waitMillis how long to wait in the queue; 0 does not queue
-     * @param leaseMillis after how long the hold ends even if its session lives; 0 is no lease
-     * @param claimMillis how soon a grant after a wait must be claimed before it passes to the next waiters
+     * @param leaseMillis after how long the hold ends even if its session lives; 0 means no lease
+     * @param claimMillis how soon a grant to a queued request must be claimed before it passes to the next waiters
      */
     record Acquire(
             SemaphoreName semaphore, Owner owner, int permits, long waitMillis, long leaseMillis, long claimMillis)
@@ -102,7 +113,7 @@ public sealed interface SemaphoreCommand extends Command {
             Bounds.checkMillis("lease", leaseMillis, 0, SemaphoreLimits.LEASE_MILLIS_MAX);
             if (leaseMillis == 0) {
                 throw new IllegalArgumentException(
-                        "lease must be longer than 0s: that is a hold without an end, and what is extended has one");
+                        "lease must be longer than 0s; an extension cannot make a lease unlimited");
             }
         }
     }
@@ -110,6 +121,6 @@ public sealed interface SemaphoreCommand extends Command {
     /** Cancels a wait. If the ticket was granted already, its permits are released. */
     record Cancel(TicketId ticket, SessionId session) implements SemaphoreCommand {}
 
-    /** Confirms the grant of a ticket. It is committed before a client is told of the grant. */
+    /** Confirms the grant of a ticket. It is committed before a client is notified of the grant. */
     record Claim(TicketId ticket, SessionId session) implements SemaphoreCommand {}
 }

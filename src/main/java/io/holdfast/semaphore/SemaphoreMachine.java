@@ -32,17 +32,17 @@ import org.jspecify.annotations.Nullable;
  * The replicated state machine of counting semaphores, each with a FIFO queue.
  *
  * <p>A request is granted when it is the first in the queue and there are enough permits, so a small request never
- * overtakes a large one. A grant after a wait has to be claimed in time, or it passes to the next waiters, because the
- * client that waited may be gone. Invariants, checked by the model under these numbers:
+ * overtakes a large one. A grant to a queued request has to be claimed in time, or it passes to the next waiters,
+ * because the client that waited may be gone. Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 a grant never brings the number of held permits above the size of the semaphore;
- *   <li>INV-2 tokens grow from step to step, and an owner is granted at most once in a step;
- *   <li>INV-3 no request is granted while an earlier one waits;
- *   <li>INV-4 the first waiter asks for more permits than are available, or the semaphore is drained;
- *   <li>INV-5 an owner waits for a semaphore with at most one ticket;
- *   <li>INV-6 no waiter asks for more permits than the size of the semaphore;
- *   <li>INV-7 every unclaimed grant has a deadline.
+ * <li>INV-1 a grant never brings the number of held permits above the size of the semaphore;
+ * <li>INV-2 tokens grow from step to step, and an owner is granted at most once in a step;
+ * <li>INV-3 no request is granted while an earlier one waits;
+ * <li>INV-4 the first waiter asks for more permits than are available, or the semaphore is drained;
+ * <li>INV-5 an owner waits for a semaphore with at most one ticket;
+ * <li>INV-6 no waiter asks for more permits than the size of the semaphore;
+ * <li>INV-7 every unclaimed grant has a deadline.
  * </ul>
  */
 public final class SemaphoreMachine implements Machine<SemaphoreCommand> {
@@ -74,6 +74,9 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand> {
             return CommandOutcome.of(
                     new SemaphoreResult.Defined(command.permits(), 0),
                     new SemaphoreEvent.Defined(command.semaphore(), command.permits()));
+        }
+        if (command.onlyIfAbsent()) {
+            return refused(Reason.EXISTS);
         }
         int before = semaphore.permits;
         var events = new ArrayList<Event>();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SemaphoreQueries {
 
-    /** The most holders or waiters that one result lists; counts include all. */
+    /** The maximum number of holders or waiters that one result lists; the total counts are not capped. */
     public static final int SHOWN_MAX = 100;
 
     private final SemaphoreTable table;
@@ -151,5 +151,15 @@ public final class SemaphoreQueries {
                 .limit(SHOWN_MAX)
                 .map(ticket -> waiting(table.named(table.nameOf(ticket)), ticket))
                 .toList();
+    }
+
+    /** The total number of the session's holds; the list may be truncated. */
+    public int holdCount(SessionId session) {
+        return table.sessionIndex.holds(session).size();
+    }
+
+    /** The total number of the session's waits; the list may be truncated. */
+    public int waitCount(SessionId session) {
+        return table.sessionIndex.waits(session).size();
     }
 }

@@ -46,7 +46,7 @@ public sealed interface SemaphoreResult extends Result {
 
     record Extended(long leaseMillis) implements SemaphoreResult {}
 
-    /** The wait is over; {@code released} if it had been granted, and the permits were released. */
+    /** The wait was cancelled; {@code released} is true if it had been granted, and the permits were released. */
     record Cancelled(boolean released) implements SemaphoreResult {}
 
     /** The grant is claimed; claiming it again changes nothing. */
@@ -59,7 +59,7 @@ public sealed interface SemaphoreResult extends Result {
         UNKNOWN_SEMAPHORE,
         /** The request asks for more permits than the size of the semaphore. */
         TOO_MANY,
-        /** There is no hold with this token: it was lost or released before. */
+        /** There is no hold with this token: it was lost or already released. */
         LOST,
         /** The hold with this token belongs to another owner. */
         NOT_OWNER,
@@ -72,6 +72,8 @@ public sealed interface SemaphoreResult extends Result {
         NOT_GRANTED,
         WAITERS_MAX,
         SESSION_ROWS_MAX,
-        SEMAPHORES_MAX
+        SEMAPHORES_MAX,
+        /** The command was create-only, and the semaphore already exists. */
+        EXISTS
     }
 }

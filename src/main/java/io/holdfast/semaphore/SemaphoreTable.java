@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SemaphoreTable {
 
-    /** Estimated heap of a semaphore, a hold, a wait and an ended ticket, with names of usual length. */
+    /** Estimated heap size of a semaphore, a hold, a wait and an ended ticket, with names of usual length. */
     private static final int SEMAPHORE_HEAP_BYTES = 400;
 
     private static final int HOLD_HEAP_BYTES = 400;
@@ -97,7 +97,7 @@ final class SemaphoreTable {
         sessionIndex.addWait(waiter.owner().session(), waiter.ticket(), 1);
     }
 
-    /** Creates a hold; nothing else does. */
+    /** Creates a hold. This is the only method that does so. */
     SemaphoreHold grant(Semaphore semaphore, SemaphoreHolder holder) {
         if (!semaphore.grants(holder.permits())) {
             throw new IllegalStateException("INV-1: " + holder.permits() + " permits granted on " + semaphore.name);
@@ -124,7 +124,7 @@ final class SemaphoreTable {
     }
 
     /**
-     * Removes a hold; nothing else does. Afterwards the caller promotes the semaphore's waiters.
+     * Removes a hold. This is the only method that does so. Afterwards the caller promotes the semaphore's waiters.
      *
      * @param state the final state of its ticket, if the grant was not claimed
      */
@@ -141,7 +141,7 @@ final class SemaphoreTable {
         return semaphore;
     }
 
-    /** Ends a wait without a grant; nothing else does. */
+    /** Ends a wait without a grant. This is the only method that does so. */
     void endWait(Semaphore semaphore, SemaphoreWaiter waiter, SemaphoreTicketState state, List<Event> events) {
         remove(semaphore, waiter);
         tickets.end(EndedSemaphoreTicket.of(semaphore.name, waiter, state));
@@ -154,7 +154,10 @@ final class SemaphoreTable {
         sessionIndex.removeWait(waiter.owner().session(), waiter.ticket(), 1);
     }
 
-    /** Grants permits to waiters from the front of the queue, as long as there are enough; nothing else does. */
+    /**
+     * Grants permits to waiters from the front of the queue, as long as there are enough. This is the only method that
+     * does so.
+     */
     void promote(Stamp at, Semaphore semaphore, List<Event> events) {
         for (var next = semaphore.next(); next != null; next = semaphore.next()) {
             remove(semaphore, next);
@@ -207,7 +210,7 @@ final class SemaphoreTable {
     }
 
     /**
-     * Handles expired deadlines in order of time, however late the call comes; at the same instant holds end before
+     * Handles expired deadlines in chronological order, even if called late; at the same instant holds end before
      * waits do.
      */
     List<Event> timePassed(Stamp at) {

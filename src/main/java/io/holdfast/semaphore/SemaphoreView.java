@@ -9,9 +9,9 @@ import java.util.List;
  * @param held how many permits are held, claimed or not; may exceed the size after the semaphore was made smaller
  * @param drained whether it has stopped granting permits
  * @param holders the oldest holds
- * @param holderCount how many holds there are in all
+ * @param holderCount how many holds there are in total
  * @param waiters the first waiters, in order of the queue
- * @param waiterCount how many waiters there are in all
+ * @param waiterCount how many waiters there are in total
  */
 public record SemaphoreView(
         SemaphoreName semaphore,

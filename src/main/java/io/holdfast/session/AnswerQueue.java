@@ -10,12 +10,12 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers in the order in which they were given, with a hash index by key. They are kept encoded, in pages of arrays: as
- * objects, they would be most of what the garbage collector has to copy and trace, and it would stop a busy node for tens of
+ * Stored results in insertion order, with a hash index by key. They are kept encoded, in pages of arrays: as objects,
+ * they would be most of what the garbage collector has to copy and trace, and it would pause a busy node for tens of
  * milliseconds every second.
  *
- * <p>Answers are numbered from 0. Each links to the one before it in its hash bucket. A link to an answer that was removed ends
- * the chain, so a removal need not touch the index.
+ * <p>Results are numbered from 0. Each links to the one before it in its hash bucket. A link to a result that was
+ * removed ends the chain, so a removal need not touch the index.
  */
 final class AnswerQueue {
 
@@ -23,17 +23,17 @@ final class AnswerQueue {
     private static final int BUCKETS_MIN = 64;
     private static final long NONE = -1;
 
-    /** What an answer takes in a page besides its bytes. */
+    /** Per-result overhead in a page, in addition to the encoded bytes. */
     private static final int COLUMN_BYTES = 3 * Long.BYTES + 3 * Integer.BYTES;
 
-    /** The answers with consecutive numbers, column by column. Only links change once they are written. */
+    /** A page of consecutive results, stored by column. Only the hash links are mutable. */
     private static final class Page {
         private final long[] hashes = new long[PAGE_ANSWERS];
         private final long[] links = new long[PAGE_ANSWERS];
         private final long[] atMillis = new long[PAGE_ANSWERS];
         private final int[] keyChars = new int[PAGE_ANSWERS];
         private final int[] parts = new int[PAGE_ANSWERS];
-        /** Where each answer starts in the bytes, and after the last, where it ends. */
+        /** The start offset of each result, followed by the end offset of the last one. */
         private final int[] offsets = new int[PAGE_ANSWERS + 1];
 
         private byte[] bytes;
@@ -55,7 +55,7 @@ final class AnswerQueue {
         }
     }
 
-    /** The encoded answers of a page as they are now. */
+    /** A snapshot of a page's encoded results. */
     private record Contents(int[] offsets, byte[] bytes) {
 
         private Answered decode(int slot, RowCodec codec) {
@@ -66,7 +66,7 @@ final class AnswerQueue {
     private final RowCodec codec;
     private final List<Page> pages = new ArrayList<>();
 
-    /** The number of the newest answer in each bucket; there are never more answers than buckets. */
+    /** The number of the newest result in each bucket; there are never more results than buckets. */
     private long[] buckets = emptyBuckets(BUCKETS_MIN);
 
     private long first;
@@ -97,7 +97,7 @@ final class AnswerQueue {
         return null;
     }
 
-    /** @param answered its key must not be in the queue */
+    /** @param answered the stored result to append; its key must not already be queued */
     void addLast(Answered answered) {
         var key = answered.key();
         long hash = hash(key);
@@ -145,7 +145,9 @@ final class AnswerQueue {
         buckets[bucket] = number;
     }
 
-    /** The present answers, oldest first. They are decoded when they are read, which may be later and on another thread. */
+    /**
+     * The stored results, oldest first. They are decoded when they are read, which may be later and on another thread.
+     */
     Iterable<Answered> snapshot() {
         var contents = pages.stream().map(AnswerQueue::contents).toList();
         long from = slot(first);
@@ -159,7 +161,7 @@ final class AnswerQueue {
         return (int) (next - first);
     }
 
-    /** When the oldest answer was given; the queue must not be empty. */
+    /** When the oldest result was stored; the queue must not be empty. */
     long firstMillis() {
         return pages.getFirst().atMillis[slot(first)];
     }
@@ -174,7 +176,7 @@ final class AnswerQueue {
         return parts;
     }
 
-    /** An estimate that depends on the answers alone, so that it is the same on every replica. */
+    /** The estimated heap size. It depends only on the stored results, so it is the same on every replica. */
     long heapBytes() {
         return encodedBytes + encodedBytes / 16 + (long) size() * (COLUMN_BYTES + Long.BYTES);
     }
@@ -201,7 +203,7 @@ final class AnswerQueue {
         return buckets;
     }
 
-    /** Not {@link String#hashCode}: keys with the same hash are easy to make, and each would have to be decoded. */
+    /** Avoids {@link String#hashCode}: colliding keys are easy to construct, and each would have to be decoded. */
     private static long hash(IdempotencyKey key) {
         return hash(hash(key.principal().length(), key.principal()), key.key());
     }

@@ -9,14 +9,13 @@ import io.holdfast.core.Stamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of recent requests by idempotency key (Idempotent Receiver): a repetition under the same key gets the
- * same answer and changes nothing, on whichever leader it arrives. Entries outlive their sessions. The table is bounded
- * by the number of entries, the number of elements in their results, the length of the keys, and by age in cluster
- * time.
+ * The results of recent requests by idempotency key (Idempotent Receiver): a retry under the same key gets the same
+ * result and changes nothing, on whichever leader it arrives. Entries outlive their sessions. The table is bounded by
+ * the number of entries, the number of elements in their results, the length of the keys, and by age in cluster time.
  */
 public final class IdempotencyTable {
 
-    /** Enough for ten seconds with ten thousand mutations each. Every snapshot holds all of them. */
+    /** Enough for ten seconds at 10,000 mutations per second. Every snapshot contains all entries. */
     public static final int ROWS_MAX = 100_000;
 
     /**
@@ -35,7 +34,7 @@ public final class IdempotencyTable {
     /**
      * The result of one request.
      *
-     * @param sequence of the step that answered it
+     * @param sequence the sequence of the step that answered it
      */
     public record Answered(IdempotencyKey key, long fingerprint, long sequence, long atMillis, Result result) {}
 
@@ -57,7 +56,8 @@ public final class IdempotencyTable {
     }
 
     /**
-     * Removes entries that are too old or too many. They are in order of time, so only the oldest need to be checked.
+     * Removes entries that exceed the age or size limits. They are in order of time, so only the oldest need to be
+     * checked.
      */
     private void forget(long beforeMillis) {
         while (answers.size() > 0 && (!isWithinBounds() || answers.firstMillis() < beforeMillis)) {

@@ -18,7 +18,7 @@ public sealed interface SessionEvent extends Event {
         REQUESTED,
         EXPIRED,
         UNUSED,
-        /** A primitive ended it, as its owner had requested. */
+        /** A primitive ended the session, as its owner had requested. */
         GIVEN_UP
     }
 

@@ -23,16 +23,17 @@ public final class SessionLimits {
 
     static void checkMetadata(Map<String, String> metadata) {
         if (metadata.size() > METADATA_ENTRIES_MAX) {
-            throw new IllegalArgumentException("metadata has at most " + METADATA_ENTRIES_MAX + " entries");
+            throw new IllegalArgumentException("metadata must have at most " + METADATA_ENTRIES_MAX + " entries");
         }
         int length = 0;
         for (var entry : metadata.entrySet()) {
             length += entry.getKey().length() + entry.getValue().length();
-            Text.check("a key of metadata", entry.getKey());
+            Text.check("a metadata key", entry.getKey());
             Text.check("metadata", entry.getValue());
         }
         if (length > METADATA_LENGTH_MAX) {
-            throw new IllegalArgumentException("metadata has at most " + METADATA_LENGTH_MAX + " characters in all");
+            throw new IllegalArgumentException(
+                    "metadata must have at most " + METADATA_LENGTH_MAX + " characters in total");
         }
     }
 }

@@ -15,6 +15,7 @@ import io.holdfast.session.SessionCommand.AdvanceSequence;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.session.SessionCommand.ExpireSession;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.session.SessionCommand.VerifyReplicas;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * The live sessions of a group. A session lives until it is ended on request, until its lease expires because the
  * leader has not heard from it for its TTL, or, if it is implicit, until it holds nothing and waits for nothing.
  *
- * <p>Invariants: INV-1 an id that ended never comes back; INV-2 a session's end reaches every primitive in the same
- * step.
+ * <p>Invariants: INV-1 the id of an ended session is never reused; INV-2 a session's end reaches every primitive in
+ * the same step.
  */
 public final class SessionMachine implements Machine<SessionCommand>, SessionOptions {
 
-    /** The heap size of a session without its texts, including the leader's timer. */
+    /** The heap size of a session excluding strings, including the leader's timer. */
     private static final int ROW_HEAP_BYTES = 240;
 
     private static final int METADATA_HEAP_BYTES = 48;
@@ -63,7 +64,7 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
             case OpenSession open -> open(at, open, "");
             case EndSession end -> CommandOutcome.of(new SessionResult.Ended(end.session()), end(end.session()));
             case ExpireSession expire -> expire(expire);
-            case AdvanceSequence _ -> CommandOutcome.of(new SessionResult.Advanced(at.sequence()));
+            case AdvanceSequence _, VerifyReplicas _ -> CommandOutcome.of(new SessionResult.Advanced(at.sequence()));
         };
     }
 
@@ -143,7 +144,7 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
 
     private SessionEvent end(SessionId id) {
         if (!remove(id)) {
-            throw new IllegalStateException("the replica lets only live sessions end: " + id);
+            throw new IllegalStateException("cannot end a session that is not alive: " + id);
         }
         return new SessionEvent.Ended(id, SessionEvent.Cause.REQUESTED);
     }
@@ -159,7 +160,7 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
                 new SessionEvent.Ended(expire.expired(), SessionEvent.Cause.EXPIRED));
     }
 
-    /** Records a step that the session made; false if there is no such session. */
+    /** Records that a command of the session was applied; returns false if the session does not exist. */
     public boolean touch(Stamp at, SessionId id) {
         var session = sessions.get(id);
         if (session == null) {
@@ -170,8 +171,8 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
     }
 
     /**
-     * Whether the principal may use the session. Everybody may if the session has no owner, or without authentication.
-     * True as well if there is no such session.
+     * Whether the principal may use the session. Always true if the session has no owner or does not exist, or if
+     * authentication is off.
      */
     public boolean isOpenTo(SessionId id, String principal) {
         var session = sessions.get(id);

@@ -28,7 +28,8 @@ public final class SessionPrimitive extends Primitive<SessionCommand, SessionMac
                 new TypeTag<>(1, 1, SessionCommand.OpenSession.class),
                 new TypeTag<>(2, 1, SessionCommand.EndSession.class),
                 new TypeTag<>(3, 1, SessionCommand.ExpireSession.class),
-                new TypeTag<>(4, 1, SessionCommand.AdvanceSequence.class));
+                new TypeTag<>(4, 1, SessionCommand.AdvanceSequence.class),
+                new TypeTag<>(5, 1, SessionCommand.VerifyReplicas.class));
     }
 
     @Override

@@ -6,11 +6,12 @@ import java.util.Map;
 /**
  * The current state of a session.
  *
- * @param lockDelayMillis the default lock-delay: how long a lock stays closed to others after the session lost it
+ * @param lockDelayMillis the default lock-delay: how long a lock stays unavailable to others after the session lost it
  * @param implicit whether a request opened it; it then ends when it holds and waits for nothing
  * @param openedMillis the cluster time at which it was opened
- * @param generation sequence of its last step through the log
- * @param principal the owner, who alone may use it; empty if it was opened without authentication, and everybody may
+ * @param generation the log sequence of its last command
+ * @param principal the owner, who alone may use it; empty if it was opened without authentication, in which case
+ *     anyone may use it
  */
 public record SessionView(
         SessionId session,

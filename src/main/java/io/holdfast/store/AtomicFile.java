@@ -14,12 +14,12 @@ import java.nio.file.StandardOpenOption;
  * Replaces a file atomically: after a crash it has the old content or the new, never a part of it. The content is
  * forced before the rename and the directory after it; without the second, a power cut can undo the rename.
  */
-final class AtomicFile {
+public final class AtomicFile {
 
     static final String TEMPORARY = ".tmp";
 
     /** Writes the new content. */
-    interface Content {
+    public interface Content {
 
         void writeTo(OutputStream out) throws IOException;
     }
@@ -32,7 +32,7 @@ final class AtomicFile {
 
     private AtomicFile() {}
 
-    static void write(Path file, Content content) throws IOException {
+    public static void write(Path file, Content content) throws IOException {
         write(file, content, _ -> {});
     }
 
@@ -50,7 +50,7 @@ final class AtomicFile {
     }
 
     /** Moves a file or directory within one file system, replacing an existing file, and forces the rename to disk. */
-    static void move(Path from, Path to) throws IOException {
+    public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         forceDirectoryOf(to);
     }

@@ -13,14 +13,17 @@ import org.rocksdb.RocksDBException;
  */
 final class BlobGarbagePolicy {
 
-    /** A database with fewer bytes of blobs is always collected: that costs little, and its garbage grows fastest. */
+    /**
+     * Below this total blob size, garbage collection is always on: it is cheap for a small database, where garbage
+     * also grows fastest.
+     */
     static final long SMALL_BYTES = 64L << 20;
 
     private static final int GARBAGE_PERCENT_MAX = 10;
 
     private boolean collecting = true;
 
-    /** Turns the collection on or off, by the garbage that compactions have found so far. */
+    /** Enables or disables blob garbage collection, based on the amount of garbage that compactions have found. */
     synchronized void adjust(RocksDB database) throws RocksDBException {
         long bytes = database.getLongProperty("rocksdb.live-blob-file-size");
         long garbage = database.getLongProperty("rocksdb.live-blob-file-garbage-size");

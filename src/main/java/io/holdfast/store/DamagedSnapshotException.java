@@ -2,7 +2,7 @@ package io.holdfast.store;
 
 import java.nio.file.Path;
 
-/** Thrown when the content of a snapshot file is not what was written to it. */
+/** Thrown when a snapshot file is corrupt. */
 public final class DamagedSnapshotException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Checks whether this process may read and write what a node has in its data directory. */
+/** Checks whether this process may read and write the node's files in its data directory. */
 public final class DataAccess {
 
-    /** What the node itself writes; the root of a volume may have more, such as {@code lost+found}. */
+    /** The files that the node itself writes; the root of a volume may have more, such as {@code lost+found}. */
     private static final Pattern OWN =
-            Pattern.compile("identity\\.json|feature-level|spare|(durable|absent)-.+|raft|audit");
+            Pattern.compile("identity\\.json|feature-level|spare|(durable|absent|clock)-.+|raft|audit");
 
     private DataAccess() {}
 
-    /** @throws AccessDeniedException names the data directory, and as the other file the first that is inaccessible */
+    /** @throws AccessDeniedException names the data directory, and the first inaccessible file as its other file */
     public static void check(Path dataDir) throws IOException {
         require(dataDir, dataDir);
         try (var entries = Files.newDirectoryStream(

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file with a log index of one group up to which this node has acknowledged entries as durable. Damage to the log at
- * or below this index is data loss; damage above it is taken for a torn tail that nobody relies on.
+ * or below this index is data loss; damage above it is treated as an unacknowledged torn tail.
  *
- * <p>The file follows the log at a distance, so that an acknowledgement costs one forced write and not two:
- * {@link #raise} notes an index in memory, and {@link #store} writes it. What was acknowledged in between is known to
- * the group's leader, which a node asks before it takes part again.
+ * <p>The file lags behind the log, so that an acknowledgement costs one forced write and not two: {@link #raise}
+ * records an index in memory, and {@link #store} writes it. What was acknowledged in between is known to the group's
+ * leader, which a node asks before it takes part again.
  *
  * <p>The file has two slots in separate disk blocks, written alternately, each with a growing number and a checksum.
  * The newest slot with a valid checksum counts, so a torn write never destroys the value before it.
@@ -72,7 +72,7 @@ public final class DurableIndex implements Closeable {
     /** The truncations that are still pending, oldest first. */
     private final Deque<Truncation> truncations = new ArrayDeque<>();
 
-    /** The highest index that is durable and counts; the file may lag behind. */
+    /** The highest index that is durable and not being truncated; the file may lag behind. */
     private long reached;
 
     private volatile long truncatedEnd = NOT_TRUNCATED;
@@ -125,7 +125,7 @@ public final class DurableIndex implements Closeable {
             }
         }
         if (newest == null) {
-            throw new UnsafeStorageException("neither value in " + file + " is sound, so nobody knows what this node"
+            throw new UnsafeStorageException("neither value in " + file + " is valid, so it is unknown what this node"
                     + " has acknowledged; " + RecoveryAdvice.aboutDirectoryOf(file));
         }
         return newest;
@@ -137,9 +137,9 @@ public final class DurableIndex implements Closeable {
     }
 
     /**
-     * Notes that everything up to this index is durable on this node. Never waits for the disk.
+     * Records that everything up to this index is durable on this node. Never waits for the disk.
      *
-     * @return whether {@link #store} has to be called, since no earlier call has asked for it
+     * @return whether the caller must call {@link #store}; false if such a call is already pending
      */
     public synchronized boolean raise(long index) {
         if (truncations.isEmpty()) {
@@ -166,7 +166,7 @@ public final class DurableIndex implements Closeable {
         return last.value() < atOnceUntil;
     }
 
-    /** Writes the index that was reached; returns when it is on disk. Does nothing once this is closed. */
+    /** Writes the current index and syncs it to disk. Does nothing after the file has been closed. */
     public void store() {
         synchronized (writing) {
             long index;
@@ -219,12 +219,13 @@ public final class DurableIndex implements Closeable {
     }
 
     /**
-     * The index up to which the log's present entries are on disk.
+     * The index up to which the log's current entries are on disk.
      *
-     * @param flushed the log's own answer, which still counts truncated entries until their files are cut
+     * @param flushed the flush index reported by the log, which still counts truncated entries until their files are
+     *     truncated
      */
     public long forced(LongSupplier flushed) {
-        long end = truncatedEnd; // first, because the log's answer is right once this has been reset
+        long end = truncatedEnd; // read first: the log's index is correct once this is reset
         return Math.min(end, flushed.getAsLong());
     }
 

@@ -40,8 +40,8 @@ public final class EmptiedFileRepair {
     }
 
     /**
-     * Writes the content to the file if it is empty. The library may replace the file at any time; this write then goes
-     * to the replaced one and does no harm.
+     * Writes the content to the file if it is empty. Ratis may replace the file at any time; this write then goes to
+     * the replaced one and does no harm.
      *
      * @param content what the file contained
      * @return whether it was empty

@@ -40,7 +40,7 @@ final class FileTree {
         }
     }
 
-    /** Forces every file in a directory to disk, with its name. */
+    /** Syncs every file in a directory, and its directory entry, to disk. */
     static void force(Path directory) throws IOException {
         try (var files = Files.newDirectoryStream(directory)) {
             for (var file : files) {

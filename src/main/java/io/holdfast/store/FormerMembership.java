@@ -10,20 +10,20 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The term, the vote and the log index that a node keeps of a group from which it was removed, after it has deleted the
- * group's other data. The node may join the group again under the same peer id, so it must not forget its promises: it
- * rejects leaders of earlier terms, votes once a term, and does not vote at all until its log reaches beyond this
- * index.
+ * The term, the vote and the log index that a node retains for a group from which it was removed, after it has deleted
+ * the group's other data. The node may join the group again under the same peer id, so it must preserve Raft's safety
+ * rules: it rejects leaders of earlier terms, votes once a term, and does not vote at all until its log reaches beyond
+ * this index.
  *
  * @param term the greater of the latest term it knew and the term in which its removal was confirmed
  * @param vote the peer it voted for in this term; empty if none
- * @param index of the committed configuration without this node; every entry that counted on its acknowledgement comes
- *     before it
+ * @param index the index of the committed configuration without this node; every entry that relied on its
+ *     acknowledgement comes before it
  * @param isReturning whether the node has opened the group again and is still catching up
  */
 public record FormerMembership(long term, String vote, long index, boolean isReturning) {
 
-    /** The vote in the library's file while the node has not voted. */
+    /** The value in Ratis' metadata file when the node has not voted. */
     private static final String NO_VOTE = "";
 
     private static final String TERM = "term";
@@ -35,7 +35,7 @@ public record FormerMembership(long term, String vote, long index, boolean isRet
     /**
      * Reads term and vote of a group whose directory is about to be deleted.
      *
-     * @param groupDirectory its log is closed
+     * @param groupDirectory the group's directory; its log must be closed
      * @param confirmedTerm the term of the leader that confirmed the removal
      * @param confirmedIndex the index of the configuration without this node
      */
@@ -91,7 +91,7 @@ public record FormerMembership(long term, String vote, long index, boolean isRet
                         + isReturning + "\n");
     }
 
-    /** Creates a directory of the group with nothing but term and vote, for the library to open. */
+    /** Creates a group directory that contains only the term and vote, for Ratis to open. */
     public void begin(Path groupDirectory) {
         try {
             var current = groupDirectory.resolve(CURRENT);
@@ -156,7 +156,7 @@ public record FormerMembership(long term, String vote, long index, boolean isRet
 
     private static UnsafeStorageException unreadable(Path file, Exception cause) {
         return new UnsafeStorageException(
-                file + " cannot be read (" + cause.getMessage() + "), so nobody knows what this node has promised; "
+                file + " cannot be read (" + cause.getMessage() + "), so this node's term and vote are unknown; "
                         + RecoveryAdvice.aboutDirectoryOf(file),
                 cause);
     }

@@ -1,5 +1,6 @@
 package io.holdfast.store;
 
+import io.holdfast.core.NodeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,10 +22,11 @@ import tools.jackson.databind.json.JsonMapper;
  * node without this file knows that it has lost its state.
  *
  * @param node the node's configured name
- * @param birth 128 random bits in hexadecimal, generated at the first start, so an empty disk means a new value
+ * @param birth the disk id: 128 random bits in hexadecimal, generated at the first start, so an empty disk means a new
+ *     value
  * @param peer the id under which the node votes; empty until the cluster is formed or joined
- * @param clusterId the cluster's; empty until it is formed or joined
- * @param dataGroups the number of data groups of the cluster; 0 also until it is formed or joined
+ * @param clusterId the cluster id; empty until the cluster is formed or joined
+ * @param dataGroups the number of data groups of the cluster; 0 until it is formed or joined
  * @param founders the {@code birth} of each founding member by node name; empty until the cluster is formed
  * @param removed whether the node was removed from the cluster, and so never votes again with this disk
  */
@@ -37,7 +39,6 @@ public record Identity(
         Map<String, String> founders,
         boolean removed) {
 
-    private static final String FILE = "identity.json";
     private static final int BIRTH_BYTES = 16;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -57,7 +58,7 @@ public record Identity(
     }
 
     /** The identity of the same node after its removal from the cluster, which is final. */
-    public Identity takenOut() {
+    public Identity asRemoved() {
         return new Identity(node, birth, peer, clusterId, dataGroups, founders, true);
     }
 
@@ -68,10 +69,7 @@ public record Identity(
         return new Identity(node, HexFormat.of().formatHex(birth), "", "", 0, Map.of());
     }
 
-    /**
-     * A short form of the cluster's id, for messages without room for the whole; 0 while the node belongs to no
-     * cluster.
-     */
+    /** A short form of the cluster's id, to keep messages compact; 0 while the node belongs to no cluster. */
     public long clusterMark() {
         return clusterId.isEmpty() ? 0 : UUID.fromString(clusterId).getLeastSignificantBits();
     }
@@ -82,7 +80,7 @@ public record Identity(
      * @throws UnsafeStorageException if there is one that cannot be read
      */
     public static @Nullable Identity load(Path dataDir) {
-        var file = dataDir.resolve(FILE);
+        var file = dataDir.resolve(NodeFiles.IDENTITY);
         if (!Files.exists(file)) {
             return null;
         }
@@ -98,7 +96,7 @@ public record Identity(
     }
 
     private static UnsafeStorageException unreadable(Path file, Path dataDir, @Nullable Exception cause) {
-        var reason = cause == null ? "it holds nothing" : cause.getMessage();
+        var reason = cause == null ? "it is empty" : cause.getMessage();
         return new UnsafeStorageException(
                 file + " cannot be read (" + reason + "); " + RecoveryAdvice.about(dataDir), cause);
     }
@@ -108,9 +106,9 @@ public record Identity(
         try {
             Files.createDirectories(dataDir);
             var json = JSON.writeValueAsBytes(this);
-            AtomicFile.write(dataDir.resolve(FILE), out -> out.write(json));
+            AtomicFile.write(dataDir.resolve(NodeFiles.IDENTITY), out -> out.write(json));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + dataDir.resolve(FILE), e);
+            throw new UncheckedIOException("cannot write " + dataDir.resolve(NodeFiles.IDENTITY), e);
         }
     }
 }

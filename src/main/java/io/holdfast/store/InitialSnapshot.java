@@ -10,10 +10,10 @@ public final class InitialSnapshot {
     private InitialSnapshot() {}
 
     /**
-     * Moves the copy of a snapshot into a new directory of the group, which the library then opens as after a restart.
+     * Moves the copy of a snapshot into a new directory of the group, which Ratis then opens as after a restart.
      *
-     * @param copy a directory as {@link SnapshotCopy} makes it
-     * @param position as in the header of the snapshot
+     * @param copy a directory created by {@link SnapshotCopy}
+     * @param position the log position in the snapshot's header
      * @param configuration the log entry with the members of the group
      */
     public static void install(Path copy, Path groupDirectory, SnapshotHeader position, byte[] configuration)

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Inserted rows that the database does not have yet. Most messages are acknowledged moments after they were sent, and
- * their rows then come and go here without a write to the database. The others stay until the next snapshot; when the
- * buffer is full, new rows go to the database.
+ * their rows then are added and removed here without a write to the database. The others stay until the next snapshot;
+ * when the buffer is full, new rows go to the database.
  */
 final class InsertBuffer {
 

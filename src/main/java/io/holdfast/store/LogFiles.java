@@ -11,7 +11,7 @@ public final class LogFiles {
 
     private LogFiles() {}
 
-    /** Forces the names of the files to disk, so that a power cut does not undo a rename. */
+    /** Syncs the directory to disk, so that a power cut does not undo a rename. */
     public static void forceNames(Path groupDirectory) {
         var current = groupDirectory.resolve("current");
         try {
@@ -44,6 +44,15 @@ public final class LogFiles {
             return Files.size(file);
         } catch (NoSuchFileException e) {
             return 0;
+        }
+    }
+
+    /** The term that is stored beside a log which {@link LogRepair} has examined; 0 if there is none. */
+    public static long storedTerm(Path groupDirectory) {
+        try {
+            return new RaftMetadata(groupDirectory.resolve("current")).term();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the term in " + groupDirectory, e);
         }
     }
 }

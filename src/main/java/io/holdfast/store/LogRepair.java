@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
  * repaired without loss. The library itself either stops at damage without a remedy or continues with a shortened log.
  * This check knows what the node has acknowledged, and so which of the two is right.
  *
- * <p>Repairs, each with a line in the node's log: it truncates a torn tail of the open segment that nobody relies on;
- * it renames a damaged snapshot that the log can replace; it completes an interrupted truncation or purge; it deletes
- * segments that two snapshots cover. Any other damage is an {@link UnsafeStorageException}, and then nothing has been
- * changed.
+ * <p>Repairs, each with a line in the node's log: it truncates a torn tail of the open segment that was never
+ * acknowledged; it renames a damaged snapshot that the log can replace; it completes an interrupted truncation or
+ * purge; it deletes segments that two snapshots cover. Any other damage is an {@link UnsafeStorageException}, and then
+ * nothing has been changed.
  */
 public final class LogRepair {
 
@@ -97,8 +97,8 @@ public final class LogRepair {
             repair.apply();
         }
         if (!segments.isEmpty()) {
-            // A killed process may have left entries in the kernel's cache alone, and all that are found count as
-            // written.
+            // A killed process may have left entries only in the page cache, and every entry found here is treated as
+            // durable.
             FileTree.force(current);
         }
         for (var snapshot : snapshots) {
@@ -177,8 +177,8 @@ public final class LogRepair {
     }
 
     /**
-     * Completes a truncation: it shortens the file and then renames it, and a crash between the two leaves a name with
-     * a later end than the content.
+     * Completes an interrupted truncation. Ratis shortens the file and then renames it, so after a crash in between,
+     * the end index in the file name is beyond the last entry.
      */
     private void examineShortened(Segment segment, SegmentScan scan, boolean last) {
         if (!last || scan.entries() == 0 || lastIndex < durableIndex) {

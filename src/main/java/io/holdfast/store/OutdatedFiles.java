@@ -1,5 +1,6 @@
 package io.holdfast.store;
 
+import io.holdfast.core.NodeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,21 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The groups and the identity of a node whose disk lacks what the node has acknowledged. They are moved into a directory
- * of their own, where they stay until the node has the cluster's state again: should the other nodes be lost, this is
- * the best copy that is left.
+ * The groups and the identity of a node whose disk is missing acknowledged entries. They are moved into their own
+ * directory, where they stay until the node has the cluster's state again: should the other nodes be lost, this is the
+ * best copy that is left.
  */
 public final class OutdatedFiles {
 
     private static final String DIRECTORY = "outdated";
 
-    /** The directory's name while it is deleted, so that half of it is not taken for an interrupted move. */
+    /**
+     * The directory's name while it is being deleted, so that a partial deletion is not mistaken for an interrupted
+     * move.
+     */
     private static final String DELETED = "outdated-deleted";
 
-    /** Moved last, so that an interrupted move is noticed and completed. */
-    private static final String IDENTITY = "identity.json";
-
-    private static final List<String> PREFIXES = List.of("raft", "durable-", "absent-");
+    private static final List<String> PREFIXES = List.of("raft", "durable-", "absent-", "diverged-");
 
     private final Path dataDir;
     private final Path directory;
@@ -43,7 +44,7 @@ public final class OutdatedFiles {
     /** Completes a move or a deletion that was interrupted. */
     public void complete() {
         deleteRenamed();
-        if (exists() && !Files.exists(directory.resolve(IDENTITY))) {
+        if (exists() && !Files.exists(directory.resolve(NodeFiles.IDENTITY))) {
             move();
         }
     }
@@ -55,20 +56,28 @@ public final class OutdatedFiles {
     }
 
     private void move() {
+        moveData(dataDir, directory);
+    }
+
+    /** Moves the groups and the identity to a directory, which is created first; may be repeated after a crash. */
+    static void moveData(Path dataDir, Path directory) {
         try {
             Files.createDirectories(directory);
             AtomicFile.forceDirectoryOf(directory);
-            for (var file : files()) {
+            for (var file : files(dataDir)) {
                 AtomicFile.move(file, directory.resolve(file.getFileName().toString()));
             }
-            AtomicFile.move(dataDir.resolve(IDENTITY), directory.resolve(IDENTITY));
+            // The identity is moved last, so that an interrupted move is detected and completed.
+            if (!Files.exists(directory.resolve(NodeFiles.IDENTITY))) {
+                AtomicFile.move(dataDir.resolve(NodeFiles.IDENTITY), directory.resolve(NodeFiles.IDENTITY));
+            }
             FileTree.forceFile(dataDir);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot move outdated data to " + directory, e);
+            throw new UncheckedIOException("cannot move this node's data to " + directory, e);
         }
     }
 
-    private List<Path> files() throws IOException {
+    private static List<Path> files(Path dataDir) throws IOException {
         var files = new ArrayList<Path>();
         try (var all = Files.newDirectoryStream(dataDir)) {
             for (var file : all) {

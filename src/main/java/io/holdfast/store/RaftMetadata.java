@@ -10,9 +10,9 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two metadata files beside the log: one with the term and the vote, one with the group's last configuration. The
- * library treats a missing vote and a damaged configuration as if there had been none, which would make the node forget
- * its promises; so both are checked here.
+ * The two metadata files beside the log: one with the term and the vote, one with the group's last configuration.
+ * Ratis silently ignores a missing vote and a damaged configuration, which would violate Raft's safety rules, so both
+ * are checked here.
  */
 final class RaftMetadata {
 
@@ -33,7 +33,7 @@ final class RaftMetadata {
         return directory.resolve(CONFIGURATION);
     }
 
-    /** Whether the library would consider the directory new. */
+    /** Whether Ratis would consider the directory new. */
     boolean isUnused() throws IOException {
         if (!Files.isDirectory(directory)) {
             return true;
@@ -43,22 +43,32 @@ final class RaftMetadata {
         }
     }
 
-    /** The damage to the vote file, given the last term in the log; null if there is none. */
+    private Properties readVote() throws IOException {
+        var properties = new Properties();
+        properties.load(new StringReader(Files.readString(voteFile(), StandardCharsets.ISO_8859_1)));
+        return properties;
+    }
+
+    /** The term in an intact vote file; 0 if there is no file. */
+    long term() throws IOException {
+        return Files.exists(voteFile()) ? Long.parseLong(readVote().getProperty("term", "0")) : 0;
+    }
+
+    /** Describes the damage to the vote file, given the last term in the log; null if there is none. */
     @Nullable
     String voteDamage(long lastTerm) throws IOException {
         if (!Files.exists(voteFile())) {
             return "it is missing";
         }
-        var properties = new Properties();
         try {
-            properties.load(new StringReader(Files.readString(voteFile(), StandardCharsets.ISO_8859_1)));
+            var properties = readVote();
             long term = Long.parseLong(properties.getProperty("term", ""));
             if (term < 0 || properties.getProperty("votedFor") == null) {
-                return "it names no term or no vote";
+                return "it lacks the term or the vote";
             }
-            return term < lastTerm ? "it says term " + term + ", but the log has entries of term " + lastTerm : null;
+            return term < lastTerm ? "it records term " + term + ", but the log has entries of term " + lastTerm : null;
         } catch (IllegalArgumentException e) {
-            return "it is not what was written: " + e.getMessage();
+            return "it is corrupt: " + e.getMessage();
         }
     }
 
@@ -71,8 +81,8 @@ final class RaftMetadata {
     }
 
     /**
-     * The damage to the configuration file; null if there is none. The file may be missing as long as the log still has
-     * its first entry.
+     * Describes the damage to the configuration file; null if there is none. The file may be missing as long as the
+     * log still has its first entry.
      */
     @Nullable
     String configurationDamage(boolean mayBeMissing) throws IOException {
@@ -80,6 +90,6 @@ final class RaftMetadata {
             return mayBeMissing ? null : "it is missing";
         }
         var entry = ProtoFields.parse(ByteBuffer.wrap(Files.readAllBytes(configurationFile())));
-        return entry != null && entry.configuration() ? null : "it is not what was written";
+        return entry != null && entry.configuration() ? null : "it is corrupt";
     }
 }

@@ -11,12 +11,12 @@ public final class RecoveryAdvice {
     private RecoveryAdvice() {}
 
     public static String about(Path dataDir) {
-        return "if a majority of the nodes runs, move the content of " + dataDir
+        return "if a majority of the nodes is running, move the content of " + dataDir
                 + " elsewhere and start this node again: it rejoins as a new member and catches up; if not, keep it, and see"
-                + " docs/backup.md";
+                + " docs/operate/backup.md";
     }
 
-    /** The same for the directory of this file. */
+    /** The recovery advice for the directory that contains this file. */
     static String aboutDirectoryOf(Path file) {
         var directory = file.toAbsolutePath().getParent();
         return about(directory == null ? file : directory);

@@ -26,7 +26,7 @@ final class RemovedRanges implements AutoCloseable {
      */
     private static final long BYTES_MIN = 16L << 20;
 
-    /** Further ranges are not recorded; their space is freed by ordinary compactions. */
+    /** The maximum number of recorded ranges. The space of any further ranges is freed by ordinary compactions. */
     private static final int RANGES_MAX = 1_024;
 
     private final List<Range> ranges = new ArrayList<>();

@@ -30,7 +30,10 @@ final class RocksSettings implements AutoCloseable {
 
     private static final int BUFFERS_MAX = 4;
 
-    /** After each range deletion, the next read sorts all those in the write buffer again. So many flush it. */
+    /**
+     * After each range deletion, the next read sorts all those in the write buffer again. This many range deletions
+     * trigger a flush.
+     */
     private static final int REMOVED_RANGES_MAX = 256;
 
     /** Flushed files are tiny without the large values, so more of them may wait for compaction than by default. */
@@ -43,8 +46,9 @@ final class RocksSettings implements AutoCloseable {
     private static final int OPEN_FILES_MAX = 256;
 
     /**
-     * A table ends where it would overlap more than this in the next level. The deletions at the head of a queue lie at
-     * both ends of its headers; in one table, they would make every compaction copy the headers of the whole backlog.
+     * A table file is split when it would overlap more than this many bytes in the next level. The deletions at the
+     * head of a queue lie at both ends of the key range of its message headers; in one table, they would make every
+     * compaction copy the headers of the whole backlog.
      */
     private static final long OVERLAP_BYTES_MAX = 3 * TABLE_BYTES;
 
@@ -70,7 +74,7 @@ final class RocksSettings implements AutoCloseable {
         options.setTableFormatConfig(new BlockBasedTableConfig()
                 .setBlockCache(memory.cache())
                 .setBlockSize(BLOCK_BYTES)
-                // Outside the cache, their memory would grow with the amount of data.
+                // Outside the cache, the memory for indexes would grow with the amount of data.
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(false));
         options.setWriteBufferManager(memory.changes());
@@ -94,7 +98,7 @@ final class RocksSettings implements AutoCloseable {
         options.setBlobFileSize(BODY_FILE_BYTES);
         options.setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
         options.setBlobCompactionReadaheadSize(BODY_READ_AHEAD_BYTES);
-        // Until the BlobGarbagePolicy turns it off.
+        // Enabled until the BlobGarbagePolicy turns it off.
         options.setEnableBlobGarbageCollection(true);
         // Compactions move the values out of the oldest blob files, so this decides how often a long-lived value is
         // rewritten.

@@ -20,16 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The RocksDB database of one replica, with the key-value stores of all its primitives; the first byte of a key tells
- * the primitive. The database has no write-ahead log, because the Raft log takes its place: after a crash the database
- * is deleted and made again from the last snapshot.
+ * The RocksDB database of one replica, with the key-value stores of all its primitives; the first byte of a key
+ * identifies the primitive. The database has no write-ahead log, because the Raft log takes its place: after a crash
+ * the database is deleted and recreated from the last snapshot.
  *
  * <p>While a snapshot is taken the database is frozen: its files are flushed and hard-linked, and new writes go to a
  * {@link WriteOverlay} in memory, which is merged afterwards. So the applying thread waits for neither files nor the
  * disk.
  *
  * <p>Inserted rows wait in an {@link InsertBuffer}. Freezing puts that aside for the snapshot's thread to write, and
- * begins a new one. A row is looked for in the buffer, the overlay, the frozen buffer and the database, in this order.
+ * begins a new one. A row is looked up in the buffer, the overlay, the frozen buffer and the database, in this order.
  *
  * <p>A disk failure is reported to the listener that stops the node, and thrown: a replica that cannot write its state
  * must not continue.
@@ -42,7 +42,7 @@ public final class RocksStorage implements AutoCloseable {
     /** The number of rows that are merged at a time; writers wait for them. */
     private static final int ROWS_AT_A_TIME = 32;
 
-    /** From this number on, deletions are flushed at once. */
+    /** The number of pending deletions that triggers an immediate flush. */
     private static final long REMOVALS_WAITING_MAX = 256;
 
     private enum Phase {
@@ -51,7 +51,7 @@ public final class RocksStorage implements AutoCloseable {
     }
 
     /** An operation on the database. */
-    private interface Operation<T extends @Nullable Object> {
+    interface Operation<T extends @Nullable Object> {
 
         T of(RocksDB database) throws RocksDBException;
     }
@@ -229,10 +229,7 @@ public final class RocksStorage implements AutoCloseable {
         WriteOverlay.View view;
         RocksIterator rows;
         synchronized (changes) {
-            var kept = writeOverlay;
-            view = kept == null ? WriteOverlay.View.empty() : kept.view(from, to);
-            view.addBelow(frozenInserts.range(from, to));
-            view.addAbove(inserts.range(from, to));
+            view = heapRows(from, to);
             rows = opened.newIterator(options);
         }
         try (rows) {
@@ -241,7 +238,26 @@ public final class RocksStorage implements AutoCloseable {
         }
     }
 
-    private <T extends @Nullable Object> T using(Operation<T> work) {
+    private WriteOverlay.View heapRows(byte[] from, byte[] to) {
+        var kept = writeOverlay;
+        var view = kept == null ? WriteOverlay.View.empty() : kept.view(from, to);
+        view.addBelow(frozenInserts.range(from, to));
+        view.addAbove(inserts.range(from, to));
+        return view;
+    }
+
+    /** Captures the current rows of all primitives. The view must be closed before this database. */
+    public StoreView view() {
+        return using(opened -> {
+            synchronized (changes) {
+                // Read the heap first: a frozen row enters the database before it leaves its buffer.
+                var onHeap = heapRows(new byte[0], new byte[] {(byte) 0xff});
+                return new StoreView(this, opened.getSnapshot(), onHeap);
+            }
+        });
+    }
+
+    <T extends @Nullable Object> T using(Operation<T> work) {
         try {
             return attempt(work);
         } catch (RocksDBException e) {
@@ -294,8 +310,8 @@ public final class RocksStorage implements AutoCloseable {
     }
 
     /**
-     * Copies the database as it was when it was frozen, and unfreezes it; returns when the copy is durable. Called on a
-     * thread of its own.
+     * Copies the database as it was when it was frozen, and unfreezes it; returns when the copy is durable. Called on
+     * its own thread.
      *
      * @param checkpoint a directory that does not exist, on the same file system
      * @throws UncheckedIOException if the copy cannot be written; the database stays usable
@@ -378,7 +394,7 @@ public final class RocksStorage implements AutoCloseable {
 
     /**
      * Flushes deletions that have waited for a while, because disk space is freed only after that, compacts deleted
-     * ranges, and applies the {@link BlobGarbagePolicy}. Called on a thread of its own.
+     * ranges, and applies the {@link BlobGarbagePolicy}. Called on its own thread.
      *
      * @return whether no work on deletions is left
      */
@@ -405,7 +421,7 @@ public final class RocksStorage implements AutoCloseable {
         return directory;
     }
 
-    /** Waits until nobody uses the database, closes it, and deletes its files. */
+    /** Waits until the database is no longer in use, closes it, and deletes its files. */
     @Override
     public void close() {
         removed.cancel();

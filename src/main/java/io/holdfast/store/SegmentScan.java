@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -31,25 +32,32 @@ record SegmentScan(
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
     static SegmentScan of(Segment segment) throws IOException {
+        return of(segment, _ -> {});
+    }
+
+    /** @param messages receives the message of each intact record, which is valid only during the call */
+    static SegmentScan of(Segment segment, Consumer<ByteBuffer> messages) throws IOException {
         try (var channel = FileChannel.open(segment.file(), StandardOpenOption.READ);
                 var arena = Arena.ofConfined()) {
             var mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
-            return new Scanning(segment, mapped.asByteBuffer()).scan();
+            return new Scanner(segment, mapped.asByteBuffer(), messages).scan();
         }
     }
 
-    private static final class Scanning {
+    private static final class Scanner {
 
         private final Segment segment;
         private final ByteBuffer in;
+        private final Consumer<ByteBuffer> messages;
         private long entries;
         private long lastTerm = -1;
         private int sound;
         private byte @Nullable [] configuration;
 
-        private Scanning(Segment segment, ByteBuffer in) {
+        private Scanner(Segment segment, ByteBuffer in, Consumer<ByteBuffer> messages) {
             this.segment = segment;
             this.in = in;
+            this.messages = messages;
         }
 
         private SegmentScan scan() {
@@ -60,7 +68,9 @@ record SegmentScan(
             return new SegmentScan(entries, lastTerm, sound, in.limit(), damage, configuration);
         }
 
-        /** A partly written header is the result of a crash and no damage, as long as nothing follows. */
+        /**
+         * A partly written header is the result of a crash and does not count as damage, as long as nothing follows.
+         */
         private @Nullable String scanHeader() {
             int matching = 0;
             while (matching < HEADER.length && matching < in.limit() && in.get(matching) == HEADER[matching]) {
@@ -75,8 +85,8 @@ record SegmentScan(
         }
 
         /**
-         * Whether to read on. Bytes after the last entry of a closed segment remain from the time when it was open, and
-         * are never read.
+         * Whether to continue reading. Bytes after the last entry of a closed segment remain from the time when it was
+         * open, and are never read.
          */
         private boolean hasMore() {
             boolean complete = segment.end() != null && nextIndex() > segment.end();
@@ -98,21 +108,24 @@ record SegmentScan(
 
         private @Nullable String scanRecord() {
             if (in.get(in.position()) == 0) {
-                return "bytes follow where it should end";
+                return "it has trailing data";
             }
             long length = ProtoFields.varint(in);
             if (length <= 0 || length > in.remaining() - Integer.BYTES) {
-                return "a record is not complete";
+                return "a record is incomplete";
             }
             var message = in.slice(in.position(), (int) length);
             in.position(in.position() + (int) length);
             var checksum = new CRC32C();
             checksum.update(in.slice(sound, in.position() - sound));
             if ((int) checksum.getValue() != in.getInt()) {
-                return "the checksum of a record differs";
+                return "the checksum of a record does not match";
             }
             var entry = ProtoFields.parse(message.duplicate());
             var damage = accept(entry);
+            if (damage == null) {
+                messages.accept(message.duplicate());
+            }
             if (damage == null && entry != null && entry.configuration()) {
                 configuration = new byte[message.remaining()];
                 message.get(0, configuration);
@@ -122,7 +135,7 @@ record SegmentScan(
 
         private @Nullable String accept(@Nullable ProtoFields entry) {
             if (entry == null || entry.index() != nextIndex() || entry.term() < lastTerm) {
-                return "a record is not the entry that belongs there";
+                return "a record does not contain the expected log entry";
             }
             entries++;
             lastTerm = entry.term();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what a crash has left of a snapshot that was being written, received or deleted. A snapshot's own file is
- * written last and deleted first, so every other file that belongs to no snapshot is a leftover.
+ * Removes the files left by a crash while a snapshot was being written, received or deleted. The main snapshot file is
+ * written last and deleted first, so files without a main file are leftovers.
  */
 public final class SnapshotCleanup {
 
@@ -47,7 +47,7 @@ public final class SnapshotCleanup {
     }
 
     /**
-     * Removes snapshots that were only partly received, on a running node. Each attempt has a directory of its own.
+     * Removes snapshots that were only partly received, on a running node. Each attempt has its own directory.
      *
      * @param untouched the time without any write after which an attempt counts as abandoned
      */
@@ -67,9 +67,26 @@ public final class SnapshotCleanup {
         }
     }
 
-    /** Removes all leftovers on a starting node, including the live database, which is made again from a snapshot. */
-    public static void remove(Path groupDirectory) throws IOException {
+    /** Removes all partly received snapshots, before the first chunk of another one is stored. */
+    public static void removeReceived(Path groupDirectory) throws IOException {
         FileTree.delete(groupDirectory.resolve(RECEIVED));
+    }
+
+    /** Forces a received snapshot to disk while the snapshots and the log that it will replace are still there. */
+    public static void forceReceived(Path groupDirectory) throws IOException {
+        var received = groupDirectory.resolve(RECEIVED);
+        if (Files.isDirectory(received)) {
+            try (var files = Files.walk(received)) {
+                for (var file : files.toList()) {
+                    FileTree.forceFile(file);
+                }
+            }
+        }
+    }
+
+    /** Removes all leftovers on a starting node, including the live database, which is recreated from a snapshot. */
+    public static void remove(Path groupDirectory) throws IOException {
+        removeReceived(groupDirectory);
         FileTree.delete(groupDirectory.resolve(StoreDirectory.NAME));
         try (var away = Files.newDirectoryStream(groupDirectory, SNAPSHOTS + ".tmp*")) {
             for (var directory : away) {

@@ -14,11 +14,12 @@ import java.util.List;
 
 /**
  * A copy of a snapshot and its database files, which stays while the group takes new snapshots and removes the old
- * ones. Nearly all of it are hard links, so it takes no time, and room only for what the group itself no longer needs.
+ * ones. It consists mostly of hard links, so it is created quickly and uses space only for files that the group no
+ * longer needs.
  */
 public final class SnapshotCopy implements Closeable {
 
-    /** The name of the snapshot's own file in a copy. */
+    /** The name of the main snapshot file in a copy. */
     public static final String SNAPSHOT = "snapshot";
 
     /** The directory of the database files in a copy, with a slash at its end. */
@@ -43,7 +44,8 @@ public final class SnapshotCopy implements Closeable {
             }
             var copy = new SnapshotCopy(directory);
             if (!Files.exists(snapshot)) {
-                // It is deleted before its stores, which may have been missing already.
+                // A snapshot file is deleted before its database files, so if it is gone now, some of those may have
+                // been missed.
                 throw new NoSuchFileException(snapshot.toString());
             }
             return copy;
@@ -53,7 +55,7 @@ public final class SnapshotCopy implements Closeable {
         }
     }
 
-    /** Deletes a directory with copies that nobody uses any more. */
+    /** Deletes a directory with unused copies. */
     public static void deleteAll(Path directory) {
         try {
             FileTree.delete(directory);
@@ -62,12 +64,13 @@ public final class SnapshotCopy implements Closeable {
         }
     }
 
-    /** The files of the copy, the snapshot's own first. */
+    /** The files of the copy, starting with the main snapshot file. */
     public List<StoreFile> files() {
         return files;
     }
 
-    private static List<StoreFile> filesIn(Path directory) throws IOException {
+    /** The files in a directory with the layout of a copy, starting with the main snapshot file. */
+    public static List<StoreFile> filesIn(Path directory) throws IOException {
         var files = new ArrayList<StoreFile>();
         files.add(new StoreFile(SNAPSHOT, Files.size(directory.resolve(SNAPSHOT))));
         var stores = directory.resolve(STORES);
@@ -77,7 +80,7 @@ public final class SnapshotCopy implements Closeable {
         return List.copyOf(files);
     }
 
-    /** Reads up to {@code max} bytes of a file from this position on; none at its end. */
+    /** Reads up to {@code max} bytes of a file from this position on; the result is empty at the end of the file. */
     public byte[] read(String file, long from, int max) throws IOException {
         if (files.stream().noneMatch(known -> known.name().equals(file))) {
             throw new IOException("there is no file " + file + " in the snapshot");
@@ -85,7 +88,7 @@ public final class SnapshotCopy implements Closeable {
         try (var channel = FileChannel.open(directory.resolve(file), StandardOpenOption.READ)) {
             var bytes = ByteBuffer.allocate(Math.clamp(channel.size() - from, 0, max));
             while (bytes.hasRemaining() && channel.read(bytes, from + bytes.position()) >= 0) {
-                // until it is full
+                // read until the buffer is full
             }
             return bytes.array();
         }

@@ -34,7 +34,7 @@ final class SnapshotDirectory {
     /**
      * One snapshot with the result of its check.
      *
-     * @param damage the damage; null if there is none
+     * @param damage a description of the damage; null if there is none
      */
     record Kept(Path file, long index, long term, @Nullable String damage) {
 
@@ -75,7 +75,7 @@ final class SnapshotDirectory {
                     term,
                     named
                             ? StoreFiles.damage(StoreFiles.of(file), contents.databaseFiles())
-                            : "it is not the snapshot that its name says");
+                            : "its header does not match its file name");
         } catch (DamagedSnapshotException e) {
             return new Kept(file, index, term, e.reason());
         }

@@ -45,6 +45,10 @@ public final class SnapshotFile {
     private static final int DATABASE_SECTION = 254;
 
     private static final int DATABASE_VERSION = 1;
+
+    /** Sections with higher numbers describe the replica, and are not part of the digest of its state. */
+    private static final int STATE_SECTION_MAX = 250;
+
     private static final int SECTION_VERSION_MAX = 0xffff;
     private static final int SECTION_HEAD_BYTES = 1 + Short.BYTES + Integer.BYTES;
     private static final int END_MARK = 255;
@@ -53,7 +57,7 @@ public final class SnapshotFile {
     /** Opens the sections, one after another. */
     public interface SectionWriter {
 
-        /** Begins a section and returns the stream for its bytes; the section before is then complete. */
+        /** Completes the previous section, starts a new one and returns its output stream. */
         OutputStream section(int number, int version);
 
         /** Records that a node needs this feature level to read the snapshot. */
@@ -123,7 +127,7 @@ public final class SnapshotFile {
         }
     }
 
-    /** Reads the header at the beginning of a snapshot; null if this is none. */
+    /** Reads the header at the beginning of a snapshot; null if the data is not a snapshot. */
     public static @Nullable SnapshotHeader header(InputStream in) throws IOException {
         var bytes = in.readNBytes(MAGIC.length + SnapshotHeader.BYTES + Integer.BYTES);
         var buffer = ByteBuffer.wrap(bytes);
@@ -138,7 +142,7 @@ public final class SnapshotFile {
         return SnapshotHeader.of(header);
     }
 
-    /** Gives a snapshot another position in the log and forces it to disk. */
+    /** Changes a snapshot's log position and syncs the file to disk. */
     public static void reposition(Path file, SnapshotHeader position) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             writeHeader(channel, position);
@@ -146,7 +150,10 @@ public final class SnapshotFile {
         }
     }
 
-    /** Forces a snapshot that the consensus library has written to disk, with its database files and its name. */
+    /**
+     * Forces a snapshot that the consensus library has written to disk, with its database files and its directory
+     * entry.
+     */
     public static void force(Path file) {
         try {
             var databaseFiles = StoreFiles.of(file);
@@ -160,7 +167,7 @@ public final class SnapshotFile {
                 AtomicFile.forceDirectoryOf(directory);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot force snapshot " + file, e);
+            throw new UncheckedIOException("cannot sync snapshot " + file, e);
         }
     }
 
@@ -246,7 +253,7 @@ public final class SnapshotFile {
                     .putShort((short) version)
                     .putInt(content.length)
                     .array();
-            if (number != DATABASE_SECTION) {
+            if (number <= STATE_SECTION_MAX) {
                 digest.add(head, content);
             }
             try {
@@ -267,19 +274,19 @@ public final class SnapshotFile {
      */
     public static Contents read(Path file) {
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            return new Reading(file, in, Files.size(file)).contents();
+            return new Parser(file, in, Files.size(file)).contents();
         } catch (EOFException e) {
-            throw new DamagedSnapshotException(file, "it ends too early");
+            throw new DamagedSnapshotException(file, "it is truncated");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read snapshot " + file, e);
         }
     }
 
-    private record Reading(Path file, DataInputStream in, long size) {
+    private record Parser(Path file, DataInputStream in, long size) {
 
         private Contents contents() throws IOException {
             if (!Arrays.equals(read(MAGIC.length), MAGIC)) {
-                throw damaged("it does not begin as a snapshot does");
+                throw damaged("it has no valid snapshot header");
             }
             var header = header(readChecked(SnapshotHeader.BYTES, "header"));
             var digest = new StateDigest(header);
@@ -300,10 +307,10 @@ public final class SnapshotFile {
             var counted = read(Integer.BYTES);
             if (in.readInt() != crc(new byte[] {(byte) END_MARK}, counted)
                     || ByteBuffer.wrap(counted).getInt() != count) {
-                throw damaged("its end mark does not fit");
+                throw damaged("its end marker is invalid");
             }
             if (in.read() >= 0) {
-                throw damaged("it goes on after its end");
+                throw damaged("it has trailing data");
             }
             return new Contents(header, List.copyOf(sections), databaseFiles, digest.hex());
         }
@@ -320,7 +327,7 @@ public final class SnapshotFile {
             int version = in.readUnsignedShort();
             int length = in.readInt();
             if (length < 0 || length > size) {
-                throw damaged("section " + number + " has an impossible length");
+                throw damaged("section " + number + " has an invalid length");
             }
             var head = ByteBuffer.allocate(SECTION_HEAD_BYTES)
                     .put((byte) number)
@@ -329,9 +336,9 @@ public final class SnapshotFile {
                     .array();
             var bytes = read(length);
             if (in.readInt() != crc(head, bytes)) {
-                throw damaged("the checksum of section " + number + " differs");
+                throw damaged("the checksum of section " + number + " does not match");
             }
-            if (number != DATABASE_SECTION) {
+            if (number <= STATE_SECTION_MAX) {
                 digest.add(head, bytes);
             }
             return new Section(number, version, bytes);
@@ -340,7 +347,7 @@ public final class SnapshotFile {
         private byte[] readChecked(int length, String what) throws IOException {
             var bytes = read(length);
             if (in.readInt() != crc(bytes)) {
-                throw damaged("the checksum of its " + what + " differs");
+                throw damaged("the checksum of its " + what + " does not match");
             }
             return bytes;
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of a group's live database: beside the log and the snapshots, and outside the directory that the
- * consensus library replaces when it installs a snapshot. Its content is disposable: it is made again from the last
+ * consensus library replaces when it installs a snapshot. Its content is disposable: it is recreated from the last
  * snapshot, or empty if there is none.
  */
 public final class StoreDirectory {

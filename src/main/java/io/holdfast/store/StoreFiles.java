@@ -65,7 +65,7 @@ public final class StoreFiles {
         try {
             found.add(new StoreFile(name, Files.size(file)));
         } catch (NoSuchFileException e) {
-            LOG.debug("removed meanwhile: {}", file);
+            LOG.debug("skipped a file that was deleted concurrently: {}", file);
         }
     }
 

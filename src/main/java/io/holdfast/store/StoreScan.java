@@ -37,7 +37,7 @@ final class StoreScan {
         var unused = showKept(null, goesOn);
     }
 
-    /** Visits the overlay's rows up to a key, or all that are left; false if the visitor wants no more. */
+    /** Visits the overlay's rows up to a key, or all that are left; false if the visitor stops the scan. */
     private boolean showKept(byte @Nullable [] upTo, BiPredicate<byte[], byte[]> goesOn) {
         while (next != null && (upTo == null || Arrays.compareUnsigned(next.getKey(), upTo) <= 0)) {
             var row = next;

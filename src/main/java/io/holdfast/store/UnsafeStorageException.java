@@ -3,8 +3,8 @@ package io.holdfast.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the files of this node are damaged and starting with them could lose acknowledged data. The message names
- * the file and the command that recovers the node; the process ends with the exit code for refused storage.
+ * Thrown when the files of this node are damaged and starting with them could lose acknowledged data. The message
+ * names the file and the command that recovers the node; the process exits with the exit code for refused storage.
  */
 public final class UnsafeStorageException extends RuntimeException {
 

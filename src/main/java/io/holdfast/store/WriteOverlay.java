@@ -42,7 +42,7 @@ final class WriteOverlay {
             return new View(new TreeMap<>(Arrays::compareUnsigned), List.of());
         }
 
-        /** Adds rows that count like those of the database. */
+        /** Adds rows with the same precedence as those of the database. */
         void addBelow(Map<byte[], byte[]> older) {
             older.forEach((key, value) -> {
                 if (!hides(key)) {
@@ -93,7 +93,7 @@ final class WriteOverlay {
         return bytes >= BYTES_MAX;
     }
 
-    /** What overrides the row in the database; null if the row in the database is current. */
+    /** The entry that overrides the row in the database; null if the row in the database is current. */
     @Nullable
     Kept get(byte[] key) {
         var kept = rows.get(key);

@@ -39,7 +39,7 @@ public final class NodeCertificates {
             throw new UnusableBundleException("a certificate and its key");
         }
         if (stores.getTrustStore() == null) {
-            throw new UnusableBundleException("a certificate of an authority");
+            throw new UnusableBundleException("a CA certificate");
         }
         var managers = bundle.getManagers();
         return new Pair(
@@ -52,7 +52,7 @@ public final class NodeCertificates {
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .findFirst()
-                .orElseThrow(() -> new UnusableBundleException("what makes a " + kind.getSimpleName()));
+                .orElseThrow(() -> new UnusableBundleException("the material for a " + kind.getSimpleName()));
     }
 
     /** Switches to the changed files. If they are unusable, the old certificates stay in use. */
@@ -82,7 +82,7 @@ public final class NodeCertificates {
             context.init(new KeyManager[] {keyManager()}, new TrustManager[] {trustManager()}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 }

@@ -4,7 +4,7 @@ import org.springframework.boot.ExitCodeGenerator;
 
 /**
  * Thrown when an SSL bundle cannot be used for connections between nodes; the message says what it lacks. The process
- * ends with {@link #EXIT_CODE}.
+ * exits with {@link #EXIT_CODE}.
  */
 final class UnusableBundleException extends IllegalArgumentException implements ExitCodeGenerator {
 
@@ -13,8 +13,8 @@ final class UnusableBundleException extends IllegalArgumentException implements 
     private static final long serialVersionUID = 1L;
 
     UnusableBundleException(String what) {
-        super("holdfast.tls.bundle names a bundle that has not " + what
-                + "; a bundle of nodes has keystore.certificate, keystore.private-key and truststore.certificate");
+        super("holdfast.tls.bundle names a bundle that lacks " + what
+                + "; the bundle must have keystore.certificate, keystore.private-key and truststore.certificate");
     }
 
     @Override

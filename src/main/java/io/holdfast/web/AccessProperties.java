@@ -40,12 +40,12 @@ public record AccessProperties(
         return authentication == Authentication.REQUIRED;
     }
 
-    /** Null if none is configured. */
+    /** The configured value; null if there is none. */
     public @Nullable String secret() {
         return from(clusterSecret, clusterSecretFile);
     }
 
-    /** Null if none is configured. */
+    /** The configured value; null if there is none. */
     public @Nullable String firstKey() {
         return from(adminKey, adminKeyFile);
     }

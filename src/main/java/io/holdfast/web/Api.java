@@ -18,13 +18,16 @@ public final class Api {
     /** Header of forwarded requests: the name of the forwarding node. Such a request is not forwarded again. */
     public static final String FORWARDED = "Holdfast-Forwarded";
 
+    /** Header of forwarded requests: the forwarding node claims the grant itself, after checking that its client is connected. */
+    public static final String CLAIMS = "Holdfast-Claims";
+
     /** Header of forwarded requests: the caller, signed with the cluster secret. */
     public static final String CALLER = "Holdfast-Caller";
 
     /** Identifies a mutation, so that it can be repeated safely; generated if the client sends none. */
     public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-    /** Response header: {@code true} if the answer repeats that to an earlier, equal request. */
+    /** Response header: {@code true} if the response is a replay of the one to an earlier, identical request. */
     public static final String REPLAYED = "Idempotency-Replayed";
 
     /**

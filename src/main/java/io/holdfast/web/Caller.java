@@ -53,7 +53,10 @@ public record Caller(String principal, String keyId, Access access, String addre
         return new Caller(principal, keyId, access, from);
     }
 
-    /** Whether this caller may use what the given principal opened. Things without an owner may be used by all. */
+    /**
+     * Whether this caller may use a resource owned by the given principal. Any caller may use a resource without an
+     * owner.
+     */
     public boolean owns(String owner) {
         return principal.isEmpty() || owner.isEmpty() || owner.equals(principal);
     }
@@ -63,14 +66,17 @@ public record Caller(String principal, String keyId, Access access, String addre
         if (!access.allows(needed, kind, name)) {
             var detail = name.isEmpty()
                     ? "this reads or changes every " + kind + ", for which " + principal + " is not " + needed.word()
-                            + "; name a \"prefix\" within its rules where one can be given"
+                            + "; if the operation accepts a \"prefix\", pass one that its rules allow"
                     : principal + " may not act as " + needed.word() + " on the " + kind + " " + shown(name)
-                            + "; its key has neither the role nor a rule for that";
+                            + "; its key has neither the role nor a rule that allows it";
             throw new ProblemException(forbidden(needed, detail));
         }
     }
 
-    /** The problem for a missing role. It names the role as the required scope only if the key has it nowhere. */
+    /**
+     * The problem for a missing role. It names the role as the required scope only if the key does not have that role
+     * for any resource.
+     */
     private Problem forbidden(AccessRole needed, String detail) {
         var problem = Problem.of(ProblemType.FORBIDDEN, detail);
         return access.allows(needed)

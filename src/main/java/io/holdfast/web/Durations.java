@@ -16,7 +16,7 @@ public final class Durations {
     /** Longer fractions are rejected, so that fraction times unit fits into 64 bits. */
     private static final int FRACTION_DIGITS = 9;
 
-    private static final int NANOS_A_MILLI = 1_000_000;
+    private static final int NANOS_PER_MILLI = 1_000_000;
 
     private Durations() {}
 
@@ -42,8 +42,8 @@ public final class Durations {
     public static long millis(String field, String text, Duration max) {
         long millis = millis(field, text);
         if (millis > max.toMillis()) {
-            throw ProblemException.badRequest(
-                    "\"" + field + "\" is at most " + words(max.toMillis()) + ", not " + RequestInput.quoted(text));
+            throw ProblemException.badRequest("\"" + field + "\" must be at most " + words(max.toMillis()) + ", not "
+                    + RequestInput.quoted(text));
         }
         return millis;
     }
@@ -85,7 +85,7 @@ public final class Durations {
     }
 
     private static long exact(Duration duration) {
-        return duration.getNano() % NANOS_A_MILLI == 0 ? duration.toMillis() : -1;
+        return duration.getNano() % NANOS_PER_MILLI == 0 ? duration.toMillis() : -1;
     }
 
     /** A parser of numbers with units, in order of decreasing units, such as {@code 1h 30m}. */
@@ -155,7 +155,7 @@ public final class Durations {
             return switch (text.substring(from, at)) {
                 case "ms", "MS" -> 1;
                 case "s", "S", "sec" -> 1_000;
-                // No upper case M: elsewhere it means months.
+                // Upper-case M is not accepted, because it commonly means months.
                 case "m", "min" -> 60_000;
                 case "h", "H" -> 3_600_000;
                 case "d", "D" -> 86_400_000;

@@ -4,13 +4,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import org.springframework.web.util.UriUtils;
 
 /** Decodes and encodes header values: the servlet container reads their bytes as Latin-1, but clients send UTF-8. */
 public final class HeaderText {
 
     private HeaderText() {}
 
-    /** Percent-encodes a value for forwarding: the HTTP client that nodes use replaces other than ASCII by a question mark. */
+    /**
+     * Percent-encodes a value for forwarding: the HTTP client that nodes use replaces non-ASCII characters with
+     * question marks.
+     */
     public static String ascii(String value) {
         if (value.chars().allMatch(c -> c < 0x80)) {
             return value;
@@ -40,6 +44,17 @@ public final class HeaderText {
                     .toString();
         } catch (CharacterCodingException _) {
             throw ProblemException.badRequest("the header " + header + " is not UTF-8; encode it as UTF-8");
+        }
+    }
+
+    /** Decodes a name in a header: percent-encoded as in a path, or plain UTF-8. */
+    public static String name(String header, String value) {
+        try {
+            return UriUtils.decode(utf8(header, value), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            throw ProblemException.badRequest(
+                    "the name in " + header + " must be percent-encoded as in a path, with %25 for a"
+                            + " percent sign; cannot decode " + RequestInput.quoted(value));
         }
     }
 }

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Query parameters of operations that list resources by name: prefix and page. */
 public record ListQuery(
-        @Parameter(description = "Only names that start with this") @Nullable
+        @Parameter(description = "Only names that start with this prefix") @Nullable
         String prefix,
 
-        @Parameter(description = "The largest number of rows of a page: 1 to 500, by default 100") @Nullable
+        @Parameter(description = "Maximum number of rows per page: 1 to 500, by default 100") @Nullable
         Integer limit,
 
         @Parameter(description = "The `cursor` of the previous page") @Nullable
@@ -32,7 +32,7 @@ public record ListQuery(
         return RequestInput.limit(limit);
     }
 
-    /** The number of rows of a page whose rows have figures: fewer, because each takes more work. */
+    /** The page size for lists with statistics, which is lower because each row costs more. */
     public int rowsWithStats() {
         int rows = limit == null ? WITH_STATS_MAX : RequestInput.limit(limit);
         if (rows > WITH_STATS_MAX) {

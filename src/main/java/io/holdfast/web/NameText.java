@@ -1,12 +1,8 @@
 package io.holdfast.web;
 
-import io.holdfast.core.NameSyntax;
 import io.holdfast.core.Text;
-import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.util.UriUtils;
 
 /**
  * Validates and normalizes the names of resources: any text of visible, distinguishable characters. Unicode encodes the same
@@ -25,7 +21,7 @@ public final class NameText {
 
     private NameText() {}
 
-    /** The text in normal form C. ASCII already is. */
+    /** Normalizes the text to NFC. ASCII text is returned unchanged. */
     public static String normal(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) >= 0x80) {
@@ -35,45 +31,7 @@ public final class NameText {
         return text;
     }
 
-    /** @param type constructs the name, or throws an IllegalArgumentException that says what is wrong */
-    static <T> T read(Function<String, T> type, String text) {
-        var name = normal(text);
-        var made = RequestInput.valid(() -> type.apply(name));
-        var flaw = flaw(name);
-        if (flaw != null) {
-            throw ProblemException.badRequest("the name " + RequestInput.quoted(text) + ' ' + flaw);
-        }
-        return made;
-    }
-
-    /** Validates and normalizes a prefix of names. */
-    static String readPrefix(String text) {
-        var prefix = normal(text);
-        var made = RequestInput.valid(() -> {
-            NameSyntax.check("\"prefix\"", prefix);
-            return prefix;
-        });
-        var flaw = isSpace(prefix.codePointAt(0))
-                ? "does not begin with white space, as no name does; write a space as %20 within it"
-                : flawedCharacter(prefix);
-        if (flaw != null) {
-            throw ProblemException.badRequest("\"prefix\" " + flaw);
-        }
-        return made;
-    }
-
-    /** Decodes a name in a header: percent-encoded as in a path, or plain UTF-8. */
-    public static String inHeader(String header, String value) {
-        try {
-            return UriUtils.decode(HeaderText.utf8(header, value), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException _) {
-            throw ProblemException.badRequest(
-                    "the name in " + header + " is percent-encoded as in a path, with %25 for a"
-                            + " percent sign; that does not read " + RequestInput.quoted(value));
-        }
-    }
-
-    /** The problem for a path that no operation has, with a hint if a slash in a name may be the reason. */
+    /** The problem for an unknown path, with a hint if an unencoded slash in a name may be the cause. */
     public static Problem notFound(String path) {
         if (path.endsWith("/") && path.length() > 1) {
             return Problem.of(
@@ -89,15 +47,23 @@ public final class NameText {
                         ProblemType.NOT_FOUND,
                         "no operation has this path; a slash in a name is written %2F, such as " + Api.V1 + '/'
                                 + segments[0] + '/' + segments[1] + "%2F" + segments[2]
-                                + "; see /swagger-ui.html for the operations there are");
+                                + "; see /swagger-ui.html for the available operations");
     }
 
-    private static @Nullable String flaw(String name) {
+    /** Returns why a normalized, non-empty prefix of names is invalid; null if it is valid. */
+    static @Nullable String prefixFlaw(String prefix) {
+        return isSpace(prefix.codePointAt(0))
+                ? "must not begin with white space; write an inner space as %20"
+                : flawedCharacter(prefix);
+    }
+
+    /** Returns why a normalized, non-empty name is invalid; null if it is valid. */
+    static @Nullable String flaw(String name) {
         if (isSpace(name.codePointAt(0)) || isSpace(name.codePointBefore(name.length()))) {
-            return "neither begins nor ends with white space; take it out";
+            return "must not begin or end with white space; remove it";
         }
         if (hasDotSegment(name)) {
-            return "has no part . or .. between slashes: clients and proxies take those out of paths";
+            return "must not contain . or .. between slashes, because clients and proxies remove them from paths";
         }
         return flawedCharacter(name);
     }
@@ -131,7 +97,7 @@ public final class NameText {
             }
             if (character >= 0x80 && !isVisible(character) && !isJoiner(name, i, next)) {
                 return "has " + Text.codeOf(character) + ", which is invisible or not assigned in Unicode;"
-                        + " take it out, or write a plain space";
+                        + " remove it, or use a plain space";
             }
             i = next;
         }

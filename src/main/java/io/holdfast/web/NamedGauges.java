@@ -12,10 +12,11 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gauges of named resources, such as queues, from the parts that this node leads: the sum over all nodes is the value of the
- * resource. The first {@link #NAMES_MAX} names have a tag of their own; all others share one.
+ * Gauges of named resources, such as queues, computed from the shards or partitions that this node leads: the sum over
+ * all nodes is the value of the resource. The first {@link #NAMES_MAX} names have a tag of their own; all others share
+ * one.
  *
- * @param <V> what is known of one part
+ * @param <V> the statistics of one shard or partition
  */
 public final class NamedGauges<V> {
 
@@ -41,14 +42,14 @@ public final class NamedGauges<V> {
         add(meter, description, unit, List.of(new Series<>(Tags.empty(), sum(part))));
     }
 
-    /** Adds a gauge with a further tag, which has such a sum for each of its values. */
+    /** Adds a gauge with an additional tag, summed separately for each tag value. */
     public void sums(String meter, String description, String tag, Map<String, ToDoubleFunction<V>> parts) {
         var series = new ArrayList<Series<V>>();
         parts.forEach((value, part) -> series.add(new Series<>(Tags.of(tag, value), sum(part))));
         add(meter, description, null, series);
     }
 
-    /** Adds a gauge in seconds whose value is the greatest duration of the parts. */
+    /** Adds a gauge that reports the maximum duration over all parts, in seconds. */
     public void longest(String meter, String description, ToDoubleFunction<V> millis) {
         ToDoubleFunction<List<V>> longest =
                 parts -> parts.stream().mapToDouble(millis).max().orElse(0) / 1_000;
@@ -68,7 +69,7 @@ public final class NamedGauges<V> {
                 series));
     }
 
-    /** Updates all gauges. Resources without parts on this node have none. */
+    /** Updates all gauges. Resources without parts on this node have no gauges. */
     public void update(Map<String, List<V>> partsByName) {
         var parts = new LinkedHashMap<String, List<V>>();
         partsByName.forEach((name, some) -> {

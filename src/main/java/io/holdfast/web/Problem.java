@@ -53,9 +53,14 @@ public final class Problem {
         return type;
     }
 
-    /** What is wrong, and what to do next. */
+    /** The cause of the error and its remedy. */
     public String detail() {
         return detail;
+    }
+
+    /** A member that was added with {@link #with}; null if there is none. */
+    public @Nullable Object member(String field) {
+        return fields.get(field);
     }
 
     HttpHeaders headers() {
@@ -74,7 +79,7 @@ public final class Problem {
         return body;
     }
 
-    /** The response of a controller. */
+    /** Converts this problem to a controller response. */
     public ResponseEntity<Object> answer(String instance) {
         return ResponseEntity.status(type.status())
                 .headers(headers)

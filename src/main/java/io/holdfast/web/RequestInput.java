@@ -1,6 +1,7 @@
 package io.holdfast.web;
 
 import io.holdfast.core.FencingToken;
+import io.holdfast.core.NameSyntax;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.TicketId;
 import java.util.ArrayList;
@@ -44,18 +45,18 @@ public final class RequestInput {
                 .toList();
     }
 
-    /** Parses the session of a request that must name one. */
+    /** Parses a required session id. */
     public static SessionId session(@Nullable String text) {
         var given = required("session", text);
         var session = SessionId.parse(given);
         if (session == null) {
             throw ProblemException.badRequest(
-                    "a session is named by the 32 hexadecimal digits that came with it, not by " + quoted(given));
+                    "a session id must be the 32 hexadecimal digits returned when it was opened, not " + quoted(given));
         }
         return session;
     }
 
-    /** Parses the fencing token of a request that must show one. */
+    /** Parses a required fencing token. */
     public static FencingToken token(@Nullable String text) {
         return new FencingToken(number("token", required("token", text)));
     }
@@ -64,12 +65,20 @@ public final class RequestInput {
         return new TicketId(number("ticket", text));
     }
 
-    /** Validates a prefix of names; none means all names. */
+    /** Validates a name prefix; an absent prefix matches all names. */
     public static String prefix(@Nullable String text) {
         if (text == null || text.isEmpty()) {
             return "";
         }
-        return NameText.readPrefix(text);
+        var prefix = normal(text);
+        var flaw = NameText.prefixFlaw(valid(() -> {
+            NameSyntax.check("\"prefix\"", prefix);
+            return prefix;
+        }));
+        if (flaw != null) {
+            throw ProblemException.badRequest("\"prefix\" " + flaw);
+        }
+        return prefix;
     }
 
     /**
@@ -78,10 +87,16 @@ public final class RequestInput {
      * @param type the constructor of the name, such as {@code LockName::new}
      */
     public static <T> T name(Function<String, T> type, String text) {
-        return NameText.read(type, text);
+        var normalized = normal(text);
+        var name = valid(() -> type.apply(normalized));
+        var flaw = NameText.flaw(normalized);
+        if (flaw != null) {
+            throw ProblemException.badRequest("the name " + quoted(text) + ' ' + flaw);
+        }
+        return name;
     }
 
-    /** The text in Unicode's normal form C, as all names are. */
+    /** Normalizes the text to NFC, the form in which all names are stored. */
     public static String normal(String text) {
         return NameText.normal(text);
     }
@@ -97,7 +112,7 @@ public final class RequestInput {
             // rejected below
         }
         throw ProblemException.badRequest(
-                "\"" + field + "\" must be the number that an earlier answer gave, such as 17, not " + quoted(text));
+                "\"" + field + "\" must be a number from an earlier response, such as 17, not " + quoted(text));
     }
 
     /** Parses a 32-bit integer, in any notation such as 10, 10.0 or 1e1. */

@@ -17,10 +17,10 @@ public record SessionRequest<C extends Command>(@Nullable ImplicitSession implic
     private static final long TTL_MILLIS_DEFAULT = 30_000;
 
     /**
-     * Parses the fields of a request that say whose it is.
+     * Parses the fields of a request that identify its owner.
      *
      * @param field the name of the field for the owner
-     * @param command makes the command of the session
+     * @param command creates the command for a given session
      */
     public static <C extends Command> SessionRequest<C> parse(
             @Nullable String session,
@@ -30,7 +30,8 @@ public record SessionRequest<C extends Command>(@Nullable ImplicitSession implic
             RandomIds randomIds,
             Function<SessionId, C> command) {
         if (session != null && ttl != null) {
-            throw ProblemException.badRequest("\"ttl\" belongs to the session: leave it out, or leave \"session\" out");
+            throw ProblemException.badRequest(
+                    "\"ttl\" applies only to an implicit session; omit it, or omit \"session\"");
         }
         var implicitSession = session == null ? implicitSession(field, owner, ttl, randomIds) : null;
         var holder = implicitSession == null ? RequestInput.session(session) : implicitSession.session();

@@ -9,12 +9,12 @@ public final class Sha256 {
 
     private Sha256() {}
 
-    /** A digest to be fed in parts. */
+    /** Creates a digest for incremental hashing. */
     public static MessageDigest begin() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("the Java platform does not provide SHA-256", e);
         }
     }
 

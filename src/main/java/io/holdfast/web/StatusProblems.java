@@ -9,9 +9,10 @@ public final class StatusProblems {
         return switch (status) {
             case 404 ->
                 Problem.of(
-                        ProblemType.NOT_FOUND, "no operation has this path; see /swagger-ui.html for those there are");
+                        ProblemType.NOT_FOUND,
+                        "no operation has this path; see /swagger-ui.html for the available operations");
             case 405 -> Problem.of(ProblemType.METHOD_NOT_ALLOWED, "this method is not supported here");
-            case 406 -> Problem.of(ProblemType.NOT_ACCEPTABLE, "answers are JSON; accept application/json");
+            case 406 -> Problem.of(ProblemType.NOT_ACCEPTABLE, "responses are JSON; accept application/json");
             case 413 -> Problem.of(ProblemType.BODY_TOO_LARGE, "send a smaller body");
             case 400 ->
                 Problem.of(

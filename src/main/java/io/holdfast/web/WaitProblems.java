@@ -25,7 +25,7 @@ public final class WaitProblems {
     }
 
     public static Problem cancelled(String ticket) {
-        return Problem.of(WAIT_CANCELLED, "the wait was cancelled; ask again to wait again")
+        return Problem.of(WAIT_CANCELLED, "the wait was cancelled; send a new request to wait again")
                 .with("ticket", ticket);
     }
 
@@ -37,12 +37,12 @@ public final class WaitProblems {
                 .with("ticket", ticket);
     }
 
-    /** Hardly ever read: only a client that closed just its own half of the connection receives it. */
+    /** Rarely seen: only a client that half-closed its connection receives this response. */
     public static Problem clientGone() {
         return Problem.of(
                 GRANT_UNCLAIMED,
-                "the client closed its side of the connection while it waited, so nothing was claimed for it; what it is "
-                        + "granted passes on unless it asks again within \"claim\"");
+                "the client closed its side of the connection while it waited, so nothing was"
+                        + " claimed for it; a grant passes to the next waiter unless the client retries within \"claim\"");
     }
 
     /** A hint for a request that is blocked by a holder of the same owner name, which most often is the same client. */
@@ -80,7 +80,12 @@ public final class WaitProblems {
     public static Problem sessionEnded(String session) {
         return Problem.of(
                         ProblemType.SESSION_GONE,
-                        "the session ended while it waited; keep sessions alive that wait for longer than their ttl")
+                        "the session ended while it waited; send keepalives when waiting longer than the session's ttl")
                 .with("session", session);
+    }
+
+    /** The problem for a ticket that cannot be cancelled because it belongs to another session or is unknown. */
+    public static Problem notCancelled(boolean foreign) {
+        return foreign ? notYours("the ticket") : unknownTicket();
     }
 }

@@ -61,7 +61,7 @@ final class CborReader implements AutoCloseable {
         expect(JsonToken.VALUE_STRING, "text");
         try {
             return parser.getString();
-        } catch (RuntimeException e) { // on damaged bytes the parser throws more than its own exceptions
+        } catch (RuntimeException e) { // on corrupt input, the parser also throws exceptions other than its own types
             throw unreadable(e);
         }
     }
@@ -90,7 +90,7 @@ final class CborReader implements AutoCloseable {
         var context = (CBORReadContext) parser.streamReadContext();
         int length = context.hasExpectedLength() ? context.getExpectedLength() : -1;
         if (length < 0 || length > size) {
-            throw unreadable("an array without a length, or one that does not fit");
+            throw unreadable("an array whose length is missing or exceeds the input size");
         }
         return length;
     }
@@ -128,12 +128,12 @@ final class CborReader implements AutoCloseable {
         try {
             var token = parser.nextToken();
             if (parser.getCurrentTag() != NO_TAG) {
-                throw unreadable("tags are not used");
+                throw unreadable("CBOR tags are not supported");
             }
             return token;
         } catch (UnreadableEntryException e) {
             throw e;
-        } catch (RuntimeException e) { // on damaged bytes the parser throws more than its own exceptions
+        } catch (RuntimeException e) { // on corrupt input, the parser also throws exceptions other than its own types
             throw unreadable(e);
         }
     }
@@ -147,7 +147,7 @@ final class CborReader implements AutoCloseable {
     }
 
     private UnreadableEntryException unreadable(RuntimeException cause) {
-        return new UnreadableEntryException("not the CBOR that is used here, " + where(), cause);
+        return new UnreadableEntryException("invalid or unsupported CBOR, " + where(), cause);
     }
 
     private String where() {

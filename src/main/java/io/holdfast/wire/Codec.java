@@ -15,8 +15,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 
 /**
  * Encodes log entries, snapshot rows and messages between nodes as CBOR, and decodes them. A record is an array of its
@@ -38,16 +38,16 @@ public final class Codec implements RowCodec {
     private final TypeCodecs typeCodecs = new TypeCodecs();
     private final RecordCodec requestCodec;
 
-    private final BooleanSupplier isUpgraded;
+    private final IntSupplier agreedLevel;
 
     /** A codec for groups with sessions and these primitives, for a cluster in which every node runs this version. */
     public Codec(List<? extends Primitive<?, ?>> primitives) {
-        this(primitives, () -> true);
+        this(primitives, () -> FeatureBound.CURRENT);
     }
 
-    /** @param isUpgraded whether every node of the cluster can read values that are new in this version */
-    public Codec(List<? extends Primitive<?, ?>> primitives, BooleanSupplier isUpgraded) {
-        this.isUpgraded = isUpgraded;
+    /** @param agreedLevel the highest feature level that every node of the cluster can read */
+    public Codec(List<? extends Primitive<?, ?>> primitives, IntSupplier agreedLevel) {
+        this.agreedLevel = agreedLevel;
         add(SessionPrimitive.SESSIONS);
         primitives.forEach(this::add);
         requestCodec = typeCodecs.ofRecord(Request.class);
@@ -74,13 +74,19 @@ public final class Codec implements RowCodec {
     public byte[] encodeRequest(Request request) {
         try (var out = new CborWriter()) {
             requestCodec.write(out, request);
-            if (out.featureLevel() > FeatureBound.FIRST && !isUpgraded.getAsBoolean()) {
-                throw new FeatureMissingException(
-                        "names with other characters than letters, digits and . _ - : are accepted once every node"
-                                + " of the cluster runs this version");
+            if (!isReadableEverywhere(out.featureLevel())) {
+                var what = out.featureLevel() == FeatureBound.NAMES
+                        ? "names with other characters than letters, digits and . _ - : are"
+                        : "this request is";
+                throw new FeatureMissingException(what + " accepted once every node of the cluster runs this version");
             }
             return out.take();
         }
+    }
+
+    /** Whether every node of the cluster can read records of this feature level. */
+    public boolean isReadableEverywhere(int featureLevel) {
+        return featureLevel <= FeatureBound.FIRST || featureLevel <= agreedLevel.getAsInt();
     }
 
     /** Reads what {@link #encodeRequest} writes. */
@@ -96,7 +102,8 @@ public final class Codec implements RowCodec {
             size += request.length;
         }
         if (size > ENTRY_BYTES_MAX) {
-            throw new IllegalArgumentException("an entry has at most " + ENTRY_BYTES_MAX + " bytes, not " + size);
+            throw new IllegalArgumentException(
+                    "a log entry must have at most " + ENTRY_BYTES_MAX + " bytes, not " + size);
         }
         var entry = Arrays.copyOf(head, (int) size);
         int end = head.length;
@@ -124,12 +131,14 @@ public final class Codec implements RowCodec {
 
     public LogEntry decode(byte[] entry) {
         if (entry.length > ENTRY_BYTES_MAX) {
-            throw new UnreadableEntryException("an entry has at most " + ENTRY_BYTES_MAX + " bytes: " + entry.length);
+            throw new UnreadableEntryException(
+                    "a log entry must have at most " + ENTRY_BYTES_MAX + " bytes: " + entry.length);
         }
         try (var in = new CborReader(entry)) {
             int format = in.readInt();
             if (format != FORMAT) {
-                throw new UnreadableEntryException("entries of format " + format + " are unknown; known is " + FORMAT);
+                throw new UnreadableEntryException(
+                        "entries of format " + format + " are unknown; the supported format is " + FORMAT);
             }
             long millis = in.readLong();
             int count = in.readInt();

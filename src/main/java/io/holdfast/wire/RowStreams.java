@@ -92,7 +92,7 @@ final class RowStreams {
         private byte[] read(int count) throws IOException {
             var bytes = in.readNBytes(count);
             if (bytes.length != count) {
-                throw new UnreadableEntryException("the rows end within a row");
+                throw new UnreadableEntryException("the last row is truncated");
             }
             return bytes;
         }

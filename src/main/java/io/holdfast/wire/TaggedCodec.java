@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes values of a sealed family by their type tag: the numbers of primitive, type and version come before the
- * components. There is one for commands, one for results, one for remote queries and one for their results.
+ * components. Commands, results, remote queries and query results each have their own codec.
  */
 final class TaggedCodec {
 
@@ -57,7 +57,7 @@ final class TaggedCodec {
             public Object read(CborReader in) {
                 var value = TaggedCodec.this.read(in);
                 if (!family.isInstance(value)) {
-                    throw in.unreadable(value.getClass() + " does not belong here");
+                    throw in.unreadable(value.getClass() + " is not valid at this position");
                 }
                 return value;
             }
@@ -69,11 +69,12 @@ final class TaggedCodec {
         if (tagged == null) {
             throw new IllegalArgumentException("this " + what + " has no tag: " + value);
         }
-        out.startArray(HEAD_SIZE + tagged.codec().size());
+        int size = tagged.codec().size(value);
+        out.startArray(HEAD_SIZE + size);
         out.writeLong(tagged.primitive());
         out.writeLong(tagged.tag().number());
         out.writeLong(tagged.tag().version());
-        tagged.codec().writeComponents(out, value);
+        tagged.codec().writeComponents(out, value, size);
         out.endArray();
     }
 
@@ -89,10 +90,7 @@ final class TaggedCodec {
             throw in.unreadable(
                     "no %s has number %d, version %d in primitive %d".formatted(what, number, version, primitive));
         }
-        if (size != HEAD_SIZE + tagged.codec().size()) {
-            throw in.unreadable(tagged.tag().type().getSimpleName() + " has missing or surplus components");
-        }
-        var value = tagged.codec().readComponents(in);
+        var value = tagged.codec().readComponents(in, size - HEAD_SIZE);
         in.endArray();
         return value;
     }

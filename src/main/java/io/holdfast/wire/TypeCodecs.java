@@ -83,7 +83,7 @@ final class TypeCodecs {
             return typeCodec;
         }
         if (typeCodec.takesNull()) {
-            throw new IllegalArgumentException("null would mean two things in " + component);
+            throw new IllegalArgumentException("null would be ambiguous in " + component);
         }
         return new CollectionCodecs.OfNullable(typeCodec);
     }

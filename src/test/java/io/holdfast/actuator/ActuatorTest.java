@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,10 +15,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 @EdgeTest
 class ActuatorTest {
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    ActuatorTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    ActuatorTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -58,8 +58,8 @@ class ActuatorTest {
     }
 
     @Test
-    void aFollowerDoesNotPretendToKnowItsPeers() {
-        consensus.follow(ReplicaConsensus.N2);
+    void aFollowerOmitsPeerPositionsAndContactTimes() {
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         var group = http.get("/actuator/raft").json().at("/groups/0");
 
@@ -80,7 +80,7 @@ class ActuatorTest {
         assertThat(details.path("role").asString()).isEqualTo("LEADER");
         assertThat(details.path("leader").asString()).isEqualTo("n1");
         assertThat(details.path("lag").asInt()).isEqualTo(1);
-        assertThat(details.at("/peers/n2").asString()).isEqualTo("ALIVE, heard of 12 ms ago");
+        assertThat(details.at("/peers/n2").asString()).isEqualTo("ALIVE, last contact 12 ms ago");
     }
 
     @Test
@@ -97,17 +97,17 @@ class ActuatorTest {
         assertThat(http.get("/livez").status()).isEqualTo(200);
     }
 
-    /** It passes requests on, and a rolling update must not stop at it. */
+    /** A spare forwards requests, and must not block a rolling update. */
     @Test
     void aSpareIsReadyIfItKnowsTheLeader() {
-        consensus.standBy(ReplicaConsensus.N2);
+        consensus.standBy(InMemoryCoordinationGroup.N2);
         assertThat(http.get("/readyz").status()).isEqualTo(200);
 
         consensus.standBy(null);
         assertThat(http.get("/readyz").status()).isEqualTo(503);
     }
 
-    /** It cannot know what has been committed meanwhile, so it must not report that it has caught up. */
+    /** The follower cannot know what has been committed meanwhile, so it must not report that it has caught up. */
     @Test
     void aFollowerWithoutContactToItsLeaderIsNotReady() {
         consensus.muteDataLeader();
@@ -120,7 +120,7 @@ class ActuatorTest {
     }
 
     @Test
-    void aNodeIsReadyOnceAllItsGroupsAre() {
+    void aNodeIsReadyOnlyWhenAllItsGroupsAreReady() {
         assertThat(http.get("/readyz")
                         .json()
                         .at("/components/raft/details/groups/data-0/leader")
@@ -165,7 +165,7 @@ class ActuatorTest {
     }
 
     @Test
-    void metricsAreThere() {
+    void metricsAreExported() {
         http.post("/api/v1/locks/metrics/acquire", "{\"owner\":\"alice\"}");
 
         var text = http.get("/actuator/prometheus").text();
@@ -190,7 +190,7 @@ class ActuatorTest {
     @ValueSource(
             strings = {"env", "beans", "configprops", "heapdump", "loggers", "threaddump", "shutdown", "circuitbreakers"
             })
-    void nothingElseIsExposed(String endpoint) {
+    void otherActuatorEndpointsAreNotExposed(String endpoint) {
         assertThat(http.get("/actuator/" + endpoint).status()).isEqualTo(404);
     }
 }

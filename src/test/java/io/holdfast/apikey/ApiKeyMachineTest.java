@@ -72,7 +72,7 @@ class ApiKeyMachineTest {
     }
 
     @Test
-    void anIdIsUnique() {
+    void aDuplicateKeyIdIsRejected() {
         ask(new Create(FIRST, "alice", HASH, WRITER, 0));
 
         assertThat(ask(new Create(FIRST, "bob", HASH, WRITER, 0))).isEqualTo(new Refused(Reason.TAKEN));
@@ -106,7 +106,7 @@ class ApiKeyMachineTest {
     }
 
     @Test
-    void savedKeysAreLoaded() {
+    void keysSurviveASnapshot() {
         ask(new Create(SECOND, "alice", HASH, WRITER, 500));
         ask(new Begin(FIRST, "admin", HASH));
         var rows = new Rows();

@@ -8,7 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
-import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;
+import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_FIELD_INJECTION;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -21,13 +21,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The rules that keep the shape, by the numbers of docs/architecture.md. */
+/** The architecture rules, numbered as in docs/internals/architecture.md. */
 final class ArchitectureRules {
 
     private static final List<String> BANNED_SUFFIXES = List.of(
             "Manager", "Helper", "Util", "Utils", "Impl", "Service", "Handler", "Processor", "Data", "Info", "Base");
-    /** What answers other nodes is a service in the language of gRPC. */
-    private static final String WORD_OF_GRPC = "PeerService";
+    /** Exempt from the suffix rule, because "service" is gRPC's own term. */
+    private static final String GRPC_SERVICE = "PeerService";
 
     private static final String WEB = "..web..";
 
@@ -41,7 +41,7 @@ final class ArchitectureRules {
         leaf = DescribedPredicate.describe("the leaves of the edge", packages::isLeaf);
     }
 
-    /** 1. A whitelist, so that frameworks, I/O, clocks and threads all fail. */
+    /** Rule 1. An allowlist, so that frameworks, I/O, clocks and threads are all rejected. */
     ArchRule thePureRingKnowsOnlyItselfAndAFewPackagesOfTheJdk() {
         var allowed = resideInAPackage("java.lang..")
                 .or(resideInAPackage("java.util"))
@@ -61,17 +61,17 @@ final class ArchitectureRules {
         return classes().that(pure).should().onlyDependOnClassesThat(allowed).allowEmptyShould(true);
     }
 
-    /** 2. Two replicas must not be able to differ. */
+    /** Rule 2. Replicas must not be able to diverge. */
     ArchRule nothingInThePureRingDependsOnTheMachineItRunsOn() {
         return classes().that(pure).should(new OnlyBeDeterministic()).allowEmptyShould(true);
     }
 
-    /** 3. */
+    /** Rule 3. */
     ArchRule packagesImportWhatTheTableSays() {
         return classes().should(new FollowTheImportTable(packages)).allowEmptyShould(true);
     }
 
-    /** 3. */
+    /** Rule 3. */
     ArchRule packagesFormNoCycle() {
         return slices().matching(packages.root() + ".(*)..")
                 .should()
@@ -79,28 +79,28 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 4. */
+    /** Rule 4. */
     ArchRule primitivesDoNotKnowOneAnother() {
         return classes().should(new NotKnowOtherPrimitives(packages)).allowEmptyShould(true);
     }
 
-    /** 4. */
+    /** Rule 4. */
     ArchRule onlyRaftKnowsRatis() {
         return onlyKnownTo(packages.root() + ".raft..", "org.apache.ratis..");
     }
 
-    /** 4. */
+    /** Rule 4. */
     ArchRule onlyRedisKnowsSpringData() {
         return onlyKnownTo("..redis..", "org.springframework.data..");
     }
 
-    /** 4. */
+    /** Rule 4. */
     ArchRule onlyStoreKnowsRocksDb() {
         return onlyKnownTo(packages.root() + ".store..", "org.rocksdb..");
     }
 
-    /** 4. It comes with a library; ours is {@code tools.jackson}. The annotations are shared by both. */
-    ArchRule nobodyKnowsTheOldJackson() {
+    /** Rule 4. Jackson 2 is only a transitive dependency; use {@code tools.jackson}. Both share the annotations. */
+    ArchRule jackson2IsNotUsed() {
         return noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -117,8 +117,8 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 5. */
-    ArchRule controllersAreSmallAndHidden() {
+    /** Rule 5. */
+    ArchRule controllersArePackagePrivateAndInWeb() {
         return classes()
                 .that()
                 .areMetaAnnotatedWith("org.springframework.stereotype.Controller")
@@ -131,7 +131,7 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 5. A controller asks the port to consensus and answers in records of its own; it holds no machine and no library. */
+    /** Rule 5. A controller holds cluster ports, web classes and its own services, but no state machine or library. */
     ArchRule controllersHoldOnlyThePortAndTheirOwn() {
         return fields().that()
                 .areDeclaredInClassesThat()
@@ -142,7 +142,24 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 6. */
+    /** Rule 5. The application layer leaves parsing requests and rendering responses to the web layer. */
+    ArchRule servicesUseNoHttpOrJsonLibrary() {
+        return noClasses()
+                .that()
+                .resideInAPackage("..service..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "jakarta.servlet..",
+                        "org.springframework.web..",
+                        "org.springframework.http..",
+                        "io.swagger..",
+                        "tools.jackson..",
+                        "com.fasterxml.jackson..")
+                .allowEmptyShould(true);
+    }
+
+    /** Rule 6. */
     ArchRule nothingInTheLeavesIsPublic() {
         return classes()
                 .that(leaf)
@@ -153,12 +170,12 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 8. */
+    /** Rule 8. */
     ArchRule nothingIsInjectedIntoFields() {
         return NO_CLASSES_SHOULD_USE_FIELD_INJECTION.allowEmptyShould(true);
     }
 
-    /** 8. */
+    /** Rule 8. */
     ArchRule nothingIsWiredByAnnotation() {
         return methods()
                 .should()
@@ -166,7 +183,7 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 8. */
+    /** Rule 8. */
     ArchRule staticFieldsNeverChange() {
         return fields().that()
                 .areStatic()
@@ -176,7 +193,7 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** 8. A final field whose content changes is no better. What a field is declared as is what can be known of it. */
+    /** Rule 8. Mutable content in a final field is global state too. Only the declared type can be checked. */
     ArchRule staticFieldsHoldNothingThatChanges() {
         return noFields()
                 .that()
@@ -193,33 +210,38 @@ final class ArchitectureRules {
         return atomic || (collection && !type.isInterface()) || type.isAssignableTo(StringBuilder.class);
     }
 
-    /** 8. */
-    ArchRule nobodyPrints() {
-        return NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.allowEmptyShould(true);
+    /** Rule 8. */
+    ArchRule standardStreamsAreNotUsed() {
+        // The main class passes the standard streams to the offline command.
+        return noClasses()
+                .that()
+                .doNotHaveSimpleName("HoldfastApplication")
+                .should(ACCESS_STANDARD_STREAMS)
+                .allowEmptyShould(true);
     }
 
-    /** 8. */
-    ArchRule optionalIsAnAnswerAndNoQuestion() {
+    /** Rule 8. */
+    ArchRule optionalIsNotAParameter() {
         return codeUnits().should(new TakeNoOptional()).allowEmptyShould(true);
     }
 
-    /** 9. */
+    /** Rule 9. */
     ArchRule namesSayTheRole() {
         return classes()
                 .that()
                 .areNotAnonymousClasses()
                 .and()
-                .doNotHaveSimpleName(WORD_OF_GRPC)
+                .doNotHaveSimpleName(GRPC_SERVICE)
                 .should(new HaveATellingName(BANNED_SUFFIXES))
                 .allowEmptyShould(true);
     }
 
-    /** 9. */
+    /** Rule 9. */
     ArchRule namesAreNouns() {
         return classes().that().areTopLevelClasses().should(new BeANoun()).allowEmptyShould(true);
     }
 
-    /** 9. */
+    /** Rule 9. */
     ArchRule noNameIsGivenTwice() {
         return classes()
                 .that()
@@ -228,7 +250,7 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** All that can be said of classes, by number. Package descriptions and the length of files are read in the sources. */
+    /** All rules on compiled classes, in order. {@link Sources} has the checks that need source files. */
     List<ArchRule> all() {
         return List.of(
                 thePureRingKnowsOnlyItselfAndAFewPackagesOfTheJdk(),
@@ -239,16 +261,17 @@ final class ArchitectureRules {
                 onlyRaftKnowsRatis(),
                 onlyRedisKnowsSpringData(),
                 onlyStoreKnowsRocksDb(),
-                nobodyKnowsTheOldJackson(),
-                controllersAreSmallAndHidden(),
+                jackson2IsNotUsed(),
+                controllersArePackagePrivateAndInWeb(),
                 controllersHoldOnlyThePortAndTheirOwn(),
+                servicesUseNoHttpOrJsonLibrary(),
                 nothingInTheLeavesIsPublic(),
                 nothingIsInjectedIntoFields(),
                 nothingIsWiredByAnnotation(),
                 staticFieldsNeverChange(),
                 staticFieldsHoldNothingThatChanges(),
-                nobodyPrints(),
-                optionalIsAnAnswerAndNoQuestion(),
+                standardStreamsAreNotUsed(),
+                optionalIsNotAParameter(),
                 namesSayTheRole(),
                 namesAreNouns(),
                 noNameIsGivenTwice());

@@ -8,23 +8,23 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The shape of the product. That each rule fails when it is broken is shown by {@link ArchitectureRulesBiteTest}. */
+/** Checks the architecture rules. {@link ArchitectureViolationsTest} shows that each of them can fail. */
 class ArchitectureTest {
 
     @TestFactory
-    Stream<DynamicTest> theShapeIsKept() {
+    Stream<DynamicTest> architectureRulesHold() {
         return new ArchitectureRules(Product.PACKAGES)
                 .all().stream()
                         .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(Product.CLASSES)));
     }
 
     @Test
-    void everyPackageSaysWhatItIs() {
+    void everyPackageIsDocumented() {
         assertThat(Sources.withoutDescription(Path.of("src/main/java"))).isEmpty();
     }
 
     @Test
-    void noSourceIsTooLongToRead() {
+    void noSourceFileExceedsTheLineLimit() {
         assertThat(Sources.tooLong(Path.of("src/main/java"))).isEmpty();
     }
 

@@ -6,10 +6,10 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Set;
 
-/** A name such as {@code AcquireCommands}, not {@code Taking}: a participle says that something happens, not what it is. */
+/** Requires a noun such as {@code AcquireCommands} as a class name, not a participle such as {@code Taking}. */
 final class BeANoun extends ArchCondition<JavaClass> {
 
-    /** Terms of the field that end like participles. */
+    /** Established technical terms that look like participles. */
     private static final Set<String> NOUNS = Set.of("Mapping", "Routing", "Paging", "Draining", "Feed");
 
     BeANoun() {

@@ -7,7 +7,10 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 import java.util.Objects;
 
-/** A field whose type comes from {@code cluster}, from {@code web} or from the package it is in, or a list of such. */
+/**
+ * Requires a field's type, or its element type, to come from {@code cluster}, {@code web}, the field's own package or
+ * the {@code service} package of the same primitive.
+ */
 final class BeOfThePortOrTheOwnPackage extends ArchCondition<JavaField> {
 
     private final Packages packages;
@@ -25,6 +28,7 @@ final class BeOfThePortOrTheOwnPackage extends ArchCondition<JavaField> {
                 .map(packages::folder)
                 .allMatch(folder -> "cluster".equals(folder)
                         || "web".equals(Packages.owner(String.valueOf(folder)))
+                        || (Packages.owner(String.valueOf(own)) + ".service").equals(folder)
                         || Objects.equals(folder, own));
         if (!fine) {
             events.add(SimpleConditionEvent.violated(field, field.getDescription()));

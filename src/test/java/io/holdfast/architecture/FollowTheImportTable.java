@@ -5,7 +5,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 
-/** Every package has its line in the table, and imports nothing else of ours. */
+/** Requires every package to be in the import table, and to import only the project packages listed there. */
 final class FollowTheImportTable extends ArchCondition<JavaClass> {
 
     private final Packages packages;

@@ -5,7 +5,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 
-/** No other class of the project has the same simple name, so that whoever looks for it finds one. */
+/** Requires simple class names to be unique in the project. */
 final class HaveANameOfItsOwn extends ArchCondition<JavaClass> {
 
     private final Packages packages;

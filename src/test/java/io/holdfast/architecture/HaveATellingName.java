@@ -6,7 +6,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 
-/** A name that says the role: no pattern as a suffix, no kind as a prefix. */
+/** Rejects class names with a generic suffix or a type prefix. */
 final class HaveATellingName extends ArchCondition<JavaClass> {
 
     private final List<String> bannedSuffixes;

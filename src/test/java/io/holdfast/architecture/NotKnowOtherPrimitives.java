@@ -5,7 +5,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 
-/** A primitive and its web are known to nobody else, so that the folder can be deleted. Sessions cannot. */
+/** Forbids dependencies on a primitive from outside its package. Sessions are exempt. */
 final class NotKnowOtherPrimitives extends ArchCondition<JavaClass> {
 
     private final Packages packages;
@@ -29,7 +29,7 @@ final class NotKnowOtherPrimitives extends ArchCondition<JavaClass> {
         }
     }
 
-    /** The folder without its {@code .web}. */
+    /** Returns the top-level package of the class, such as {@code lock} for a class in {@code lock.web}. */
     private String owner(JavaClass type) {
         var folder = packages.folder(type);
         return folder == null ? "" : folder.replaceFirst("\\..*", "");

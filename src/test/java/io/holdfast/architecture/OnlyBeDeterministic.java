@@ -8,7 +8,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Map;
 import java.util.Set;
 
-/** No clock, no chance, no thread, and nothing whose order depends on a hash. */
+/** Forbids clocks, randomness, threads and hash-dependent iteration order. */
 final class OnlyBeDeterministic extends ArchCondition<JavaClass> {
 
     private static final Set<String> TYPES = Set.of(

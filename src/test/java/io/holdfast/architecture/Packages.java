@@ -11,39 +11,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which package may import which: the table of docs/architecture.md. Below {@code root}, so that the rules can be tried on
- * packages that were made to break them.
+ * The import table of docs/internals/architecture.md. Packages are relative to {@code root}, so that the rules can
+ * also run against deliberate violations.
  *
- * <p>A primitive is a folder with a {@code ...Primitive} in it or in a folder below it, and needs no line here: it may
- * import {@code core}. Below it may stand, by these names, state machines ({@code shard}, {@code partition},
- * {@code catalog}) and a protocol, all as pure as itself; {@code access}, a port of its own; {@code coherence} between that
- * and the other nodes; and its {@code web} and {@code redis}.
+ * <p>A primitive is a package with a {@code ...Primitive} class in it or in a subpackage. It needs no entry here, and
+ * may import {@code core}. Its allowed subpackages are {@code shard}, {@code partition}, {@code catalog} and {@code
+ * protocol}, which are pure; {@code access}, its own port; {@code coherence}, which connects that port to other nodes;
+ * {@code service}, its application layer; {@code web}; and {@code redis}.
  */
 final class Packages {
 
-    /** Sessions are a primitive that the replica knows: commands are made in their name. */
+    /** The replica may depend on sessions, because commands run on their behalf. */
     static final String SESSION = "session";
 
-    /** The nodes of the cluster are a primitive that consensus itself knows, as it is about its peers. */
+    /** The Raft layer may depend on the nodes primitive, which describes its peers. */
     static final String NODES = "nodes";
 
-    /** What a primitive has beside its own folder: its HTTP API, and what of it is kept in Redis. */
+    /** Suffixes of a primitive's impure subpackages. */
     private static final String WEB = ".web";
 
+    private static final String SERVICE = ".service";
     private static final String REDIS = ".redis";
     private static final String ACCESS = ".access";
     private static final String COHERENCE = ".coherence";
 
-    /** The state machines of a primitive that has several, and a protocol. */
+    /** Suffixes of a primitive's pure subpackages, which contain state machines or a protocol. */
     private static final List<String> PURE_PARTS = List.of(".shard", ".partition", ".catalog", ".protocol");
 
-    /** Besides the primitives. */
+    /** Pure packages other than the primitives. */
     private static final Set<String> PURE = Set.of("core", "replica", "placement");
 
-    /** What the HTTP API of a primitive is made with. What assembles the server is for nobody else. */
+    /** The web packages that a primitive's HTTP API may import; {@code web.server} is not among them. */
     private static final Set<String> WEB_PARTS = Set.of("web", "web.event", "web.openapi", "web.routing");
 
-    /** From the bottom up: each may import those before it, and nobody else may import any. */
+    /** The layers, lowest first. Each may import only those listed before it. */
     private static final List<String> RAFT_LAYERS = List.of(
             "raft.config",
             "raft.storage",
@@ -54,12 +55,14 @@ final class Packages {
             "raft.group",
             "raft.membership",
             "raft.backup",
+            "raft.verify",
             "raft");
 
     private static final Set<String> BELOW_RAFT =
             Set.of("core", SESSION, NODES, "replica", "wire", "store", "cluster", "placement", "tls", "backup");
 
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
+            Map.entry("", Set.of("core", SESSION, "cluster", "raft.backup")),
             Map.entry("core", Set.of()),
             Map.entry(SESSION, Set.of("core")),
             Map.entry("replica", Set.of("core", SESSION)),
@@ -68,6 +71,7 @@ final class Packages {
             Map.entry("cluster", Set.of("core")),
             Map.entry("placement", Set.of()),
             Map.entry("tls", Set.of()),
+            Map.entry("redis", Set.of()),
             Map.entry("backup", Set.of()),
             Map.entry("web", Set.of("core", "cluster")),
             Map.entry("web.routing", Set.of("core", "cluster", "web")),
@@ -114,7 +118,7 @@ final class Packages {
         return names.getOrDefault(name, 0);
     }
 
-    /** Sessions included. */
+    /** Returns all primitives, including sessions. */
     Set<String> primitives() {
         return primitives;
     }
@@ -130,12 +134,12 @@ final class Packages {
                 && PURE_PARTS.contains(folder.substring(owner(folder).length()));
     }
 
-    /** The folder right below the root. */
+    /** Returns the name of the package directly below the root. */
     static String owner(String folder) {
         return folder.replaceFirst("\\..*", "");
     }
 
-    /** Where nothing but what Spring or a test finds by itself may live: nobody imports it. */
+    /** Whether the class is in a package that no other package imports. */
     boolean isLeaf(JavaClass type) {
         var folder = folder(type);
         return folder != null
@@ -145,7 +149,7 @@ final class Packages {
                         || Set.of("raft", "actuator", "security").contains(folder));
     }
 
-    /** What classes of the folder may import besides their own folder; null where the folder has no place. */
+    /** The other packages that this package may import; null if it is not in the table. */
     @Nullable
     Set<String> mayImport(String folder) {
         var listed = MAY_IMPORT.get(folder);
@@ -176,18 +180,22 @@ final class Packages {
         var parts = new TreeSet<>(Set.of("core", "cluster", "placement", owner));
         switch (part) {
             case ACCESS -> {
-                // needs nothing else
+                // no additional imports are allowed
             }
             case COHERENCE -> {
                 parts.addAll(Set.of("wire", owner + ACCESS));
                 PURE_PARTS.forEach(pure -> parts.add(owner + pure));
             }
-            case WEB -> {
-                parts.addAll(WEB_PARTS);
-                parts.add(owner + ACCESS);
+            case SERVICE -> {
+                parts.addAll(Set.of("web", "web.routing", owner + ACCESS));
                 PURE_PARTS.forEach(pure -> parts.add(owner + pure));
             }
-            case REDIS -> parts.addAll(Set.of(SESSION, owner + ACCESS, owner + ".catalog"));
+            case WEB -> {
+                parts.addAll(WEB_PARTS);
+                parts.addAll(Set.of(owner + ACCESS, owner + SERVICE));
+                PURE_PARTS.forEach(pure -> parts.add(owner + pure));
+            }
+            case REDIS -> parts.addAll(Set.of(SESSION, "redis", owner + ACCESS, owner + ".catalog"));
             default -> {
                 return null;
             }
@@ -195,12 +203,12 @@ final class Packages {
         return parts;
     }
 
-    /** The table with the primitives that were found. */
+    /** Returns the import table, including entries for the discovered primitives. */
     Map<String, Set<String>> table() {
         var table = new TreeMap<>(MAY_IMPORT);
         RAFT_LAYERS.forEach(layer -> table.put(layer, ofRaft(layer)));
         for (var primitive : primitives) {
-            var parts = Stream.concat(Stream.of("", ACCESS, COHERENCE, WEB, REDIS), PURE_PARTS.stream());
+            var parts = Stream.concat(Stream.of("", ACCESS, COHERENCE, SERVICE, WEB, REDIS), PURE_PARTS.stream());
             parts.forEach(part -> {
                 var may = ofPrimitive(primitive + part);
                 if (may != null) {

@@ -4,19 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.holdfast.testing.Slow;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Delete the folder of a primitive, and the rest compiles: nobody outside refers to it. Its {@code web} is inside. Sessions
- * are the exception: commands are made in their name, so the replica, the wire and the leader know them. So is the roster of
- * nodes, which is about those who agree.
+ * No code outside a primitive's package refers to it, so the package could be deleted. The exceptions are sessions, on
+ * whose behalf commands run, and nodes, which the Raft layer needs.
  */
+@Slow
 class PrimitivesAreSelfContainedTest {
 
     @TestFactory
-    Stream<DynamicTest> nothingIsMissedWhenAPrimitiveIsDeleted() {
+    Stream<DynamicTest> noCodeOutsideAPrimitiveDependsOnIt() {
         return Product.PACKAGES.primitives().stream()
                 .filter(primitive -> !primitive.equals(Packages.SESSION) && !primitive.equals(Packages.NODES))
                 .map(primitive -> DynamicTest.dynamicTest(

@@ -4,7 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-/** The classes of the product, read once for all tests. */
+/** The production classes, imported once for all tests. */
 final class Product {
 
     static final String ROOT = "io.holdfast";

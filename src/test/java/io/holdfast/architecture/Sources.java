@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What can only be seen in the sources: how long they are, and what packages say of themselves. */
+/** Checks that need source files: file length and package documentation. */
 final class Sources {
 
-    /** Most files are far shorter; a helper is not cut off with a forced name only to keep below a limit. */
+    /** The limit is generous, so that no class has to be split artificially. Most files are far shorter. */
     static final int LINES_MAX = 450;
 
     private static final String PACKAGE = "package-info.java";
-    /** A comment whose first sentence ends, the annotation, and only then the package. */
+    /** A Javadoc comment with a complete sentence, then {@code @NullMarked}, then the package declaration. */
     private static final Pattern DESCRIBED = Pattern.compile(
             "\\A/\\*\\*\\s[^@]*?\\p{Alnum}[^@]*?\\.[\\s*].*\\*/\\s+@NullMarked\\s+package .*", Pattern.DOTALL);
 
     private Sources() {}
 
-    /** Sources that are longer than a reader should have to read. */
+    /** Returns the files that exceed the line limit. */
     static List<Path> tooLong(Path root) {
         return javaFiles(root).filter(file -> lines(file) > LINES_MAX).toList();
     }
 
-    /** Folders with sources, but without a description that is marked and begins with a sentence. */
+    /** Returns the packages that lack a documented, null-marked package-info.java. */
     static List<Path> withoutDescription(Path root) {
         var found = new ArrayList<Path>();
         for (var folder : javaFiles(root).map(Path::getParent).distinct().toList()) {
@@ -40,7 +40,7 @@ final class Sources {
         return found;
     }
 
-    private static Stream<Path> javaFiles(Path root) {
+    static Stream<Path> javaFiles(Path root) {
         try (var files = Files.walk(root)) {
             return files.filter(file -> file.toString().endsWith(".java")).toList().stream();
         } catch (IOException e) {
@@ -52,7 +52,7 @@ final class Sources {
         return read(file).lines().count();
     }
 
-    private static String read(Path file) {
+    static String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {

@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** No parameter is an Optional; lambdas, which take what they are given, do not count. */
+/** Forbids Optional parameters, except in lambdas. */
 final class TakeNoOptional extends ArchCondition<JavaCodeUnit> {
 
     TakeNoOptional() {

@@ -57,7 +57,7 @@ class ArchiveTest {
     }
 
     @Test
-    void whatWasWrittenIsRead() throws IOException {
+    void anArchiveIsReadBackAsWritten() throws IOException {
         var found = new LinkedHashMap<String, byte[]>();
 
         var archive = ArchiveReader.read(new ByteArrayInputStream(written(DESCRIPTION)), (name, bytes, content) -> {
@@ -70,7 +70,7 @@ class ArchiveTest {
     }
 
     @Test
-    void filesThatNobodyReadsAreVerifiedAsWell() throws IOException {
+    void skippedFilesAreStillVerified() throws IOException {
         var archive = written(DESCRIPTION);
         var changed = archive.clone();
         changed[indexOf(archive, "locks and")]++;
@@ -78,14 +78,14 @@ class ArchiveTest {
         assertThat(read(archive).id()).isEqualTo(read(archive).id()).hasSize(64);
         assertThatThrownBy(() -> read(changed))
                 .isInstanceOf(DamagedArchiveException.class)
-                .hasMessage("the checksum of coordination/snapshot differs");
+                .hasMessage("the checksum of coordination/snapshot does not match");
     }
 
     private static int indexOf(byte[] archive, String text) {
         return new String(archive, StandardCharsets.ISO_8859_1).indexOf(text);
     }
 
-    /** Wherever a download breaks off: within a header, a file, the checksums or the end mark. */
+    /** Covers every point at which a download can be cut off: in a header, a file, the checksums or the end marker. */
     @Test
     void everyTruncationIsRefused() {
         var archive = written(DESCRIPTION);
@@ -95,7 +95,7 @@ class ArchiveTest {
             assertThatThrownBy(() -> read(part))
                     .as("the first %d of %d bytes", length, archive.length)
                     .isInstanceOf(DamagedArchiveException.class)
-                    .hasMessage("it ends too early, so it was not saved completely");
+                    .hasMessage("it is truncated, so it was not saved completely");
         }
     }
 
@@ -121,11 +121,11 @@ class ArchiveTest {
 
         assertThatThrownBy(() -> read(two))
                 .isInstanceOf(DamagedArchiveException.class)
-                .hasMessage("it goes on after its end");
+                .hasMessage("it has trailing data");
     }
 
     @Test
-    void anotherFormatIsRefusedByItsNumber() {
+    void anUnknownFormatVersionIsRejected() {
         var later = new ArchiveDescription(7, "test", "a-b-c", "2026-12-01T10:00:00Z", 2);
 
         assertThatThrownBy(() -> read(written(later)))
@@ -134,10 +134,10 @@ class ArchiveTest {
     }
 
     @Test
-    void anyOtherFileIsRefused() {
+    void aFileThatIsNotAnArchiveIsRejected() {
         assertThatThrownBy(() -> read("x".repeat(2_000).getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedArchiveException.class)
-                .hasMessage("it does not begin as a backup does");
+                .hasMessage("it is not a backup archive");
     }
 
     @Test
@@ -148,9 +148,9 @@ class ArchiveTest {
                 .isInstanceOf(EOFException.class);
     }
 
-    /** What docs/backup.md tells operators to do without Holdfast. */
+    /** Runs the commands that docs/operate/backup.md gives for checking an archive without Holdfast. */
     @Test
-    void theUsualToolsReadAndVerifyIt(@TempDir Path directory) throws Exception {
+    void standardToolsCanExtractAndVerifyAnArchive(@TempDir Path directory) throws Exception {
         var archive = Files.write(directory.resolve("backup.tar"), written(DESCRIPTION));
 
         var output = run(directory, "tar xf " + archive + " && sha256sum -c SHA256SUMS");

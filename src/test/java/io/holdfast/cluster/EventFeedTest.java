@@ -36,7 +36,7 @@ class EventFeedTest {
     private final EventFeed feed = new EventFeed();
 
     @Test
-    void anEventIdIsTheLogEntryAndThePlaceInIt() {
+    void anEventIdConsistsOfLogIndexAndOffset() {
         feed.append(7, 100, events(1, 2));
         feed.append(8, 100, List.of());
         feed.append(9, 250, events(3));
@@ -61,7 +61,7 @@ class EventFeedTest {
     }
 
     @Test
-    void theOldestEventsAreDroppedAndAReaderThatMissedThemIsTold() {
+    void theOldestEventsAreDroppedAndALaggingReaderDetectsTheGap() {
         IntStream.range(0, EventFeed.KEPT_MAX).forEach(i -> feed.append(i, 0, events(i)));
         assertThat(feed.after(EventId.START, 1)).hasSize(1);
 
@@ -76,7 +76,7 @@ class EventFeedTest {
     @Test
     void eventsBeforeAnInstalledSnapshotAreMissing() {
         feed.append(5, 0, events(1));
-        feed.skipTo(40);
+        feed.skipTo(EventFeed.EventId.endOf(40));
 
         assertThat(feed.after(new EventId(5, 0), 1)).isNull();
         assertThat(feed.after(feed.floor(), 1)).isEmpty();

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A lag is reported only by a node that can know it. */
+/** A node reports its replication lag only if it has enough information to compute it. */
 class NodeFiguresTest {
 
     private static final ClusterNode N2 = new ClusterNode("n2", "n2", "127.0.0.1:7082", URI.create("http://n2"));
@@ -19,13 +19,13 @@ class NodeFiguresTest {
     }
 
     @Test
-    void aFollowerThatHearsItsLeaderKnowsItsLag() {
+    void aFollowerInContactWithItsLeaderReportsItsLag() {
         assertThat(NodeFigures.lags(List.of(group(RaftRole.FOLLOWER, N2, 10, 100))))
                 .containsExactly(new GroupLag("data-0", 3));
     }
 
     @Test
-    void othersDoNot() {
+    void lagIsUnknownWithoutContactWithALeader() {
         var cutOff = group(RaftRole.FOLLOWER, N2, 10, 60_000);
         var withoutLeader = group(RaftRole.CANDIDATE, null, 10, 100);
         var starting = group(RaftRole.STARTING, N2, -1, 100);

@@ -3,17 +3,19 @@ package io.holdfast.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PeriodicTaskTest {
 
-    /** Enough that in some cases the thread runs before {@code start} has returned. */
+    /** Starts the task often enough that its thread sometimes runs before {@code start} has returned. */
     private static final int STARTS = 2_000;
 
     @Test
-    void whatIsStartedIsDoneHoweverSoonItsThreadRuns() throws InterruptedException {
+    void theTaskRunsEvenIfItsThreadStartsImmediately() throws InterruptedException {
         var done = new Semaphore(0);
         var periodicTask = new PeriodicTask("often", Duration.ofHours(1), done::release);
 
@@ -29,7 +31,7 @@ class PeriodicTaskTest {
     }
 
     @Test
-    void aRoundThatFailsIsFollowedByAnother() throws InterruptedException {
+    void aFailedRoundIsRetried() throws InterruptedException {
         var tried = new Semaphore(0);
         var periodicTask = new PeriodicTask("failing", Duration.ofMillis(1), () -> {
             tried.release();
@@ -40,5 +42,40 @@ class PeriodicTaskTest {
 
         assertThat(tried.tryAcquire(3, 20, TimeUnit.SECONDS)).isTrue();
         periodicTask.stop();
+    }
+
+    @Test
+    void finishEndsTheTaskWithoutInterruptingTheCurrentRound() throws Exception {
+        var worker = new CompletableFuture<Thread>();
+        var finished = new CompletableFuture<Boolean>();
+        var interrupted = new CopyOnWriteArrayList<Boolean>();
+        var task = new PeriodicTask("finishing", Duration.ZERO, () -> {
+            worker.complete(Thread.currentThread());
+            finished.join();
+            interrupted.add(Thread.currentThread().isInterrupted());
+        });
+        task.startVirtual();
+        var thread = worker.get(30, TimeUnit.SECONDS);
+
+        task.finish();
+        finished.complete(true);
+
+        assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+        assertThat(interrupted).containsExactly(false);
+    }
+
+    @Test
+    void firstRoundWaitsForTheInitialDelay() throws Exception {
+        var delay = Duration.ofMillis(50);
+        var firstRound = new CompletableFuture<Long>();
+        var task = new PeriodicTask("delayed", Duration.ofHours(1), () -> firstRound.complete(System.nanoTime()));
+        long started = System.nanoTime();
+
+        task.startAfter(delay);
+        try {
+            assertThat(firstRound.get(30, TimeUnit.SECONDS) - started).isGreaterThanOrEqualTo(delay.toNanos());
+        } finally {
+            task.stop();
+        }
     }
 }

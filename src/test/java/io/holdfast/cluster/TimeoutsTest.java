@@ -23,7 +23,7 @@ class TimeoutsTest {
     private final CompletableFuture<String> future = new CompletableFuture<>();
 
     @Test
-    void aWaitEndsWithItsFuture() throws Exception {
+    void aWaitEndsWhenItsFutureCompletes() throws Exception {
         var wait = waiting(Long.MAX_VALUE);
 
         future.complete("done");
@@ -32,7 +32,7 @@ class TimeoutsTest {
     }
 
     @Test
-    void aFutureThatFailsIsComplete() throws Exception {
+    void aFailedFutureEndsTheWait() throws Exception {
         var wait = waiting(HOUR);
 
         future.cancel(false);
@@ -41,13 +41,13 @@ class TimeoutsTest {
     }
 
     @Test
-    void withoutTimeNothingIsWaitedFor() throws Exception {
+    void aZeroTimeoutReturnsImmediately() throws Exception {
         assertThat(timeouts.await(future, 0)).isFalse();
         assertThat(timeouts.await(CompletableFuture.completedFuture(1), -1)).isTrue();
     }
 
     @Test
-    void aShortWaitTimesOutBesideALongOneAndLeavesTheFutureAlone() throws Exception {
+    void aShortWaitTimesOutDuringALongOneWithoutCompletingTheFuture() throws Exception {
         var longWait = waiting(HOUR);
 
         for (int i = 0; i < 20; i++) {
@@ -87,7 +87,7 @@ class TimeoutsTest {
         assertThatThrownBy(() -> timeouts.await(future, HOUR)).isInstanceOf(InterruptedException.class);
     }
 
-    /** Returns when another thread waits for the future. */
+    /** Blocks until another thread is waiting for the future. */
     private Future<Boolean> waiting(long nanos) {
         var wait = new FutureTask<>(() -> timeouts.await(future, nanos));
         var thread = Thread.startVirtualThread(wait);

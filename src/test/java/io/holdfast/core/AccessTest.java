@@ -18,7 +18,7 @@ class AccessTest {
                     new AccessRule("*", "shared.", AccessRole.READER)));
 
     @Test
-    void aRoleIncludesThoseBeforeIt() {
+    void aRoleIncludesAllLowerRoles() {
         assertThat(EVERYWHERE.allows(AccessRole.READER, "lock", "x")).isTrue();
         assertThat(EVERYWHERE.allows(AccessRole.WRITER, "queue", "y")).isTrue();
         assertThat(EVERYWHERE.allows(AccessRole.OPERATOR, "lock", "x")).isFalse();

@@ -20,7 +20,7 @@ class BoundsTest {
         "31536000000, 365d",
         "90061001, 1d1h1m1s1ms"
     })
-    void durationsAreWrittenAsClientsWriteThem(long millis, String text) {
+    void durationsAreFormattedInRequestSyntax(long millis, String text) {
         assertThat(Bounds.duration(millis)).isEqualTo(text);
     }
 

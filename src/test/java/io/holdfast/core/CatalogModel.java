@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares a catalog with a simple reference model: results, events and views, after each of many random moves and
- * after each snapshot. The test of a catalog extends this class, and says what its commands and results look like.
+ * Compares a catalog's results, events and views with those of a reference model after each random operation and each
+ * snapshot. Subclasses supply the commands and results of a specific catalog.
  */
 public abstract class CatalogModel<
         C extends Command, K extends ResourceName<K>, D extends Record & CatalogMachine.Definition> {
@@ -24,21 +24,21 @@ public abstract class CatalogModel<
     private static final List<String> NAMES = List.of("a", "a.b", "a.c", "b");
 
     /**
-     * A definition as the reference model has it.
+     * A definition in the reference model.
      *
-     * @param fixed number of the setting that cannot be changed: 0 or 1
-     * @param other number of another setting: 1 to 3
+     * @param fixed selects the value of an immutable setting: 0 or 1
+     * @param other selects the value of a mutable setting: 1 to 3
      */
     public record Definition(String name, int fixed, int other, long birth, long version) {}
 
-    /** Why a command changes nothing. */
+    /** The reason why a command is rejected. */
     public enum Refusal {
         UNKNOWN,
         VERSION_DIFFERS,
         FIXED
     }
 
-    /** A random operation that is valid whatever was done before. */
+    /** A random operation that is valid in any state. */
     private sealed interface Move {
 
         /** @param version 0 for any, 1 for none, 2 for the current one, 3 for one that never existed */
@@ -55,7 +55,7 @@ public abstract class CatalogModel<
 
     protected abstract D row(Definition definition);
 
-    /** The command that defines this, but for its versions. */
+    /** The command that creates this definition, ignoring its versions. */
     protected abstract C define(Definition definition, long ifVersion);
 
     protected abstract C delete(K name, long ifVersion);

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits of small types that all packages share. */
+/** Tests the limits of the value types that all packages share. */
 class CoreTypesTest {
 
     private record Done() implements Result {}
@@ -32,7 +32,7 @@ class CoreTypesTest {
     }
 
     @Test
-    void aTagIsTwoBytesAndNamesARecord() {
+    void typeTagRequiresTwoOneByteNumbersAndARecordType() {
         assertThatCode(() -> new TypeTag<Result>(TypeTag.NUMBER_MAX, TypeTag.NUMBER_MAX, Done.class))
                 .doesNotThrowAnyException();
         assertThatCode(() -> new TypeTag<Result>(0, 1, Done.class)).doesNotThrowAnyException();
@@ -57,9 +57,9 @@ class CoreTypesTest {
         assertThat(CommandOutcome.of(new Done(), rang)).isEqualTo(commandOutcome);
     }
 
-    /** It is hashed into stored fingerprints. */
+    /** The text is hashed into stored fingerprints. */
     @Test
-    void theTextOfAGuardNeverChanges() {
+    void guardTextFormatIsStable() {
         assertThat(new Guard("ledger", 5)).hasToString("Guard[lock=ledger, token=5]");
     }
 }

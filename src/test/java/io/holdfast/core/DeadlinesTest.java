@@ -25,7 +25,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void theEarlierComesFirst() {
+    void theEarliestDeadlineIsDueFirst() {
         deadlines.set("late", 200);
         deadlines.set("early", 100);
 

@@ -32,12 +32,12 @@ class NameSyntaxTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", "a\nb", "\0", "a\u007f", "\u0085", "a\ud83d", "\udd12\ud83d"})
-    void aNameMustFitInAPathAndALine(String name) {
+    void namesThatBreakAPathOrALineAreRejected(String name) {
         assertThat(NameSyntax.isValid(name)).isFalse();
     }
 
     @Test
-    void theLimitIsInBytes() {
+    void theNameLengthIsLimitedInBytes() {
         assertThat(NameSyntax.isValid("n".repeat(NameSyntax.BYTES_MAX))).isTrue();
         assertThat(NameSyntax.isValid("n".repeat(NameSyntax.BYTES_MAX + 1))).isFalse();
         assertThat(NameSyntax.isValid("\u00fc".repeat(127) + "n")).isTrue();
@@ -47,17 +47,17 @@ class NameSyntaxTest {
     }
 
     @Test
-    void theMessageTellsTheMistakeAndItsPosition() {
+    void theErrorNamesTheInvalidCharacterAndItsPosition() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NameSyntax.check("a lock's name", "ab\u0007"))
-                .withMessage("a lock's name has no control characters; take out U+0007 at position 3");
+                .withMessage("a lock's name must not contain control characters; remove U+0007 at position 3");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Text.check("an owner's name", "\ud83d"))
                 .withMessageStartingWith("an owner's name has half a surrogate pair");
     }
 
     @Test
-    void thePrefixOfARuleMayContainTheSyntaxOfRules() {
+    void rulePrefixMayContainRuleDelimiters() {
         for (var prefix : new String[] {"a@b", "writer@lock:", ":", "a:b@c", "a b", "*"}) {
             var rule = new AccessRule("lock", prefix, AccessRole.WRITER);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RankedSetTest {
 
     @Test
-    void itHoldsWhatATreeSetHolds() {
+    void rankedSetBehavesLikeATreeSet() {
         var random = new Random(7);
         var set = new RankedSet<Integer>();
         var model = new TreeSet<Integer>();

@@ -24,7 +24,7 @@ class SessionIdTest {
     }
 
     @Test
-    void otherTextIsNotParsed() {
+    void aMalformedIdIsNotParsed() {
         var id = new SessionId(0x0123456789abcdefL, 7).toString();
 
         assertThat(SessionId.parse("")).isNull();

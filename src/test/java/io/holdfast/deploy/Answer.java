@@ -7,7 +7,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** The answer to an example: its body is looked into by paths such as {@code holders[0].owner} or {@code waits.length}. */
+/**
+ * The response to an example. Its body is queried with paths such as {@code holders[0].owner} or {@code waits.length}.
+ */
 record Answer(HttpResponse<String> response, JsonNode body) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,7 +30,7 @@ record Answer(HttpResponse<String> response, JsonNode body) {
         return response.headers().firstValue(name);
     }
 
-    /** The value at a path as text; empty where there is none. */
+    /** Returns the value at the path as text; empty if the path does not exist. */
     Optional<String> text(String path) {
         JsonNode at = body;
         for (String step : path.replace("[", ".").replace("]", "").split("\\.")) {

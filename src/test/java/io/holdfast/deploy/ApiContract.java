@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a program can rely on according to the API's document, as one line for each thing: {@code acquireLock: answer field
- * token}. Schemas are followed, as their names and their division into parts mean nothing to a program.
+ * The contract of an OpenAPI document, one line per element: {@code acquireLock: answer field token}. Schema
+ * references are resolved, because schema names and structure do not affect the wire format.
  */
 final class ApiContract {
 
-    /** The description of an answer names the codes of problems, as its examples do. */
+    /** Problem codes appear both in a response's description and in its examples. */
     private static final Pattern CODE = Pattern.compile("`([a-z]+(?:-[a-z]+)*)`");
 
     private static final int DEPTH_MAX = 12;

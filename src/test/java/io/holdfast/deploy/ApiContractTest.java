@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ApiContractTest {
 
     @Test
-    void everythingThatAProgramUsesHasALine() {
+    void contractHasALineForEveryApiElement() {
         var document = JsonMapper.shared().readTree("""
                 {"paths": {"/locks/{name}": {"post": {
                   "operationId": "acquire",

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The answers of the released version that were wrong and are right now, from {@code releases/corrections.yaml}. */
+/** Responses of a released version that have since been fixed, from {@code releases/corrections.yaml}. */
 record Corrections(List<Correction> all) {
 
     static final Corrections NONE = new Corrections(List.of());
 
-    /** In place of a new answer: there is none. */
+    /** Marks an expectation that is dropped without a replacement. */
     static final String NOTHING = "nothing";
 
     private static final Path FILE = Path.of("src", "test", "resources", "releases", "corrections.yaml");
 
-    /** One part of the answer to one request: what it was, and what it is instead. */
+    /** The old and the new expectation for one part of a response. */
     record Correction(String request, String before, String now, String reason) {}
 
     static Corrections read() throws IOException {
@@ -33,14 +33,14 @@ record Corrections(List<Correction> all) {
                 .toList());
     }
 
-    /** Those for the requests of one file. */
+    /** The corrections for the requests of one file. */
     List<Correction> under(String file) {
         return all.stream()
                 .filter(correction -> correction.request().startsWith(file + ": "))
                 .toList();
     }
 
-    /** What is expected of a request today. */
+    /** The current expectations for a request. */
     String apply(String request, String expectation) {
         return all.stream()
                 .filter(correction -> correction.request().equals(request)

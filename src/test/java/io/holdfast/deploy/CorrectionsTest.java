@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class CorrectionsTest {
 
-    /** A request that is misspelt here would be compared with its old answer. */
+    /** A correction with a misspelt request name would be silently ignored. */
     @Test
-    void eachIsAboutAnExpectationOfTheReleasedVersion() throws IOException {
-        var folder = ReleasedVersion.file(ReleasedVersion.REQUESTS);
+    void everyCorrectionMatchesAReleasedExpectation() throws IOException {
+        var folder = ReleasedVersion.requests(ReleasedVersion.COMMITS.getFirst());
 
         assertThat(Corrections.read().all()).isNotEmpty().allSatisfy(correction -> {
             assertThat(correction.reason()).isNotBlank();

@@ -5,8 +5,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * What an answer has to be: {@code ?? status == 200}, {@code ?? header Holdfast-Node exists},
- * {@code ?? body holders[0].owner == alice}. Values are compared as text.
+ * An assertion on a response: {@code ?? status == 200}, {@code ?? header Holdfast-Node exists}, {@code ?? body
+ * holders[0].owner == alice}. Values are compared as text.
  */
 record Expectation(int line, String subject, String path, String predicate, String value) {
 
@@ -25,7 +25,7 @@ record Expectation(int line, String subject, String path, String predicate, Stri
         return group == null ? "" : group;
     }
 
-    /** What is wrong with the answer, if anything. */
+    /** Describes the mismatch, if any. */
     Optional<String> violatedBy(Answer answer, UnaryOperator<String> substitute) {
         String wanted = substitute.apply(value);
         Optional<String> found = switch (subject) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One request of an {@link HttpFile} with what its answer has to be.
+ * One request of an {@link HttpFile}, with its expectations.
  *
- * @param title the text behind ###
- * @param name what later examples call its answer; empty if they do not
- * @param after the command line after which it is to be sent; empty if there is none
- * @param line where the request stands in the file
+ * @param title the text after ###
+ * @param name the name by which later examples refer to its response; may be empty
+ * @param after the command to run before the request; may be empty
+ * @param line the line number of the request
  */
 record HttpExample(
         String title,

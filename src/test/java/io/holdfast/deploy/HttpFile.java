@@ -11,10 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A file of HTTP requests as httpyac knows it, as far as the files in {@code http-tests} make use of the
- * format: requests parted by {@code ###}, variables ({@code @lock = demo}), names ({@code # @name acquire}),
- * {@code # @no-redirect}, commands to run first ({@code # @after ./holdfast stop n1}), and expectations
- * ({@code ?? status == 200}).
+ * Parses the subset of the httpyac format that {@code http-tests} uses: requests separated by {@code ###}, variables
+ * ({@code @lock = demo}), names ({@code # @name acquire}), {@code # @no-redirect}, commands to run first
+ * ({@code # @after ./holdfast stop n1}), and expectations ({@code ?? status == 200}).
  */
 record HttpFile(Path path, Map<String, String> variables, List<HttpExample> examples) {
 
@@ -113,7 +112,7 @@ record HttpFile(Path path, Map<String, String> variables, List<HttpExample> exam
         return new IllegalArgumentException(path + ":" + line + ": cannot read: " + text);
     }
 
-    /** What stands before the headers. */
+    /** The part of an example before the headers. */
     private record Head(
             String title, String name, String after, int line, MatchResult request, boolean followsRedirects) {}
 }

@@ -9,19 +9,21 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Whatever the API's document of the released version offered is offered still. */
+/** Checks that the API still offers everything in the OpenAPI document of a released version. */
 class ReleasedApiTest {
 
     private static final String FILE = "openapi.json";
     private static final String ANY = FILE + ": any operation";
 
-    @Test
-    void nothingThatWasReleasedHasGone() throws IOException {
-        var released = ApiContract.of(releasedDocument());
+    @ParameterizedTest
+    @FieldSource("io.holdfast.deploy.ReleasedVersion#COMMITS")
+    void noReleasedApiElementWasRemoved(String commit) throws IOException {
+        var released = ApiContract.of(releasedDocument(commit));
         var today = ApiContract.of(JsonMapper.shared().readTree(Files.readString(Path.of("docs", FILE))));
         var missing = new TreeSet<>(released);
         missing.removeAll(today);
@@ -47,8 +49,8 @@ class ReleasedApiTest {
         return line.substring(0, line.indexOf(": ") + 2);
     }
 
-    private static JsonNode releasedDocument() throws IOException {
-        try (var stream = new GZIPInputStream(Files.newInputStream(ReleasedVersion.file(ReleasedVersion.DOCUMENT)))) {
+    private static JsonNode releasedDocument(String commit) throws IOException {
+        try (var stream = new GZIPInputStream(Files.newInputStream(ReleasedVersion.document(commit)))) {
             return JsonMapper.shared().readTree(stream);
         }
     }

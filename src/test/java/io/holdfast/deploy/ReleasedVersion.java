@@ -1,29 +1,26 @@
 package io.holdfast.deploy;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/**
- * What version 2b42174 left behind when it was released: data directories, requests with their answers, the API's document.
- * These files lie beside the checkout. Where they are missing a test is skipped, unless {@code -Dholdfast.releases=required}.
- */
+/** The fixtures of the released versions: data directories, a backup, requests with responses, API documents. */
 final class ReleasedVersion {
 
-    static final Path REQUESTS = Path.of("http-tests-2b42174");
-    static final Path DOCUMENT = Path.of("openapi-2b42174.json.gz");
+    static final List<String> COMMITS = List.of("2b42174", "0c8af37");
 
-    private static final Path FOLDER = Path.of("..", "shared", "releases");
+    private static final Path FOLDER = Path.of("src", "test", "resources", "releases");
 
     private ReleasedVersion() {}
 
+    static Path requests(String commit) {
+        return file(Path.of("http-tests-" + commit));
+    }
+
+    static Path document(String commit) {
+        return file(Path.of("openapi-" + commit + ".json.gz"));
+    }
+
     static Path file(Path name) {
-        var file = FOLDER.resolve(name);
-        boolean required = "required".equals(System.getProperty("holdfast.releases"));
-        assumeTrue(
-                required || Files.exists(file),
-                () -> file + " is not there: the files of released versions are needed to compare this one with them");
-        return file;
+        return FOLDER.resolve(name);
     }
 }

@@ -8,10 +8,10 @@ import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** A YAML value that is looked into by paths such as {@code spec.template.spec.containers[0].image}. */
+/** A YAML value that is queried with paths such as {@code spec.template.spec.containers[0].image}. */
 record Yaml(Object value) {
 
-    /** The documents of a text. */
+    /** Parses all YAML documents in the text. */
     static List<Yaml> parse(String text) {
         var reader = new org.yaml.snakeyaml.Yaml(new SafeConstructor(new LoaderOptions()));
         return StreamSupport.stream(reader.loadAll(text).spliterator(), false)
@@ -30,7 +30,7 @@ record Yaml(Object value) {
         return new Yaml(at);
     }
 
-    /** The value of one key, which may have dots in it. */
+    /** Returns the value of a single key; dots in the key are not treated as path separators. */
     Yaml key(String key) {
         return new Yaml(asMap().get(key));
     }

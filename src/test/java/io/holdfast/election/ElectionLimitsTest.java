@@ -63,7 +63,7 @@ class ElectionLimitsTest {
     }
 
     @Test
-    void theCandidatesOfAnElectionAreLimited() {
+    void candidatesPerElectionAreLimited() {
         campaign(BOSS, ALICE);
         for (int i = 0; i < CANDIDATES_MAX; i++) {
             assertThat(campaign(BOSS, new SessionId(1, i))).isInstanceOf(Waiting.class);
@@ -73,7 +73,7 @@ class ElectionLimitsTest {
     }
 
     @Test
-    void theElectionsOfASessionAreLimited() {
+    void electionsPerSessionAreLimited() {
         campaign(BOSS, BOB);
         for (int i = 1; i < SESSION_ROWS_MAX; i++) {
             assertThat(campaign(new ElectionName("e" + i), ALICE)).isInstanceOf(Elected.class);
@@ -105,7 +105,7 @@ class ElectionLimitsTest {
     }
 
     @Test
-    void aLeadershipCanBeClaimedHoweverManyTicketsEndBefore() {
+    void unclaimedLeadershipSurvivesEvictionOfEndedTickets() {
         var term = ((Elected) campaign(BOSS, ALICE)).term();
         var carol = new SessionId(0, 3);
         var ticket = ((Waiting) campaign(BOSS, carol)).ticket();
@@ -118,8 +118,8 @@ class ElectionLimitsTest {
     }
 
     /**
-     * An election that was dropped gets the greatest dropped version: its observers may be woken without a change, but
-     * never miss one.
+     * A removed election reports the highest version of any removed election, so observers may wake spuriously but
+     * never miss a change.
      */
     @Test
     void onlyTheNewestVacantElectionsAreKeptAndNoVersionDecreases() {
@@ -150,7 +150,7 @@ class ElectionLimitsTest {
     }
 
     @Test
-    void candidatesHaveNames() {
+    void candidateNameIsValidated() {
         var longest = "n".repeat(NAME_LENGTH_MAX);
         isLimit(() -> new Candidate(ALICE, longest), () -> new Candidate(ALICE, longest + "n"));
         isLimit(() -> new Candidate(ALICE, "n"), () -> new Candidate(ALICE, ""));

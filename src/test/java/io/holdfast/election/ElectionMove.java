@@ -15,21 +15,22 @@ sealed interface ElectionMove {
     List<SessionId> SESSIONS = List.of(new SessionId(0, 1), new SessionId(0, 2), new SessionId(-1, 0));
     List<String> NAMES = List.of("x", "y");
 
-    record Run(
+    record CampaignMove(
             ElectionName election, Candidate candidate, String value, int priority, long waitMillis, long claimMillis)
             implements ElectionMove {}
 
     /** @param stale whether to use a term that never existed */
-    record Say(ElectionName election, SessionId session, boolean stale, String value) implements ElectionMove {}
+    record ProclaimMove(ElectionName election, SessionId session, boolean stale, String value)
+            implements ElectionMove {}
 
-    record StepDown(ElectionName election, SessionId session, boolean stale) implements ElectionMove {}
+    record ResignMove(ElectionName election, SessionId session, boolean stale) implements ElectionMove {}
 
-    record HandOver(ElectionName election, SessionId session, boolean stale, String to) implements ElectionMove {}
+    record TransferMove(ElectionName election, SessionId session, boolean stale, String to) implements ElectionMove {}
 
-    /** @param back which ticket, counted from the newest, which is 0 */
-    record Leave(int back, SessionId session) implements ElectionMove {}
+    /** @param back selects a ticket, counting back from the newest (0) */
+    record WithdrawMove(int back, SessionId session) implements ElectionMove {}
 
-    record Take(int back, SessionId session) implements ElectionMove {}
+    record ClaimMove(int back, SessionId session) implements ElectionMove {}
 
     record EndSession(SessionId session) implements ElectionMove {}
 
@@ -52,7 +53,7 @@ sealed interface ElectionMove {
         var session = seededRandom.pick(SESSIONS);
         boolean stale = seededRandom.percent(10);
         if (dice < 40) {
-            return new Run(
+            return new CampaignMove(
                     name,
                     new Candidate(session, seededRandom.pick(NAMES)),
                     seededRandom.pick(NAMES),
@@ -61,19 +62,19 @@ sealed interface ElectionMove {
                     1_000 + seededRandom.below(1_500));
         }
         if (dice < 46) {
-            return new Say(name, session, stale, seededRandom.pick(NAMES));
+            return new ProclaimMove(name, session, stale, seededRandom.pick(NAMES));
         }
         if (dice < 54) {
-            return new StepDown(name, session, stale);
+            return new ResignMove(name, session, stale);
         }
         if (dice < 61) {
-            return new HandOver(name, session, stale, seededRandom.pick(NAMES));
+            return new TransferMove(name, session, stale, seededRandom.pick(NAMES));
         }
         if (dice < 76) {
-            return new Take(seededRandom.below(6), session);
+            return new ClaimMove(seededRandom.below(6), session);
         }
         if (dice < 83) {
-            return new Leave(seededRandom.below(6), session);
+            return new WithdrawMove(seededRandom.below(6), session);
         }
         if (dice < 86) {
             return new EndSession(session);

@@ -16,10 +16,10 @@ import io.holdfast.testing.Rows;
 import java.util.List;
 import java.util.Objects;
 
-/** Applies moves to the election state machine and to {@link NaiveElections}, and compares them after each. */
+/** Applies each operation to both the state machine and {@link NaiveElections}, and compares the outcomes. */
 final class ElectionRun {
 
-    private static final int TICKETS_LOOKED_AT = 3;
+    private static final int TICKETS_COMPARED = 3;
 
     private final NaiveElections naive = new NaiveElections();
     private final ElectionInvariants invariants = new ElectionInvariants();
@@ -35,7 +35,7 @@ final class ElectionRun {
 
     private void play(ElectionMove move) {
         switch (move) {
-            case ElectionMove.Run run ->
+            case ElectionMove.CampaignMove run ->
                 compare(new Campaign(
                         run.election(),
                         run.candidate(),
@@ -43,14 +43,14 @@ final class ElectionRun {
                         run.priority(),
                         run.waitMillis(),
                         run.claimMillis()));
-            case ElectionMove.Say(var name, var session, boolean stale, var value) ->
+            case ElectionMove.ProclaimMove(var name, var session, boolean stale, var value) ->
                 compare(new Proclaim(name, session, term(name, stale), value));
-            case ElectionMove.StepDown(var name, var session, boolean stale) ->
+            case ElectionMove.ResignMove(var name, var session, boolean stale) ->
                 compare(new Resign(name, session, term(name, stale)));
-            case ElectionMove.HandOver(var name, var session, boolean stale, var to) ->
+            case ElectionMove.TransferMove(var name, var session, boolean stale, var to) ->
                 compare(new Transfer(name, session, term(name, stale), to));
-            case ElectionMove.Leave(int back, var session) -> compare(new Withdraw(ticket(back), session));
-            case ElectionMove.Take(int back, var session) -> compare(new Claim(ticket(back), session));
+            case ElectionMove.WithdrawMove(int back, var session) -> compare(new Withdraw(ticket(back), session));
+            case ElectionMove.ClaimMove(int back, var session) -> compare(new Claim(ticket(back), session));
             case ElectionMove.EndSession(var session) -> {
                 var at = next();
                 compare(naive.sessionEnded(at, session), machine.sessionEnded(at, session));
@@ -112,8 +112,8 @@ final class ElectionRun {
         for (var election : ElectionMove.ELECTIONS) {
             same(naive.inspect(election), queries.inspect(election), election);
         }
-        for (int back = 0; back < TICKETS_LOOKED_AT; back++) {
-            var ticket = ticket((int) (back + sequence % 3 * TICKETS_LOOKED_AT));
+        for (int back = 0; back < TICKETS_COMPARED; back++) {
+            var ticket = ticket((int) (back + sequence % 3 * TICKETS_COMPARED));
             same(naive.ticket(ticket), queries.ticket(ticket), ticket);
         }
         for (var session : ElectionMove.SESSIONS) {
@@ -136,7 +136,7 @@ final class ElectionRun {
         same(naive.candidateCount(), machine.candidateCount(), "candidates");
     }
 
-    /** Builds the message only on failure, which makes it cheaper than an assertion. */
+    /** Asserts equality. For speed, the failure message is built only if the values differ. */
     private static void same(Object expected, Object actual, Object what) {
         if (!Objects.equals(expected, actual)) {
             assertThat(actual).as("%s", what).isEqualTo(expected);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 class ElectionTranscriptTest {
 
     @TestFactory
-    Stream<DynamicTest> theStoryGoesAsItIsTold() {
+    Stream<DynamicTest> everyTranscriptMatches() {
         return Transcript.stories(
                 ELECTIONS,
                 (elections, line) -> line.verb().equals("show")

@@ -284,7 +284,7 @@ final class NaiveElections {
                 .toList();
     }
 
-    /** Handles expired deadlines in order of time; at the same instant claims end before waits do. */
+    /** Handles expired deadlines in chronological order. On a tie, claims expire before waits. */
     List<Event> timePassed(Stamp at) {
         var events = new ArrayList<Event>();
         while (nextDeadline().orElse(NEVER) <= at.millis()) {

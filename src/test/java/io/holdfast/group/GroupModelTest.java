@@ -43,7 +43,7 @@ class GroupModelTest {
     }
 
     @Test
-    void theMachineAgreesWithTheNaiveGroups() {
+    void machineMatchesTheReferenceModel() {
         SeededRandom.seeds(CASES, CASES_SOAKING)
                 .forEach(seed ->
                         CommandShrinker.run(seed, draw(new SeededRandom(seed)), moves -> new Run().play(moves)));

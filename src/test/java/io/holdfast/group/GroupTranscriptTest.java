@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** {@code show NAME} shows a group. */
+/** Checks the member group state machine against golden transcripts. {@code show NAME} shows a group. */
 class GroupTranscriptTest {
 
     @TestFactory
-    Stream<DynamicTest> theStoryGoesAsItIsTold() {
+    Stream<DynamicTest> everyTranscriptMatches() {
         return Transcript.stories(
                 GROUPS, (groups, line) -> groups.queries().inspect(new MemberGroupName(line.at(1)), 0, 100));
     }

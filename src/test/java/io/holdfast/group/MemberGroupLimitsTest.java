@@ -42,7 +42,7 @@ class MemberGroupLimitsTest {
     }
 
     @Test
-    void aGroupHasSoManyMembers() {
+    void membersPerGroupAreLimited() {
         for (int i = 0; i < MEMBERS_MAX; i++) {
             assertThat(join("workers", "m" + i, session(i))).isInstanceOf(Joined.class);
         }
@@ -54,7 +54,7 @@ class MemberGroupLimitsTest {
     }
 
     @Test
-    void soManyGroupsHaveMembers() {
+    void numberOfGroupsIsLimited() {
         for (int i = 0; i < GROUPS_MAX; i++) {
             join("g" + i, "m", session(i));
         }
@@ -64,7 +64,7 @@ class MemberGroupLimitsTest {
     }
 
     @Test
-    void aSessionIsSoManyMembers() {
+    void membershipsPerSessionAreLimited() {
         for (int i = 0; i < SESSION_ROWS_MAX; i++) {
             assertThat(join("workers", "m" + i, ALICE)).isInstanceOf(Joined.class);
         }
@@ -74,9 +74,9 @@ class MemberGroupLimitsTest {
         assertThat(machine.uses(ALICE)).isFalse();
     }
 
-    /** A dropped version is replaced by a greater one: watching clients may wake without need, but never miss a change. */
+    /** A removed group reports a higher version, so watchers may wake spuriously but never miss a change. */
     @Test
-    void soManyEmptyGroupsAreRememberedAndNoVersionGoesBack() {
+    void retainedEmptyGroupsAreLimitedAndNoVersionDecreases() {
         long emptied = empty(WORKERS);
         for (int i = 1; i < EMPTY_MAX; i++) {
             empty(new MemberGroupName("g" + i));
@@ -98,7 +98,7 @@ class MemberGroupLimitsTest {
     }
 
     @Test
-    void whatAMemberSaysIsShort() {
+    void memberValueLengthIsLimited() {
         var longest = "v".repeat(VALUE_LENGTH_MAX);
 
         assertThatCode(() -> new Join(WORKERS, M, ALICE, longest)).doesNotThrowAnyException();
@@ -106,7 +106,7 @@ class MemberGroupLimitsTest {
     }
 
     @Test
-    void namesFollowTheRuleOfNames() {
+    void namesMustFollowNameSyntax() {
         assertThatIllegalArgumentException().isThrownBy(() -> new MemberGroupName(""));
         assertThatIllegalArgumentException().isThrownBy(() -> new MemberName("a\nb"));
     }

@@ -1,14 +1,14 @@
 package io.holdfast.lock;
 
+import static io.holdfast.lock.LockFixture.ALICE;
+import static io.holdfast.lock.LockFixture.ALICES_CAT;
+import static io.holdfast.lock.LockFixture.A_MINUTE;
+import static io.holdfast.lock.LockFixture.BOB;
+import static io.holdfast.lock.LockFixture.PRINTER;
+import static io.holdfast.lock.LockFixture.SCANNER;
+import static io.holdfast.lock.LockFixture.owner;
 import static io.holdfast.lock.LockMode.S;
 import static io.holdfast.lock.LockMode.X;
-import static io.holdfast.lock.LockStage.ALICE;
-import static io.holdfast.lock.LockStage.ALICES_CAT;
-import static io.holdfast.lock.LockStage.A_MINUTE;
-import static io.holdfast.lock.LockStage.BOB;
-import static io.holdfast.lock.LockStage.PRINTER;
-import static io.holdfast.lock.LockStage.SCANNER;
-import static io.holdfast.lock.LockStage.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -20,110 +20,110 @@ import io.holdfast.lock.LockResult.LockUnavailable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The lock-delay: how long a lost lock stays closed to others, and which setting decides. */
+/** Tests the lock-delay: how long a lost lock stays unavailable to others, and which setting takes precedence. */
 class LockDelayTest {
 
     private static final long DELAY = 5_000;
 
-    private final LockStage stage = new LockStage();
+    private final LockFixture fixture = new LockFixture();
 
     @Test
-    void aLostLockStaysClosedForTheLockDelayOfTheSession() {
-        stage.openedWith(ALICE, DELAY);
-        stage.granted(ALICE, PRINTER, X);
-        stage.granted(ALICES_CAT, SCANNER, X);
+    void lostLockIsUnavailableForTheSessionsLockDelay() {
+        fixture.openedWith(ALICE, DELAY);
+        fixture.granted(ALICE, PRINTER, X);
+        fixture.granted(ALICES_CAT, SCANNER, X);
 
-        stage.endSession(ALICE);
+        fixture.endSession(ALICE);
 
-        assertThat(stage.attempt(BOB, PRINTER, X)).isEqualTo(new LockUnavailable(PRINTER, 0, 0, DELAY));
-        assertThat(stage.attempt(BOB, SCANNER, S)).isEqualTo(new LockUnavailable(SCANNER, 0, 0, DELAY));
-        stage.pass(DELAY);
-        assertThat(stage.attempt(BOB, PRINTER, X)).isInstanceOf(Granted.class);
+        assertThat(fixture.attempt(BOB, PRINTER, X)).isEqualTo(new LockUnavailable(PRINTER, 0, 0, DELAY));
+        assertThat(fixture.attempt(BOB, SCANNER, S)).isEqualTo(new LockUnavailable(SCANNER, 0, 0, DELAY));
+        fixture.pass(DELAY);
+        assertThat(fixture.attempt(BOB, PRINTER, X)).isInstanceOf(Granted.class);
     }
 
     @Test
     void theLockDelayOfARequestOverridesThatOfTheSession() {
-        stage.openedWith(ALICE, DELAY);
-        stage.openedWith(BOB, DELAY);
-        stage.ask(delayed(ALICE, PRINTER, 0));
-        stage.ask(delayed(BOB, SCANNER, 2 * DELAY));
+        fixture.openedWith(ALICE, DELAY);
+        fixture.openedWith(BOB, DELAY);
+        fixture.ask(delayed(ALICE, PRINTER, 0));
+        fixture.ask(delayed(BOB, SCANNER, 2 * DELAY));
 
-        stage.endSession(ALICE);
-        stage.endSession(BOB);
+        fixture.endSession(ALICE);
+        fixture.endSession(BOB);
 
-        assertThat(stage.queries().inspect(PRINTER).isFree()).isTrue();
-        assertThat(stage.queries().inspect(SCANNER).delayedUntilMillis()).isEqualTo(2 * DELAY);
+        assertThat(fixture.queries().inspect(PRINTER).isFree()).isTrue();
+        assertThat(fixture.queries().inspect(SCANNER).delayedUntilMillis()).isEqualTo(2 * DELAY);
     }
 
     @Test
-    void aGrantAfterAWaitHasTheLockDelayToo() {
-        stage.openedWith(BOB, DELAY);
-        var alice = stage.granted(ALICE, PRINTER, X);
-        stage.queued(BOB, PRINTER, X);
-        stage.release(ALICE, PRINTER, alice);
+    void lockDelayAlsoAppliesToAGrantAfterAWait() {
+        fixture.openedWith(BOB, DELAY);
+        var alice = fixture.granted(ALICE, PRINTER, X);
+        fixture.queued(BOB, PRINTER, X);
+        fixture.release(ALICE, PRINTER, alice);
 
-        stage.endSession(BOB);
+        fixture.endSession(BOB);
 
-        assertThat(stage.queries().inspect(PRINTER).delayedUntilMillis()).isEqualTo(DELAY);
+        assertThat(fixture.queries().inspect(PRINTER).delayedUntilMillis()).isEqualTo(DELAY);
     }
 
     @Test
-    void aLeaseThatRunsOutIsALossAndSoIsForce() {
-        stage.openedWith(ALICE, DELAY);
-        stage.acquireLeased(ALICE, PRINTER, 10);
-        stage.granted(ALICE, SCANNER, X);
+    void leaseExpiryAndForceReleaseStartTheLockDelay() {
+        fixture.openedWith(ALICE, DELAY);
+        fixture.acquireLeased(ALICE, PRINTER, 10);
+        fixture.granted(ALICE, SCANNER, X);
 
-        stage.pass(10);
-        stage.ask(new LockCommand.ForceRelease(SCANNER, null, null, "stuck", "olga", 0));
+        fixture.pass(10);
+        fixture.ask(new LockCommand.ForceRelease(SCANNER, null, null, "stuck", "olga", 0));
 
-        assertThat(stage.queries().inspect(PRINTER).delayedUntilMillis()).isEqualTo(10 + DELAY);
-        assertThat(stage.queries().inspect(SCANNER).delayedUntilMillis()).isEqualTo(10 + DELAY);
+        assertThat(fixture.queries().inspect(PRINTER).delayedUntilMillis()).isEqualTo(10 + DELAY);
+        assertThat(fixture.queries().inspect(SCANNER).delayedUntilMillis()).isEqualTo(10 + DELAY);
     }
 
     @Test
     void aReleasedLockIsFreeAtOnce() {
-        stage.openedWith(ALICE, DELAY);
-        var alice = stage.granted(ALICE, PRINTER, X);
+        fixture.openedWith(ALICE, DELAY);
+        var alice = fixture.granted(ALICE, PRINTER, X);
 
-        stage.release(ALICE, PRINTER, alice);
+        fixture.release(ALICE, PRINTER, alice);
 
-        assertThat(stage.queries().inspect(PRINTER).isFree()).isTrue();
+        assertThat(fixture.queries().inspect(PRINTER).isFree()).isTrue();
     }
 
     @Test
-    void theOwnerThatLostTheLockHasToWaitLikeAllOthers() {
-        stage.openedWith(ALICE, DELAY);
-        stage.acquireLeased(ALICE, PRINTER, 10);
+    void lockDelayAlsoAppliesToTheFormerHolder() {
+        fixture.openedWith(ALICE, DELAY);
+        fixture.acquireLeased(ALICE, PRINTER, 10);
 
-        stage.pass(10);
+        fixture.pass(10);
 
-        assertThat(stage.attempt(ALICE, PRINTER, X)).isEqualTo(new LockUnavailable(PRINTER, 0, 0, DELAY));
+        assertThat(fixture.attempt(ALICE, PRINTER, X)).isEqualTo(new LockUnavailable(PRINTER, 0, 0, DELAY));
     }
 
     @Test
-    void anotherSessionWithTheSameOwnerNameHasToWaitToo() {
-        stage.openedWith(ALICE, DELAY);
-        stage.granted(ALICE, PRINTER, X);
-        stage.endSession(ALICE);
+    void lockDelayAppliesToAnotherSessionWithTheSameOwnerName() {
+        fixture.openedWith(ALICE, DELAY);
+        fixture.granted(ALICE, PRINTER, X);
+        fixture.endSession(ALICE);
 
         var alicesNextLife = owner(99, ALICE.name());
 
-        assertThat(stage.attempt(alicesNextLife, PRINTER, X)).isEqualTo(new LockUnavailable(PRINTER, 0, 0, DELAY));
-        stage.queued(BOB, PRINTER, X);
-        stage.queued(alicesNextLife, PRINTER, X);
-        stage.pass(DELAY);
-        assertThat(stage.holders(PRINTER)).containsExactly(BOB);
+        assertThat(fixture.attempt(alicesNextLife, PRINTER, X)).isEqualTo(new LockUnavailable(PRINTER, 0, 0, DELAY));
+        fixture.queued(BOB, PRINTER, X);
+        fixture.queued(alicesNextLife, PRINTER, X);
+        fixture.pass(DELAY);
+        assertThat(fixture.holders(PRINTER)).containsExactly(BOB);
     }
 
     @Test
     void aHoldFromASnapshotKeepsItsLockDelay() {
-        stage.openedWith(ALICE, DELAY);
-        stage.granted(ALICE, PRINTER, X);
+        fixture.openedWith(ALICE, DELAY);
+        fixture.granted(ALICE, PRINTER, X);
 
-        stage.reload();
-        stage.endSession(ALICE);
+        fixture.reload();
+        fixture.endSession(ALICE);
 
-        assertThat(stage.queries().inspect(PRINTER).delayedUntilMillis()).isEqualTo(DELAY);
+        assertThat(fixture.queries().inspect(PRINTER).delayedUntilMillis()).isEqualTo(DELAY);
     }
 
     @Test

@@ -83,7 +83,7 @@ final class LockInvariants {
             default -> {}
         }
         for (Event event : step.events()) {
-            if (event instanceof LockEvent.Handed handed) {
+            if (event instanceof LockEvent.GrantedToWaiter handed) {
                 before.get(handed.lock()).holders().stream()
                         .filter(holder -> holder.owner().equals(handed.owner()) && holder.sinceMillis() == at.millis())
                         .filter(holder -> holder.holdCount() == 1 && !isConversion(handed))
@@ -93,7 +93,7 @@ final class LockInvariants {
         }
     }
 
-    private boolean isConversion(LockEvent.Handed handed) {
+    private boolean isConversion(LockEvent.GrantedToWaiter handed) {
         return conversions.contains(handed.ticket());
     }
 

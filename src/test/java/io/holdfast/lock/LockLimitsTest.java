@@ -1,5 +1,11 @@
 package io.holdfast.lock;
 
+import static io.holdfast.lock.LockFixture.ALICE;
+import static io.holdfast.lock.LockFixture.ALICES_CAT;
+import static io.holdfast.lock.LockFixture.BOB;
+import static io.holdfast.lock.LockFixture.PRINTER;
+import static io.holdfast.lock.LockFixture.SCANNER;
+import static io.holdfast.lock.LockFixture.owner;
 import static io.holdfast.lock.LockLimits.ENDED_TICKETS_MAX;
 import static io.holdfast.lock.LockLimits.HOLD_COUNT_MAX;
 import static io.holdfast.lock.LockLimits.LEASE_MILLIS_MAX;
@@ -7,12 +13,6 @@ import static io.holdfast.lock.LockLimits.SESSION_LOCKS_MAX;
 import static io.holdfast.lock.LockLimits.WAITERS_MAX;
 import static io.holdfast.lock.LockLimits.WAIT_MILLIS_MAX;
 import static io.holdfast.lock.LockMode.X;
-import static io.holdfast.lock.LockStage.ALICE;
-import static io.holdfast.lock.LockStage.ALICES_CAT;
-import static io.holdfast.lock.LockStage.BOB;
-import static io.holdfast.lock.LockStage.PRINTER;
-import static io.holdfast.lock.LockStage.SCANNER;
-import static io.holdfast.lock.LockStage.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -30,83 +30,83 @@ import io.holdfast.lock.LockResult.Waiting;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks every limit at its boundary, except for the number of all locks: a million locks take most of the test's heap.
+ * Checks every limit at its boundary, except the total number of locks: a million locks would fill most of the heap.
  */
 class LockLimitsTest {
 
     private static final FencingToken TOKEN = new FencingToken(1);
     private static final String LONGEST_OWNER = "o".repeat(Owner.NAME_LENGTH_MAX);
 
-    private final LockStage stage = new LockStage();
+    private final LockFixture fixture = new LockFixture();
 
     @Test
-    void theReentriesOfAnOwnerAreLimited() {
+    void reentriesPerOwnerAreLimited() {
         for (int i = 1; i < HOLD_COUNT_MAX; i++) {
-            stage.acquire(ALICE, PRINTER, X);
+            fixture.acquire(ALICE, PRINTER, X);
         }
 
-        assertThat(((Granted) stage.acquire(ALICE, PRINTER, X)).holdCount()).isEqualTo(HOLD_COUNT_MAX);
-        assertThat(stage.acquire(ALICE, PRINTER, X)).isEqualTo(new Refused(Reason.HOLD_COUNT_MAX));
+        assertThat(((Granted) fixture.acquire(ALICE, PRINTER, X)).holdCount()).isEqualTo(HOLD_COUNT_MAX);
+        assertThat(fixture.acquire(ALICE, PRINTER, X)).isEqualTo(new Refused(Reason.HOLD_COUNT_MAX));
     }
 
     @Test
-    void theWaitersOfALockAreLimited() {
-        stage.acquire(ALICE, PRINTER, X);
+    void waitersPerLockAreLimited() {
+        fixture.acquire(ALICE, PRINTER, X);
         for (int i = 1; i < WAITERS_MAX; i++) {
-            stage.queued(owner(10 + i, ""), PRINTER, X);
+            fixture.queued(owner(10 + i, ""), PRINTER, X);
         }
 
-        assertThat(stage.acquire(BOB, PRINTER, X)).isInstanceOf(Waiting.class);
-        assertThat(stage.acquire(owner(9, "late"), PRINTER, X)).isEqualTo(new Refused(Reason.WAITERS_MAX));
-        assertThat(stage.machine().uses(owner(9, "late").session())).isFalse();
+        assertThat(fixture.acquire(BOB, PRINTER, X)).isInstanceOf(Waiting.class);
+        assertThat(fixture.acquire(owner(9, "late"), PRINTER, X)).isEqualTo(new Refused(Reason.WAITERS_MAX));
+        assertThat(fixture.machine().uses(owner(9, "late").session())).isFalse();
     }
 
     @Test
-    void theLocksThatASessionHoldsAndAwaitsAreLimited() {
-        stage.acquire(BOB, SCANNER, X);
-        stage.queued(ALICE, SCANNER, X);
+    void holdsAndWaitsPerSessionAreLimited() {
+        fixture.acquire(BOB, SCANNER, X);
+        fixture.queued(ALICE, SCANNER, X);
         for (int i = 2; i < SESSION_LOCKS_MAX; i++) {
-            stage.acquire(ALICES_CAT, new LockName("lock-" + i), X);
+            fixture.acquire(ALICES_CAT, new LockName("lock-" + i), X);
         }
 
-        var last = stage.acquire(ALICES_CAT, PRINTER, X);
+        var last = fixture.acquire(ALICES_CAT, PRINTER, X);
 
         assertThat(last).isInstanceOf(Granted.class);
-        assertThat(stage.acquire(ALICES_CAT, new LockName("surplus"), X))
+        assertThat(fixture.acquire(ALICES_CAT, new LockName("surplus"), X))
                 .isEqualTo(new Refused(Reason.SESSION_LOCKS_MAX));
-        assertThat(stage.acquire(ALICES_CAT, PRINTER, X)).isInstanceOf(Granted.class);
-        assertThat(stage.acquire(BOB, new LockName("surplus"), X)).isInstanceOf(Granted.class);
+        assertThat(fixture.acquire(ALICES_CAT, PRINTER, X)).isInstanceOf(Granted.class);
+        assertThat(fixture.acquire(BOB, new LockName("surplus"), X)).isInstanceOf(Granted.class);
     }
 
     @Test
-    void aReleasedLockMakesRoomForAnother() {
+    void releasedLockNoLongerCountsTowardsTheLimit() {
         for (int i = 1; i < SESSION_LOCKS_MAX; i++) {
-            stage.acquire(ALICE, new LockName("lock-" + i), X);
+            fixture.acquire(ALICE, new LockName("lock-" + i), X);
         }
-        var token = stage.granted(ALICE, PRINTER, X);
-        assertThat(stage.acquire(ALICE, SCANNER, X)).isInstanceOf(Refused.class);
+        var token = fixture.granted(ALICE, PRINTER, X);
+        assertThat(fixture.acquire(ALICE, SCANNER, X)).isInstanceOf(Refused.class);
 
-        stage.release(ALICE, PRINTER, token);
+        fixture.release(ALICE, PRINTER, token);
 
-        assertThat(stage.acquire(ALICE, SCANNER, X)).isInstanceOf(Granted.class);
+        assertThat(fixture.acquire(ALICE, SCANNER, X)).isInstanceOf(Granted.class);
     }
 
     @Test
     void onlyTheNewestEndedTicketsAreKept() {
-        stage.acquire(ALICE, PRINTER, X);
-        var first = stage.queued(BOB, PRINTER, X);
-        stage.cancel(BOB, first);
+        fixture.acquire(ALICE, PRINTER, X);
+        var first = fixture.queued(BOB, PRINTER, X);
+        fixture.cancel(BOB, first);
         for (int i = 1; i < ENDED_TICKETS_MAX; i++) {
-            stage.cancel(BOB, stage.queued(BOB, PRINTER, X));
+            fixture.cancel(BOB, fixture.queued(BOB, PRINTER, X));
         }
-        assertThat(stage.queries().ticket(first)).isNotNull();
+        assertThat(fixture.queries().ticket(first)).isNotNull();
 
-        var last = stage.queued(BOB, PRINTER, X);
-        stage.cancel(BOB, last);
+        var last = fixture.queued(BOB, PRINTER, X);
+        fixture.cancel(BOB, last);
 
-        assertThat(stage.queries().ticket(first)).isNull();
-        assertThat(stage.queries().ticket(last)).isNotNull();
-        assertThat(stage.cancel(BOB, first).result()).isEqualTo(new Refused(Reason.UNKNOWN_TICKET));
+        assertThat(fixture.queries().ticket(first)).isNull();
+        assertThat(fixture.queries().ticket(last)).isNotNull();
+        assertThat(fixture.cancel(BOB, first).result()).isEqualTo(new Refused(Reason.UNKNOWN_TICKET));
     }
 
     @Test
@@ -154,9 +154,9 @@ class LockLimitsTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new Owner(ALICE.session(), LONGEST_OWNER + "o"));
     }
 
-    /** If it got into the log, the exception in the state machine would stop every node. */
+    /** If such a command reached the log, the exception in the state machine would stop every node. */
     @Test
-    void anOwnersNameThatIsTooLongNeverGetsIntoACommand() {
+    void commandRejectsAnOverlongOwnerName() {
         var session = ALICE.session();
 
         assertThatCode(() -> new Release(PRINTER, session, LONGEST_OWNER, TOKEN, 1))
@@ -170,7 +170,7 @@ class LockLimitsTest {
     }
 
     @Test
-    void aLocksNameFollowsTheRuleOfNames() {
+    void lockNameMustFollowNameSyntax() {
         assertThatCode(() -> new LockName("p".repeat(NameSyntax.BYTES_MAX))).doesNotThrowAnyException();
         assertThatIllegalArgumentException().isThrownBy(() -> new LockName("p".repeat(NameSyntax.BYTES_MAX + 1)));
         assertThatIllegalArgumentException().isThrownBy(() -> new LockName(""));

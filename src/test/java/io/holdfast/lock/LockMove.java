@@ -17,35 +17,35 @@ sealed interface LockMove {
     List<SessionId> SESSIONS = List.of(new SessionId(0, 1), new SessionId(0, 2), new SessionId(-1, 0));
     List<String> NAMES = List.of("", "x");
 
-    /** The lock-delay that a session was opened with; only one of them has any. */
+    /** Returns the session's lock-delay, which is zero for all sessions but the last. */
     static long lockDelayMillis(SessionId session) {
         return session.equals(SESSIONS.getLast()) ? 7 : 0;
     }
 
-    record Ask(List<LockRequest> wants, Owner owner, AcquireOptions options) implements LockMove {}
+    record AcquireMove(List<LockRequest> wants, Owner owner, AcquireOptions options) implements LockMove {}
 
-    record Turn(LockName lock, Owner owner, boolean named, Which token, LockMode to, AcquireOptions options)
+    record ConvertMove(LockName lock, Owner owner, boolean named, Which token, LockMode to, AcquireOptions options)
             implements LockMove {}
 
-    /** @param back which ticket, counted from the newest, which is 0 */
-    record Fetch(int back, SessionId session) implements LockMove {}
+    /** @param back selects a ticket, counting back from the newest (0) */
+    record ClaimMove(int back, SessionId session) implements LockMove {}
 
-    record Demand(LockName lock, long graceMillis, boolean force) implements LockMove {}
+    record RevokeMove(LockName lock, long graceMillis, boolean force) implements LockMove {}
 
     /** @param token null for any token */
-    record Take(
+    record ForceReleaseMove(
             LockName lock, @Nullable Which token, @Nullable String owner, long delayMillis) implements LockMove {}
 
-    record GiveAllBack(List<LockName> locks, Owner owner, Which token) implements LockMove {}
+    record ReleaseAllMove(List<LockName> locks, Owner owner, Which token) implements LockMove {}
 
     /** @param named whether the owner is named, or only its session */
-    record GiveBack(LockName lock, Owner owner, boolean named, Which token, int count) implements LockMove {}
+    record ReleaseMove(LockName lock, Owner owner, boolean named, Which token, int count) implements LockMove {}
 
-    record Lengthen(LockName lock, Owner owner, boolean named, Which token, long leaseMillis, long minHoldMillis)
+    record ExtendMove(LockName lock, Owner owner, boolean named, Which token, long leaseMillis, long minHoldMillis)
             implements LockMove {}
 
-    /** @param back which ticket, counted from the newest, which is 0 */
-    record Leave(int back, SessionId session) implements LockMove {}
+    /** @param back selects a ticket, counting back from the newest (0) */
+    record CancelMove(int back, SessionId session) implements LockMove {}
 
     record EndSession(SessionId session) implements LockMove {}
 
@@ -71,10 +71,10 @@ sealed interface LockMove {
     private static LockMove draw(SeededRandom seededRandom) {
         int dice = seededRandom.below(100);
         if (dice < 40) {
-            return new Ask(wants(seededRandom), owner(seededRandom), acquireOptions(seededRandom));
+            return new AcquireMove(wants(seededRandom), owner(seededRandom), acquireOptions(seededRandom));
         }
         if (dice < 50) {
-            return new Turn(
+            return new ConvertMove(
                     seededRandom.pick(LOCKS),
                     owner(seededRandom),
                     seededRandom.percent(70),
@@ -83,7 +83,7 @@ sealed interface LockMove {
                     acquireOptions(seededRandom));
         }
         if (dice < 62) {
-            return new GiveBack(
+            return new ReleaseMove(
                     seededRandom.pick(LOCKS),
                     owner(seededRandom),
                     seededRandom.percent(70),
@@ -91,13 +91,13 @@ sealed interface LockMove {
                     1 + seededRandom.below(2));
         }
         if (dice < 66) {
-            return new GiveAllBack(
+            return new ReleaseAllMove(
                     wants(seededRandom).stream().map(LockRequest::lock).toList(),
                     owner(seededRandom),
                     which(seededRandom));
         }
         if (dice < 69) {
-            return new Lengthen(
+            return new ExtendMove(
                     seededRandom.pick(LOCKS),
                     owner(seededRandom),
                     seededRandom.percent(70),
@@ -106,16 +106,16 @@ sealed interface LockMove {
                     seededRandom.percent(50) ? 0 : seededRandom.below(20));
         }
         if (dice < 74) {
-            return new Leave(seededRandom.below(8), seededRandom.pick(SESSIONS));
+            return new CancelMove(seededRandom.below(8), seededRandom.pick(SESSIONS));
         }
         if (dice < 79) {
-            return new Fetch(seededRandom.below(8), seededRandom.pick(SESSIONS));
+            return new ClaimMove(seededRandom.below(8), seededRandom.pick(SESSIONS));
         }
         if (dice < 81) {
-            return new Demand(seededRandom.pick(LOCKS), seededRandom.below(20), seededRandom.percent(60));
+            return new RevokeMove(seededRandom.pick(LOCKS), seededRandom.below(20), seededRandom.percent(60));
         }
         if (dice < 83) {
-            return new Take(
+            return new ForceReleaseMove(
                     seededRandom.pick(LOCKS),
                     seededRandom.percent(50) ? null : which(seededRandom),
                     seededRandom.percent(50) ? null : seededRandom.pick(NAMES),
@@ -159,8 +159,8 @@ sealed interface LockMove {
     }
 
     /**
-     * 0 with this chance in percent, otherwise up to {@code max}, which is short enough for many deadlines to expire
-     * within one run.
+     * Returns 0 with the given percent probability, otherwise a random duration up to {@code max}. Durations are
+     * short, so that many deadlines expire within one run.
      */
     private static long some(SeededRandom seededRandom, int chanceOfNone, int max) {
         return seededRandom.percent(chanceOfNone) ? 0 : 1 + seededRandom.below(max);

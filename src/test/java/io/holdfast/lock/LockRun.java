@@ -21,14 +21,14 @@ import io.holdfast.testing.Rows;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Applies moves to the lock state machine and to {@link NaiveLocks}, and compares them after each. */
+/** Applies each operation to both the state machine and {@link NaiveLocks}, and compares the outcomes. */
 final class LockRun {
 
     /**
-     * How many tickets to compare after each step, in turn from the newest to the oldest: to compare all each time
-     * would take most of the run.
+     * The number of tickets compared after each step, rotating from newest to oldest. Comparing all of them would
+     * dominate the run time.
      */
-    private static final int TICKETS_LOOKED_AT = 4;
+    private static final int TICKETS_COMPARED = 4;
 
     private final NaiveLocks naive = new NaiveLocks();
     private final LockInvariants invariants = new LockInvariants();
@@ -49,18 +49,18 @@ final class LockRun {
 
     private void play(LockMove move) {
         switch (move) {
-            case LockMove.Ask ask -> compare(new Acquire(ask.wants(), ask.owner(), ask.options()));
-            case LockMove.Turn turn ->
+            case LockMove.AcquireMove ask -> compare(new Acquire(ask.wants(), ask.owner(), ask.options()));
+            case LockMove.ConvertMove turn ->
                 compare(new Convert(
                         new HoldRef(turn.lock(), token(turn.lock(), turn.token())),
                         turn.owner().session(),
                         turn.named() ? turn.owner().name() : null,
                         turn.to(),
                         turn.options()));
-            case LockMove.Fetch fetch -> compare(new Claim(ticket(fetch.back()), fetch.session()));
-            case LockMove.Demand demand ->
+            case LockMove.ClaimMove fetch -> compare(new Claim(ticket(fetch.back()), fetch.session()));
+            case LockMove.RevokeMove demand ->
                 compare(new RequestRevoke(demand.lock(), "in the way", demand.graceMillis(), demand.force()));
-            case LockMove.Take take ->
+            case LockMove.ForceReleaseMove take ->
                 compare(new ForceRelease(
                         take.lock(),
                         take.token() == null ? null : token(take.lock(), take.token()),
@@ -68,7 +68,7 @@ final class LockRun {
                         "in the way",
                         "somebody",
                         take.delayMillis()));
-            case LockMove.GiveAllBack back ->
+            case LockMove.ReleaseAllMove back ->
                 compare(new Release(
                         back.locks().stream()
                                 .map(lock -> new HoldRef(lock, token(lock, back.token())))
@@ -76,14 +76,14 @@ final class LockRun {
                         back.owner().session(),
                         back.owner().name(),
                         1));
-            case LockMove.GiveBack back ->
+            case LockMove.ReleaseMove back ->
                 compare(new Release(
                         back.lock(),
                         back.owner().session(),
                         back.named() ? back.owner().name() : null,
                         token(back.lock(), back.token()),
                         back.count()));
-            case LockMove.Lengthen lengthen -> {
+            case LockMove.ExtendMove lengthen -> {
                 var extend = new Extend(
                         lengthen.lock(),
                         lengthen.owner().session(),
@@ -92,7 +92,7 @@ final class LockRun {
                         lengthen.leaseMillis());
                 compare(lengthen.minHoldMillis() == 0 ? extend : new ExtendMinHold(extend, lengthen.minHoldMillis()));
             }
-            case LockMove.Leave leave -> compare(new Cancel(ticket(leave.back()), leave.session()));
+            case LockMove.CancelMove leave -> compare(new Cancel(ticket(leave.back()), leave.session()));
             case LockMove.EndSession end -> {
                 var at = next();
                 compare(at, naive.sessionEnded(at, end.session()), machine.sessionEnded(at, end.session()));
@@ -140,7 +140,7 @@ final class LockRun {
         same(false, naive.hasDeadlock(), "INV-6: a deadlock is left");
         checkInvariants(at, actual);
         for (var event : actual.events()) {
-            if (event instanceof LockEvent.SessionGivenUp given) {
+            if (event instanceof LockEvent.VictimSessionEnded given) {
                 var end = next();
                 compare(end, naive.sessionEnded(end, given.session()), machine.sessionEnded(end, given.session()));
             }
@@ -174,8 +174,8 @@ final class LockRun {
         for (var lock : LockMove.LOCKS) {
             same(naive.inspect(lock), queries.inspect(lock), lock);
         }
-        for (int back = 0; back < TICKETS_LOOKED_AT; back++) {
-            var ticket = ticket((int) (back + sequence % 3 * TICKETS_LOOKED_AT));
+        for (int back = 0; back < TICKETS_COMPARED; back++) {
+            var ticket = ticket((int) (back + sequence % 3 * TICKETS_COMPARED));
             same(naive.ticket(ticket), queries.ticket(ticket), ticket);
         }
         for (var session : LockMove.SESSIONS) {
@@ -196,7 +196,7 @@ final class LockRun {
         same(naive.lockCount(), machine.lockCount(), "locks");
     }
 
-    /** Builds the message only on failure, which makes it cheaper than an assertion. */
+    /** Asserts equality. For speed, the failure message is built only if the values differ. */
     private static void same(Object expected, Object actual, Object what) {
         if (expected == null ? actual != null : !expected.equals(actual)) {
             assertThat(actual).as("%s", what).isEqualTo(expected);

@@ -1,15 +1,15 @@
 package io.holdfast.lock;
 
+import static io.holdfast.lock.LockFixture.ALICE;
+import static io.holdfast.lock.LockFixture.ALICES_CAT;
+import static io.holdfast.lock.LockFixture.A_MINUTE;
+import static io.holdfast.lock.LockFixture.BOB;
+import static io.holdfast.lock.LockFixture.CAROL;
+import static io.holdfast.lock.LockFixture.DAVE;
+import static io.holdfast.lock.LockFixture.PRINTER;
+import static io.holdfast.lock.LockFixture.SCANNER;
 import static io.holdfast.lock.LockMode.S;
 import static io.holdfast.lock.LockMode.X;
-import static io.holdfast.lock.LockStage.ALICE;
-import static io.holdfast.lock.LockStage.ALICES_CAT;
-import static io.holdfast.lock.LockStage.A_MINUTE;
-import static io.holdfast.lock.LockStage.BOB;
-import static io.holdfast.lock.LockStage.CAROL;
-import static io.holdfast.lock.LockStage.DAVE;
-import static io.holdfast.lock.LockStage.PRINTER;
-import static io.holdfast.lock.LockStage.SCANNER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.lock.LockResult.Busy;
@@ -20,130 +20,130 @@ import org.junit.jupiter.api.Test;
 /** A machine that was loaded from a snapshot behaves exactly like the one that was saved. */
 class LockSnapshotTest {
 
-    private final LockStage stage = new LockStage();
+    private final LockFixture fixture = new LockFixture();
 
     @Test
-    void whatWasLoadedIsSavedTheSame() {
+    void snapshotRoundTrips() {
         playAll();
-        var before = stage.rows();
+        var before = fixture.rows();
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.rows()).isEqualTo(before);
+        assertThat(fixture.rows()).isEqualTo(before);
     }
 
     @Test
     void countsAndDeadlinesAreRestored() {
         playAll();
-        var before = stage.machine();
+        var before = fixture.machine();
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.machine().lockCount()).isEqualTo(before.lockCount());
-        assertThat(stage.machine().holdCount()).isEqualTo(before.holdCount());
-        assertThat(stage.machine().waiterCount()).isEqualTo(before.waiterCount());
-        assertThat(stage.machine().nextDeadline()).isEqualTo(before.nextDeadline());
+        assertThat(fixture.machine().lockCount()).isEqualTo(before.lockCount());
+        assertThat(fixture.machine().holdCount()).isEqualTo(before.holdCount());
+        assertThat(fixture.machine().waiterCount()).isEqualTo(before.waiterCount());
+        assertThat(fixture.machine().nextDeadline()).isEqualTo(before.nextDeadline());
     }
 
     @Test
     void theQueueIsRestoredInItsOrder() {
-        var token = stage.granted(ALICE, PRINTER, X);
-        stage.queued(DAVE, PRINTER, X);
-        stage.queued(BOB, PRINTER, X);
+        var token = fixture.granted(ALICE, PRINTER, X);
+        fixture.queued(DAVE, PRINTER, X);
+        fixture.queued(BOB, PRINTER, X);
 
-        stage.reload();
-        stage.release(ALICE, PRINTER, token);
+        fixture.reload();
+        fixture.release(ALICE, PRINTER, token);
 
-        assertThat(stage.holders(PRINTER)).containsExactly(DAVE);
-        assertThat(stage.waiters(PRINTER)).containsExactly(BOB);
+        assertThat(fixture.holders(PRINTER)).containsExactly(DAVE);
+        assertThat(fixture.waiters(PRINTER)).containsExactly(BOB);
     }
 
     @Test
     void leasesAndTimeoutsAreRestored() {
-        stage.acquireLeased(ALICE, PRINTER, A_MINUTE / 2);
-        stage.acquire(BOB, SCANNER, X);
-        stage.queued(CAROL, SCANNER, X);
+        fixture.acquireLeased(ALICE, PRINTER, A_MINUTE / 2);
+        fixture.acquire(BOB, SCANNER, X);
+        fixture.queued(CAROL, SCANNER, X);
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.pass(A_MINUTE / 2)).hasSize(1);
-        assertThat(stage.pass(A_MINUTE / 2)).hasSize(1);
-        assertThat(stage.machine().nextDeadline()).isEmpty();
+        assertThat(fixture.pass(A_MINUTE / 2)).hasSize(1);
+        assertThat(fixture.pass(A_MINUTE / 2)).hasSize(1);
+        assertThat(fixture.machine().nextDeadline()).isEmpty();
     }
 
     @Test
-    void theRunningEpochIsRestoredWithItsToken() {
-        var token = stage.granted(ALICE, PRINTER, S);
+    void currentEpochIsRestoredWithItsToken() {
+        var token = fixture.granted(ALICE, PRINTER, S);
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.granted(BOB, PRINTER, S)).isEqualTo(token);
+        assertThat(fixture.granted(BOB, PRINTER, S)).isEqualTo(token);
     }
 
     @Test
     void reentriesAreRestored() {
-        var token = stage.granted(ALICE, PRINTER, X);
-        stage.acquire(ALICE, PRINTER, X);
+        var token = fixture.granted(ALICE, PRINTER, X);
+        fixture.acquire(ALICE, PRINTER, X);
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.acquire(ALICE, PRINTER, X)).isEqualTo(new Granted(PRINTER, ALICE, X, token, 3, 0));
+        assertThat(fixture.acquire(ALICE, PRINTER, X)).isEqualTo(new Granted(PRINTER, ALICE, X, token, 3, 0));
     }
 
     @Test
-    void anOwnerThatWaitedStillDoes() {
-        stage.acquire(ALICE, PRINTER, X);
-        var ticket = stage.queued(BOB, PRINTER, X);
+    void waitingOwnerStillWaitsAfterRestore() {
+        fixture.acquire(ALICE, PRINTER, X);
+        var ticket = fixture.queued(BOB, PRINTER, X);
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.acquire(BOB, SCANNER, X)).isEqualTo(new Busy(ticket));
+        assertThat(fixture.acquire(BOB, SCANNER, X)).isEqualTo(new Busy(ticket));
     }
 
     @Test
     void ticketsThatEndedAreStillKnown() {
-        var token = stage.granted(ALICE, PRINTER, X);
-        var granted = stage.queued(BOB, PRINTER, X);
-        var cancelled = stage.queued(CAROL, PRINTER, X);
-        stage.cancel(CAROL, cancelled);
-        stage.release(ALICE, PRINTER, token);
+        var token = fixture.granted(ALICE, PRINTER, X);
+        var granted = fixture.queued(BOB, PRINTER, X);
+        var cancelled = fixture.queued(CAROL, PRINTER, X);
+        fixture.cancel(CAROL, cancelled);
+        fixture.release(ALICE, PRINTER, token);
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.queries().ticket(cancelled).state()).isEqualTo(LockTicketState.CANCELLED);
-        assertThat(stage.cancel(BOB, granted).result()).isEqualTo(new Cancelled(true));
+        assertThat(fixture.queries().ticket(cancelled).state()).isEqualTo(LockTicketState.CANCELLED);
+        assertThat(fixture.cancel(BOB, granted).result()).isEqualTo(new Cancelled(true));
     }
 
     @Test
-    void theEndOfASessionStillFindsAllItHas() {
-        stage.acquire(ALICE, PRINTER, X);
-        stage.acquire(BOB, SCANNER, X);
-        stage.queued(ALICES_CAT, SCANNER, X);
+    void sessionEndReleasesRestoredHoldsAndWaits() {
+        fixture.acquire(ALICE, PRINTER, X);
+        fixture.acquire(BOB, SCANNER, X);
+        fixture.queued(ALICES_CAT, SCANNER, X);
 
-        stage.reload();
+        fixture.reload();
 
-        assertThat(stage.machine().uses(ALICE.session())).isTrue();
-        assertThat(stage.endSession(ALICE)).hasSize(2);
-        assertThat(stage.machine().uses(ALICE.session())).isFalse();
+        assertThat(fixture.machine().uses(ALICE.session())).isTrue();
+        assertThat(fixture.endSession(ALICE)).hasSize(2);
+        assertThat(fixture.machine().uses(ALICE.session())).isFalse();
     }
 
     @Test
-    void nothingIsSavedOfWhatIsOver() {
-        var token = stage.granted(ALICE, PRINTER, X);
-        stage.release(ALICE, PRINTER, token);
+    void releasedLockIsNotInTheSnapshot() {
+        var token = fixture.granted(ALICE, PRINTER, X);
+        fixture.release(ALICE, PRINTER, token);
 
-        assertThat(stage.rows()).isEqualTo(new LockStage().rows());
+        assertThat(fixture.rows()).isEqualTo(new LockFixture().rows());
     }
 
     private void playAll() {
-        stage.acquireLeased(DAVE, SCANNER, 1_000);
-        stage.acquire(ALICE, PRINTER, S);
-        stage.acquire(BOB, PRINTER, S);
-        stage.acquire(BOB, PRINTER, S);
-        stage.queued(CAROL, PRINTER, X);
-        stage.queued(ALICES_CAT, PRINTER, S);
-        stage.queued(BOB, SCANNER, X);
-        stage.pass(1_000);
-        stage.queued(DAVE, SCANNER, X);
+        fixture.acquireLeased(DAVE, SCANNER, 1_000);
+        fixture.acquire(ALICE, PRINTER, S);
+        fixture.acquire(BOB, PRINTER, S);
+        fixture.acquire(BOB, PRINTER, S);
+        fixture.queued(CAROL, PRINTER, X);
+        fixture.queued(ALICES_CAT, PRINTER, S);
+        fixture.queued(BOB, SCANNER, X);
+        fixture.pass(1_000);
+        fixture.queued(DAVE, SCANNER, X);
     }
 }

@@ -116,7 +116,7 @@ final class NaiveLocks {
     /** An edge of the wait-for graph. */
     private record Edge(Owner from, Owner to) {}
 
-    private record Defeat(Owner owner, long born, int times, long at) {}
+    private record VictimRecord(Owner owner, long born, int times, long at) {}
 
     private final List<NaiveHold> holds = new ArrayList<>();
     private final List<LockWaiter> queued = new ArrayList<>();
@@ -124,7 +124,7 @@ final class NaiveLocks {
     private final List<Past> unclaimed = new ArrayList<>();
     private final List<LockDelay> lockDelays = new ArrayList<>();
     private final List<TicketId> tickets = new ArrayList<>();
-    private final List<Defeat> defeats = new ArrayList<>();
+    private final List<VictimRecord> defeats = new ArrayList<>();
     private final TreeSet<LockName> touched = new TreeSet<>();
 
     /**
@@ -156,7 +156,7 @@ final class NaiveLocks {
                         : again(at, mine, lockRequest.mode(), asked.options());
             }
         }
-        var waiting = wishOf(asked.owner());
+        var waiting = requestOf(asked.owner());
         if (waiting != null) {
             return new LockResult.Busy(waiting.ticket());
         }
@@ -256,7 +256,7 @@ final class NaiveLocks {
 
     private void giveUp(Stamp at, LockWaiter closing, Deadlock verdict, List<Event> events) {
         checkCycle(closing, verdict);
-        var victim = wishOf(verdict.victim());
+        var victim = requestOf(verdict.victim());
         boolean self = closing.options().victimPolicy() == AcquireOptions.VictimPolicy.SELF;
         claim(victim != null && victim.ticket().equals(verdict.ticket()), "the victim does not wait", verdict);
         claim(victim.equals(self ? closing : weakest(at, verdict)), "another should be the victim", verdict);
@@ -270,7 +270,7 @@ final class NaiveLocks {
         events.addAll(end(victim, LockTicketState.DEADLOCKED, verdict.number()));
         events.add(new LockEvent.DeadlockBroken(victim.wants().getFirst().lock(), victim.owner(), verdict.number()));
         if (victim.options().onDeadlock() == AcquireOptions.OnDeadlock.END_SESSION) {
-            events.add(new LockEvent.SessionGivenUp(victim.owner()));
+            events.add(new LockEvent.VictimSessionEnded(victim.owner()));
         }
         promote(at, events);
     }
@@ -297,7 +297,7 @@ final class NaiveLocks {
     private LockWaiter weakest(Stamp at, Deadlock verdict) {
         LockWaiter weakest = null;
         for (var link : verdict.cycle()) {
-            var waiter = wishOf(link.owner());
+            var waiter = requestOf(link.owner());
             if (weakest == null || isWeaker(at, waiter, weakest)) {
                 weakest = waiter;
             }
@@ -332,7 +332,7 @@ final class NaiveLocks {
         return before == null ? born : Math.min(born, before.born);
     }
 
-    private @Nullable Defeat defeatOf(Stamp at, Owner owner) {
+    private @Nullable VictimRecord defeatOf(Stamp at, Owner owner) {
         for (var defeat : defeats) {
             if (defeat.owner.equals(owner) && at.millis() - defeat.at <= LockLimits.AGE_KEPT_MILLIS) {
                 return defeat;
@@ -346,7 +346,7 @@ final class NaiveLocks {
         int times = before == null ? 1 : before.times + 1;
         long born = born(at, victim);
         defeats.removeIf(defeat -> defeat.owner.equals(victim.owner()));
-        defeats.add(new Defeat(victim.owner(), born, times, at.millis()));
+        defeats.add(new VictimRecord(victim.owner(), born, times, at.millis()));
         claim(verdict.retryAfterMillis() == 100L << Math.min(times - 1, 6), "another time to retry", verdict);
     }
 
@@ -399,7 +399,7 @@ final class NaiveLocks {
     boolean hasDeadlock() {
         var left = edges();
         int before;
-        do { // an edge to an owner that does not wait is in no cycle
+        do { // an edge to an owner that is not waiting cannot be part of a cycle
             before = left.size();
             var waiting = left.stream().map(Edge::from).collect(Collectors.toSet());
             left.removeIf(edge -> !waiting.contains(edge.to));
@@ -433,7 +433,7 @@ final class NaiveLocks {
         }
         var mine = found.getFirst();
         boolean weaker = mine.mode == asked.to() || mine.mode == LockMode.X || asked.to() == LockMode.S;
-        var waiting = wishOf(mine.owner);
+        var waiting = requestOf(mine.owner);
         boolean toBeConverted = waiting != null
                 && waiting.conversion()
                 && waiting.wants().getFirst().lock().equals(lock);
@@ -619,7 +619,7 @@ final class NaiveLocks {
     }
 
     private void drop(NaiveHold hold, LockTicketState conversion, List<Event> events) {
-        var waiter = wishOf(hold.owner);
+        var waiter = requestOf(hold.owner);
         if (waiter != null
                 && waiter.conversion()
                 && waiter.wants().getFirst().lock().equals(hold.lock)) {
@@ -732,7 +732,7 @@ final class NaiveLocks {
         return all.filter(until -> until != NEVER).min();
     }
 
-    /** For each lock that has changed, grants the first waiter that nothing blocks, until there is none. */
+    /** For each changed lock, grants unblocked waiters in queue order until none remains. */
     private void promote(Stamp at, List<Event> events) {
         for (var lock : List.copyOf(touched)) {
             for (var waiter = grantable(lock); waiter != null; waiter = grantable(lock)) {
@@ -787,7 +787,7 @@ final class NaiveLocks {
                         mustClaim ? waiter.ticket().value() : 0);
             }
             grants.add(hold.grant());
-            events.add(new LockEvent.Handed(
+            events.add(new LockEvent.GrantedToWaiter(
                     waiter.ticket(), lockRequest.lock(), waiter.owner(), new FencingToken(hold.token)));
         }
         var past = new Past(waiter, grants, LockTicketState.GRANTED, 0);
@@ -827,7 +827,7 @@ final class NaiveLocks {
         return null;
     }
 
-    private @Nullable LockWaiter wishOf(Owner owner) {
+    private @Nullable LockWaiter requestOf(Owner owner) {
         for (var waiter : queued) {
             if (waiter.owner().equals(owner)) {
                 return waiter;
@@ -857,7 +857,7 @@ final class NaiveLocks {
         return queue.subList(0, queue.indexOf(waiter));
     }
 
-    /** The waiters that may not be overtaken. Conversions never may be, whatever their strategy. */
+    /** Returns the waiters that must not be overtaken. This includes all conversions, regardless of their strategy. */
     private static List<LockWaiter> obstacles(List<LockWaiter> waiters) {
         return waiters.stream()
                 .filter(waiter -> waiter.conversion() || waiter.options().strategy() != AcquireOptions.Strategy.SKIP)

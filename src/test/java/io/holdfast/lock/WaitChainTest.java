@@ -1,11 +1,11 @@
 package io.holdfast.lock;
 
+import static io.holdfast.lock.LockFixture.ALICE;
+import static io.holdfast.lock.LockFixture.BOB;
+import static io.holdfast.lock.LockFixture.CAROL;
+import static io.holdfast.lock.LockFixture.PRINTER;
+import static io.holdfast.lock.LockFixture.SCANNER;
 import static io.holdfast.lock.LockMode.X;
-import static io.holdfast.lock.LockStage.ALICE;
-import static io.holdfast.lock.LockStage.BOB;
-import static io.holdfast.lock.LockStage.CAROL;
-import static io.holdfast.lock.LockStage.PRINTER;
-import static io.holdfast.lock.LockStage.SCANNER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Owner;
@@ -13,22 +13,22 @@ import io.holdfast.core.TicketId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The chain leads from a ticket to the owner that waits for nobody. */
+/** Tests the wait chain, which leads from a ticket to a blocking owner that is not itself waiting. */
 class WaitChainTest {
 
-    private final LockStage stage = new LockStage();
+    private final LockFixture fixture = new LockFixture();
 
     private WaitChain chain(TicketId ticket) {
-        return WaitChain.of(stage.machine(), ticket);
+        return WaitChain.of(fixture.machine(), ticket);
     }
 
     @Test
-    void itLeadsOverSeveralLocksToTheRoot() {
-        stage.acquire(ALICE, PRINTER, X);
-        stage.acquire(BOB, SCANNER, X);
-        stage.queued(BOB, PRINTER, X);
+    void chainCrossesSeveralLocksToTheRoot() {
+        fixture.acquire(ALICE, PRINTER, X);
+        fixture.acquire(BOB, SCANNER, X);
+        fixture.queued(BOB, PRINTER, X);
 
-        var chain = chain(stage.queued(CAROL, SCANNER, X));
+        var chain = chain(fixture.queued(CAROL, SCANNER, X));
 
         assertThat(chain.state()).isEqualTo(LockTicketState.WAITING);
         assertThat(chain.links()).extracting(WaitEdge::owner).containsExactly(CAROL, BOB);
@@ -41,23 +41,23 @@ class WaitChainTest {
     }
 
     @Test
-    void aTicketThatNoLongerWaitsHasAStateAndNoLinks() {
-        var token = stage.granted(ALICE, PRINTER, X);
-        var ticket = stage.queued(BOB, PRINTER, X);
-        stage.release(ALICE, PRINTER, token);
-        var rows = stage.rows();
+    void ticketThatIsNoLongerWaitingHasAnEmptyChain() {
+        var token = fixture.granted(ALICE, PRINTER, X);
+        var ticket = fixture.queued(BOB, PRINTER, X);
+        fixture.release(ALICE, PRINTER, token);
+        var rows = fixture.rows();
 
         var chain = chain(ticket);
 
         assertThat(chain).isEqualTo(new WaitChain(LockTicketState.GRANTED, List.of(), 0, false));
-        assertThat(stage.rows()).isEqualTo(rows);
+        assertThat(fixture.rows()).isEqualTo(rows);
         assertThat(chain(new TicketId(99))).isNull();
     }
 
     @Test
-    void aLongChainIsCut() {
+    void longChainIsTruncated() {
         var first = new Owner(ALICE.session(), "0");
-        stage.acquire(first, lock(0), X);
+        fixture.acquire(first, lock(0), X);
         TicketId last = null;
         for (int i = 1; i <= LockQueries.SHOWN_MAX; i++) {
             last = next(i);
@@ -71,11 +71,11 @@ class WaitChainTest {
         assertThat(beyond.isTruncated()).isTrue();
     }
 
-    /** A further owner, which holds a lock of its own and waits for that of the one before. */
+    /** Extends the chain with an owner that holds its own lock and waits for the previous owner's lock. */
     private TicketId next(int number) {
         var owner = new Owner(ALICE.session(), Integer.toString(number));
-        stage.acquire(owner, lock(number), X);
-        return stage.queued(owner, lock(number - 1), X);
+        fixture.acquire(owner, lock(number), X);
+        return fixture.queued(owner, lock(number - 1), X);
     }
 
     private static LockName lock(int number) {

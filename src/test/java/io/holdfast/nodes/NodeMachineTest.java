@@ -27,7 +27,7 @@ class NodeMachineTest {
     private long sequence;
 
     @Test
-    void enlistingAgainUpdatesTheAddresses() {
+    void registeringAgainUpdatesTheAddresses() {
         assertThat(ask(place("n1", "n1", 1))).isEqualTo(new Enlisted("n1", "n1"));
         assertThat(ask(place("n1", "n1", 2))).isEqualTo(new Enlisted("n1", "n1"));
 
@@ -36,7 +36,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void enlistingWithoutAChangeCausesNoEvent() {
+    void registeringWithoutAChangeCausesNoEvent() {
         ask(place("n1", "n1", 1));
         long version = machine.version();
 
@@ -67,7 +67,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void aRemovedPeerNeverReturnsButItsNodeMayAsAnotherPeer() {
+    void aRemovedNodeCanRejoinOnlyUnderANewPeerId() {
         ask(place("n1", "n1", 1));
         ask(place("n2", "n2", 2));
         ask(retire("n2"));
@@ -87,7 +87,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void theLastAssignmentOfADataGroupCounts() {
+    void theLastAssignmentOfADataGroupWins() {
         ask(place("n1", "n1", 1));
         ask(place("n2", "n2", 2));
 
@@ -130,7 +130,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void aFullRosterDropsTheNodeThatWasRemovedFirst() {
+    void aFullRegistryDropsTheNodeThatWasRemovedFirst() {
         for (int i = 0; i < NodeLimits.NODES_MAX; i++) {
             ask(place("n" + i, "n" + i, i));
         }
@@ -143,7 +143,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void aSnapshotRestoresTheWholeRoster() {
+    void aSnapshotRestoresTheWholeRegistry() {
         ask(place("n1", "n1", 1));
         ask(place("n2", "n2", 2));
         ask(new Allot(1, List.of("n1", "n2")));
@@ -152,16 +152,16 @@ class NodeMachineTest {
         machine.save(rows);
 
         var loaded = new NodeMachine();
-        loaded.load(rows.source(), NodePrimitive.ROSTER.snapshotVersion());
+        loaded.load(rows.source(), NodePrimitive.NODES.snapshotVersion());
 
         assertThat(loaded.list()).isEqualTo(machine.list());
         assertThat(loaded.allotments()).isEqualTo(machine.allotments());
         assertThat(loaded.version()).isEqualTo(machine.version());
     }
 
-    /** The first version wrote only the roster's version and the nodes. */
+    /** Release 2b42174 wrote only the node registry's version and the nodes. */
     @Test
-    void aSnapshotOfTheFirstVersionIsReadable() {
+    void aSnapshotOfRelease2b42174IsReadable() {
         ask(place("n1", "n1", 1));
         ask(place("n2", "n2", 2));
         var rows = new Rows();
@@ -192,7 +192,7 @@ class NodeMachineTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Random commands in random order. */
+    /** Checks both invariants on random command sequences. */
     @Test
     void atMostOneNodeIsRetiringAndRemovedPeersStayRemoved() {
         SeededRandom.seeds(200, 20_000).forEach(seed -> {

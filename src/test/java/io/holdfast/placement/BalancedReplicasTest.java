@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes of an existing assignment of groups. */
+/** Tests rebalancing an existing assignment of groups to nodes. */
 class BalancedReplicasTest {
 
     @ParameterizedTest
     @CsvSource({"3, 3, 3", "3, 4, 3", "16, 5, 3", "64, 6, 3", "256, 10, 3", "1024, 50, 3", "200, 7, 1", "16, 3, 9"})
-    void everyNodeHasItsShareOrOneMoreOrLess(int groups, int nodes, int copies) {
+    void replicaCountsAreBalancedWithinOne(int groups, int nodes, int copies) {
         var placed = Placement.moved(nobody(groups), nodes(nodes), copies);
 
         isEven(placed, nodes(nodes), copies);
@@ -29,7 +29,7 @@ class BalancedReplicasTest {
 
     @ParameterizedTest
     @CsvSource({"3, 3, 3", "16, 4, 3", "64, 6, 3", "256, 10, 3", "1024, 20, 3", "1024, 50, 3", "200, 7, 1"})
-    void whoComesTakesItsShareAndNothingElseMoves(int groups, int nodes, int copies) {
+    void aJoiningNodeTakesItsShareAndNoOtherReplicaMoves(int groups, int nodes, int copies) {
         var before = Placement.moved(nobody(groups), nodes(nodes), copies).nodes();
 
         var after = Placement.moved(before, nodes(nodes + 1), copies);
@@ -41,7 +41,7 @@ class BalancedReplicasTest {
 
     @ParameterizedTest
     @CsvSource({"16, 5, 3", "64, 6, 3", "256, 10, 3", "200, 7, 1"})
-    void whoGoesLeavesItsOwnAndLittleElseMoves(int groups, int nodes, int copies) {
+    void removingANodeMovesItsReplicasAndFewOthers(int groups, int nodes, int copies) {
         var before = Placement.moved(nobody(groups), nodes(nodes), copies);
 
         for (var gone : nodes(nodes)) {
@@ -63,7 +63,7 @@ class BalancedReplicasTest {
 
     /** Groups are moved one at a time, and the assignment is computed again after each. */
     @Test
-    void movingOneGroupAtATimeConvergesWithHardlyMoreMoves() {
+    void movingOneGroupAtATimeConvergesWithFewExtraMoves() {
         for (int seed = 0; seed < 50; seed++) {
             var random = new SeededRandom(seed);
             int groups = 1 + random.below(16);
@@ -96,7 +96,7 @@ class BalancedReplicasTest {
 
     @ParameterizedTest
     @CsvSource({"3, 5", "16, 4", "16, 5", "64, 9"})
-    void leadersAreSpreadOverThoseThatHaveTheGroup(int groups, int nodes) {
+    void leadersAreSpreadOverTheNodesWithAReplica(int groups, int nodes) {
         var placed = Placement.moved(nobody(groups), nodes(nodes), 3);
 
         for (int group = 0; group < groups; group++) {
@@ -109,9 +109,9 @@ class BalancedReplicasTest {
         }
     }
 
-    /** Nodes of different versions have to agree. */
+    /** Nodes of different versions must compute the same assignment. */
     @Test
-    void theResultIsTheSameInEveryVersion() {
+    void theAssignmentIsStableAcrossVersions() {
         var three = Placement.moved(nobody(3), nodes(3), 3).nodes();
         var five = Placement.moved(three, nodes(5), 3);
 
@@ -122,7 +122,7 @@ class BalancedReplicasTest {
     }
 
     @Test
-    void withoutNodesItIsRefused() {
+    void anEmptyNodeListIsRejected() {
         assertThatThrownBy(() -> Placement.moved(nobody(3), List.of(), 3)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Placement.among(nobody(1))).isInstanceOf(IllegalArgumentException.class);
         assertThat(Placement.moved(nobody(0), nodes(3), 3).leaders()).isEmpty();
@@ -158,7 +158,7 @@ class BalancedReplicasTest {
         return loads.getOrDefault(node, 0);
     }
 
-    /** The number of replicas that are new on their node. */
+    /** Counts the replicas that moved to another node. */
     private static int moved(List<List<String>> before, List<List<String>> after) {
         int moved = 0;
         for (int group = 0; group < before.size(); group++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class HashSlotsTest {
 
-    /** Recorded once: messages are found by these values, so they must never change. */
+    /** A golden value. Stored messages are located by slot, so it must never change. */
     private static final int ORDERS = 137;
 
     @Test

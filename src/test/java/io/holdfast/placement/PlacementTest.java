@@ -31,7 +31,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @CsvSource({"1, 3, 3", "3, 3, 3", "4, 3, 3", "16, 5, 5", "16, 5, 3", "64, 6, 3", "256, 10, 3", "1024, 50, 3"})
-    void everyNodeLeadsItsShareOrOneMoreOrLess(int groups, int nodes, int copies) {
+    void leaderCountsAreBalancedWithinOne(int groups, int nodes, int copies) {
         var placement = Placement.of(groups, nodes(nodes), copies);
 
         for (var node : nodes(nodes)) {
@@ -47,7 +47,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @CsvSource({"64, 6, 3", "256, 10, 3", "1024, 20, 3", "1024, 50, 3", "200, 7, 1"})
-    void whoComesTakesItsShareAndLittleElseMoves(int groups, int nodes, int copies) {
+    void aJoiningNodeTakesItsShareAndFewOtherReplicasMove(int groups, int nodes, int copies) {
         var before = Placement.of(groups, nodes(nodes), copies);
         var after = Placement.of(groups, nodes(nodes + 1), copies);
 
@@ -57,7 +57,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @CsvSource({"64, 6, 3", "256, 10, 3", "1024, 20, 3", "200, 7, 1"})
-    void whoGoesLeavesItsOwnAndLittleElseMoves(int groups, int nodes, int copies) {
+    void removingANodeMovesItsReplicasAndFewOthers(int groups, int nodes, int copies) {
         var before = Placement.of(groups, nodes(nodes), copies);
         var loads = loads(before);
 
@@ -81,14 +81,14 @@ class PlacementTest {
         assertThat(Placement.of(64, nodes, 3)).isEqualTo(placement);
     }
 
-    /** Nodes of different versions have to agree. */
+    /** Nodes of different versions must compute the same placement. */
     @Test
     void placementIsTheSameInEveryVersion() {
         assertThat(Placement.of(4, nodes(3), 3).leaders()).containsExactly("n3", "n2", "n1", "n3");
     }
 
     @Test
-    void withoutNodesItIsRefused() {
+    void anEmptyNodeListIsRejected() {
         assertThatThrownBy(() -> Placement.of(3, List.of(), 3)).isInstanceOf(IllegalArgumentException.class);
         assertThat(Placement.of(0, nodes(3), 3).leaders()).isEmpty();
     }
@@ -103,7 +103,7 @@ class PlacementTest {
         return loads;
     }
 
-    /** The number of replicas that are new on their node. */
+    /** Counts the replicas that moved to another node. */
     private static int moved(Placement before, Placement after) {
         int moved = 0;
         for (int group = 0; group < before.nodes().size(); group++) {

@@ -7,7 +7,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.ShippedSettings;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,10 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What the other nodes log of one that is gone for a while, at the levels that a node has. */
+/** The log output of the other nodes while one node is down, at the default log levels. */
+@Slow
 class AbsentNodeLogTest {
 
-    /** As long as the engine would have repeated its warnings. */
+    /** Long enough for Ratis to repeat its warnings. */
     private static final long ABSENCE_MILLIS = 8_000;
 
     private final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -64,14 +67,14 @@ class AbsentNodeLogTest {
     }
 
     @Test
-    void eachNodeLogsOneLineWhenAnotherGoesAndOneWhenItReturns() throws Exception {
+    void eachNodeLogsOneLineWhenAPeerFailsAndOneWhenItReturns() throws Exception {
         try (var cluster = LocalCluster.open(data, 3, 2).startAll()) {
             var gone = cluster.followers().getLast();
-            LocalCluster.await(
+            Eventually.until(
                     () -> knowEachOther(cluster) && registrations(gone) == 3, () -> "not registered: " + lines);
 
             cluster.stop(gone);
-            LocalCluster.await(() -> about(gone).size() >= 2, () -> String.valueOf(lines));
+            Eventually.until(() -> about(gone).size() >= 2, () -> String.valueOf(lines));
             lines.removeIf(line -> !line.contains("state="));
             Thread.sleep(ABSENCE_MILLIS);
 
@@ -83,7 +86,7 @@ class AbsentNodeLogTest {
             lines.clear();
             cluster.start(gone);
             cluster.awaitReady(gone);
-            LocalCluster.await(() -> about(gone).size() >= 2, () -> String.valueOf(lines));
+            Eventually.until(() -> about(gone).size() >= 2, () -> String.valueOf(lines));
 
             assertThat(about(gone)).hasSize(2).allMatch(line -> line.contains("node=" + gone + " state=ALIVE"));
             assertThat(registrations(gone))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.ratis.RatisSettings;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,10 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.unit.DataSize;
 
 /**
- * A follower acknowledges only what is in its log, even if its threads are so slow that several appends wait. Ratis
- * recorded waiting appends only by the index of their first entry, and acknowledged others that begin at the same index
- * as well.
+ * A follower must acknowledge only entries that are in its log, even if several appends are pending. Ratis tracked
+ * pending appends only by their first index, and so also acknowledged other appends that started at the same index.
  */
+@Slow
 class AppendOrderTest {
 
     private static final ByteString CLIENT = ClientId.randomId().toByteString();
@@ -68,7 +69,7 @@ class AppendOrderTest {
                 null,
                 null);
         var settings = RatisSettings.properties(tuning, new RatisSettings.Place(directory, 1 << 20, false));
-        // Appends are handed to the server directly, so any transport does; this one needs no parameters.
+        // Appends are handed to the server directly, so any transport works; this one needs no parameters.
         RaftConfigKeys.Rpc.setType(settings, SupportedRpcType.GRPC);
         GrpcConfigKeys.Server.setHost(settings, "127.0.0.1");
         server = RaftServer.newBuilder()
@@ -88,7 +89,7 @@ class AppendOrderTest {
     }
 
     @Test
-    void theNextLeadersEntriesReplaceThoseThatStillWait() throws Exception {
+    void entriesOfANewLeaderReplacePendingEntries() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> old;
         CompletableFuture<AppendEntriesReplyProto> next;
         try (var stall = new Stall()) {
@@ -103,7 +104,7 @@ class AppendOrderTest {
     }
 
     @Test
-    void aLongerRepetitionIsAcknowledgedOnlyWhenAllOfItIsWritten() throws Exception {
+    void aResentAppendWithMoreEntriesIsAcknowledgedOnlyWhenAllAreWritten() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> more;
         try (var stall = new Stall()) {
             var unused = server.appendEntriesAsync(append("n2", 1, 2));
@@ -153,7 +154,7 @@ class AppendOrderTest {
                 .toList();
     }
 
-    /** No request is sent to it, so any address will do. */
+    /** The peer is never contacted, so any address will do. */
     private static RaftPeer peer(String name) {
         return RaftPeer.newBuilder().setId(name).setAddress("127.0.0.1:1").build();
     }

@@ -20,11 +20,13 @@ import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
-import io.holdfast.testing.counter.CounterAnswer.Notes;
-import io.holdfast.testing.counter.CounterAnswer.Value;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
 import io.holdfast.testing.counter.CounterCommand.Take;
-import io.holdfast.testing.counter.CounterInquiry.ValueOf;
+import io.holdfast.testing.counter.CounterQuery.ValueOf;
+import io.holdfast.testing.counter.CounterQueryResult.Notes;
+import io.holdfast.testing.counter.CounterQueryResult.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,14 +37,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Backups of real groups on loopback, and the clusters that are formed from them. */
+/** Tests backing up real Raft groups on loopback, and restoring clusters from those backups. */
+@Slow
 class ClusterRestoreTest {
 
     private static final int GROUPS = 2;
     private static final SessionId ALICE = new SessionId(1, 1);
     private static final SessionId BOB = new SessionId(2, 2);
     private static final LockName PRINTER = new LockName("printer");
-    private static final String SHEEP = "sheep";
+    private static final String COUNTER = "sheep";
     private static final Payload NOTE = new Payload(new byte[] {1, 2, 3});
 
     @TempDir
@@ -77,7 +80,7 @@ class ClusterRestoreTest {
 
     private void fill(LocalCluster cluster) {
         for (int number = 0; number < GROUPS; number++) {
-            cluster.group("n1", number).submit(request(new Add(SHEEP, 5 + number, NOTE)));
+            cluster.group("n1", number).submit(request(new Add(COUNTER, 5 + number, NOTE)));
         }
     }
 
@@ -85,7 +88,7 @@ class ClusterRestoreTest {
         for (var node : cluster.running()) {
             assertThat(cluster.exitCode(node)).as(node).isNull();
             for (int number = 0; number < GROUPS; number++) {
-                assertThat(cluster.group(node, number).ask(new ValueOf(SHEEP)))
+                assertThat(cluster.group(node, number).ask(new ValueOf(COUNTER)))
                         .as("data-%d on %s", number, node)
                         .isEqualTo(new Value(5 + number));
             }
@@ -94,14 +97,14 @@ class ClusterRestoreTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5})
-    void anyNumberOfNodesContinuesAboveTheOldCluster(int size) throws IOException {
+    void aRestoredClusterOfAnySizeIssuesHigherTokens(int size) throws IOException {
         Path backup;
         FencingToken last;
         try (var old = cluster("old", 3).startAll()) {
             fill(old);
             acquire(old.leader(), ALICE);
             backup = save(old, old.followers().getFirst());
-            old.group("n1", 0).submit(request(new Add(SHEEP, 1, NOTE)));
+            old.group("n1", 0).submit(request(new Add(COUNTER, 1, NOTE)));
             for (int round = 0; round < 20; round++) {
                 old.leader().submit(request(new Release(PRINTER, ALICE, null, acquire(old.leader(), ALICE), 1)));
             }
@@ -113,13 +116,15 @@ class ClusterRestoreTest {
             boolean isAlive = restored.leader().read(SESSIONS, (sessions, _) -> sessions.isAlive(ALICE));
             assertThat(isAlive).as("a session of the old cluster").isFalse();
             assertThat(acquire(restored.leader(), BOB)).isGreaterThan(last);
-            assertThat(restored.group("n1", 0).submit(request(new Take(SHEEP))).attachment())
+            assertThat(restored.group("n1", 0)
+                            .submit(request(new Take(COUNTER)))
+                            .attachment())
                     .isEqualTo(new Notes(List.of(NOTE)));
         }
     }
 
     @Test
-    void aRestoredNodeStartsAgainWithoutTheArchive() throws IOException {
+    void aRestoredNodeRestartsWithoutTheArchive() throws IOException {
         Path backup;
         try (var old = cluster("old", 1).startAll()) {
             fill(old);
@@ -141,9 +146,9 @@ class ClusterRestoreTest {
         }
     }
 
-    /** The second cluster must not repeat what the first has handed out, although both begin with the same state. */
+    /** The second cluster must not reuse tokens that the first has issued, although both begin with the same state. */
     @Test
-    void theSameArchiveIsRestoredTwice() throws IOException {
+    void restoringAnArchiveTwiceDoesNotReuseTokens() throws IOException {
         Path backup;
         try (var old = cluster("old", 1).startAll()) {
             backup = save(old, "n1");
@@ -159,11 +164,11 @@ class ClusterRestoreTest {
     }
 
     @Test
-    void aNodeWithoutAGroupReadsItsSnapshotFromAnother() throws IOException {
+    void aBackupFetchesSnapshotsOfRemoteGroupsFromOtherNodes() throws IOException {
         Path backup;
         try (var old = cluster("old", 3).replicas(1).startAll()) {
             fill(old);
-            LocalCluster.await(
+            Eventually.until(
                     () -> old.running().stream().anyMatch(node -> !hasAll(old, node)),
                     () -> old.raftNode("n1").views().toString());
             var asked = old.running().stream()
@@ -208,15 +213,15 @@ class ClusterRestoreTest {
         assertThat(data.resolve("new")).doesNotExist();
     }
 
-    /** Each founder distributes the state by itself, and all have to get the same. */
+    /** Each founder redistributes the state independently, and all must get the same result. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5})
-    void theNewClusterHasAnotherNumberOfDataGroups(int count) throws IOException {
+    void aBackupCanBeRestoredWithADifferentNumberOfDataGroups(int count) throws IOException {
         Path backup;
         var repeated = request(new Add("goat", 3, NOTE));
         try (var old = cluster("old", 1).startAll()) {
             fill(old);
-            // Both groups know the key.
+            // Both groups store a result for the same idempotency key.
             old.group("n1", 0).submit(repeated);
             old.group("n1", 1).submit(repeated);
             backup = save(old, "n1");
@@ -229,8 +234,9 @@ class ClusterRestoreTest {
                 assertThat(restored.exitCode(node)).as(node).isNull();
                 long sheep = 0;
                 for (int number = 0; number < count; number++) {
-                    sheep +=
-                            restored.group(node, number).ask(new ValueOf(SHEEP)).value();
+                    sheep += restored.group(node, number)
+                            .ask(new ValueOf(COUNTER))
+                            .value();
                 }
                 assertThat(sheep).as(node).isEqualTo(5 + 6);
             }
@@ -246,7 +252,7 @@ class ClusterRestoreTest {
     }
 
     @Test
-    void aClusterWithoutDataGroupsCannotTakeTheirData() throws IOException {
+    void restoringDataGroupsIntoAClusterWithoutAnyIsRejected() throws IOException {
         Path backup;
         try (var old = cluster("old", 1).startAll()) {
             backup = save(old, "n1");
@@ -255,13 +261,13 @@ class ClusterRestoreTest {
         try (var restored = LocalCluster.open(data.resolve("new"), 1, 0).restoring(backup)) {
             assertThatThrownBy(() -> restored.start("n1"))
                     .isInstanceOf(ConfigurationRefusedException.class)
-                    .hasMessageEndingWith("Write holdfast.data-groups=2 or another number on all nodes");
+                    .hasMessageEndingWith("Set holdfast.data-groups=2 or another number on all nodes");
         }
         assertThat(data.resolve("new")).doesNotExist();
     }
 
     @Test
-    void aClusterThatHasDataIsNotReplaced() throws IOException {
+    void aRestoreDoesNotOverwriteAnExistingCluster() throws IOException {
         try (var cluster = cluster("old", 1).startAll()) {
             fill(cluster);
             var backup = save(cluster, "n1");
@@ -278,9 +284,9 @@ class ClusterRestoreTest {
         }
     }
 
-    /** An operator forgets the property on one node, or copies another archive there. */
+    /** Simulates an operator who omits the restore property on one node, or gives that node a different archive. */
     @Test
-    void foundersWithDifferentArchivesWaitUntilTheyHaveTheSame() throws IOException {
+    void foundersWithDifferentArchivesWaitUntilTheArchivesMatch() throws IOException {
         Path first;
         Path second;
         try (var old = cluster("old", 1).startAll()) {
@@ -293,7 +299,7 @@ class ClusterRestoreTest {
             restored.restoring(first).start("n2");
             restored.restoring(null).start("n3");
             for (var node : restored.running()) {
-                LocalCluster.await(
+                Eventually.until(
                         () -> restored.raftNode(node).waitsFor().startsWith("holdfast.restore is not the same backup"),
                         () -> restored.raftNode(node).waitsFor());
             }

@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.ratis.ConsensusRequestInterceptor;
+import io.holdfast.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +43,7 @@ class ConsensusRequestInterceptorTest {
     private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
 
     @Test
-    void requestsForThisNodeAreLetThrough() {
+    void requestsForThisNodeAreAccepted() {
         var call = new RecordedCall<>(APPEND);
         var append = listen(call, new CountDownLatch(0));
 
@@ -76,10 +77,10 @@ class ConsensusRequestInterceptorTest {
         var other = listen(new RecordedCall<>(VOTE), new CountDownLatch(0));
 
         var appending = Thread.startVirtualThread(() -> append.onMessage(append("n1.2", "g")));
-        LocalDataGroups.await(() -> heard.contains("append"), "the append to begin");
+        Eventually.until(() -> heard.contains("append"), "the append to begin");
         var voting = Thread.startVirtualThread(() -> vote.onMessage(vote("g")));
         other.onMessage(vote("h"));
-        LocalDataGroups.await(() -> voting.getState() == Thread.State.WAITING, "the vote to wait");
+        Eventually.until(() -> voting.getState() == Thread.State.WAITING, "the vote to wait");
 
         assertThat(heard).containsExactly("append", "vote");
         slow.countDown();
@@ -88,7 +89,7 @@ class ConsensusRequestInterceptorTest {
         assertThat(heard).containsExactly("append", "vote", "vote");
     }
 
-    /** Ratis takes part in votes from the first append on that is not marked as sent to a peer that is catching up. */
+    /** A Ratis peer starts voting as soon as it receives an append that does not mark it as catching up. */
     @Test
     void aRejoinedPeerCountsAsCatchingUpUntilItHasEnoughOfTheLog() {
         var append = listen(new RecordedCall<>(APPEND), new CountDownLatch(0));

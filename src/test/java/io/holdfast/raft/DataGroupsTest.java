@@ -14,12 +14,14 @@ import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
-import io.holdfast.testing.counter.CounterAnswer.Notes;
-import io.holdfast.testing.counter.CounterAnswer.Value;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
 import io.holdfast.testing.counter.CounterCommand.Take;
 import io.holdfast.testing.counter.CounterEvent.CounterTopic;
-import io.holdfast.testing.counter.CounterInquiry.ValueOf;
+import io.holdfast.testing.counter.CounterQuery.ValueOf;
+import io.holdfast.testing.counter.CounterQueryResult.Notes;
+import io.holdfast.testing.counter.CounterQueryResult.Value;
 import io.holdfast.testing.counter.CounterResult.Added;
 import io.holdfast.testing.counter.CounterResult.Empty;
 import io.holdfast.testing.counter.CounterResult.Taken;
@@ -34,10 +36,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class DataGroupsTest {
 
     private static final int GROUPS = 3;
-    private static final String SHEEP = "sheep";
+    private static final String COUNTER = "sheep";
     private static final Payload NOTE = new Payload(new byte[] {1, 2, 3});
 
     @TempDir
@@ -51,22 +54,24 @@ class DataGroupsTest {
             var follower = cluster.group(followers(cluster, 0).getFirst(), 0);
 
             assertThat(submit(follower, add(5)).result()).isEqualTo(new Added(5));
-            var taken = submit(follower, new Take(SHEEP));
+            var taken = submit(follower, new Take(COUNTER));
 
             assertThat(taken.result()).isEqualTo(new Taken(4));
             assertThat(taken.attachment()).isEqualTo(new Notes(List.of(NOTE)));
-            assertThat(submit(leader(cluster, 0), new Take(SHEEP)).attachment()).isEqualTo(new Notes(List.of(NOTE)));
-            assertThat(submit(cluster.group("n1", 1), new Take(SHEEP)).result()).isEqualTo(new Empty());
+            assertThat(submit(leader(cluster, 0), new Take(COUNTER)).attachment())
+                    .isEqualTo(new Notes(List.of(NOTE)));
+            assertThat(submit(cluster.group("n1", 1), new Take(COUNTER)).result())
+                    .isEqualTo(new Empty());
         }
     }
 
     @Test
-    void everyNodeReadsWhatWasAcknowledged() throws IOException {
+    void acknowledgedWritesAreVisibleOnEveryNode() throws IOException {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             for (int round = 1; round <= 30; round++) {
                 submit(cluster.group("n" + (1 + round % 3), 2), add(1));
                 for (var node : cluster.running()) {
-                    assertThat(cluster.group(node, 2).ask(new ValueOf(SHEEP)))
+                    assertThat(cluster.group(node, 2).ask(new ValueOf(COUNTER)))
                             .as(node)
                             .isEqualTo(new Value(round));
                 }
@@ -78,11 +83,11 @@ class DataGroupsTest {
     void aRequestThatChangesNothingIsNotLogged() throws IOException {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             submit(leader(cluster, 0), add(1));
-            submit(leader(cluster, 0), new Take(SHEEP));
+            submit(leader(cluster, 0), new Take(COUNTER));
             long before = view(cluster, leaderOf(cluster, 0), 0).commitIndex();
 
             for (var node : cluster.running()) {
-                assertThat(submit(cluster.group(node, 0), new Take(SHEEP)).result())
+                assertThat(submit(cluster.group(node, 0), new Take(COUNTER)).result())
                         .isEqualTo(new Empty());
             }
 
@@ -91,10 +96,10 @@ class DataGroupsTest {
     }
 
     @Test
-    void aRepetitionGetsTheAnswerGivenBeforeWhereverItArrives() throws IOException {
+    void aRetryThroughAnyNodeGetsTheOriginalResponse() throws IOException {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             submit(cluster.group("n1", 0), add(1));
-            var take = keyed("once", new Take(SHEEP));
+            var take = keyed("once", new Take(COUNTER));
             cluster.group("n1", 0).submit(take);
 
             for (var node : cluster.running()) {
@@ -113,8 +118,8 @@ class DataGroupsTest {
             var large = new Payload(new byte[2 << 20]);
             var follower = cluster.group(followers(cluster, 0).getFirst(), 0);
 
-            assertThat(submit(follower, new Add(SHEEP, 1, large)).result()).isEqualTo(new Added(1));
-            assertThat(submit(follower, new Take(SHEEP)).attachment()).isEqualTo(new Notes(List.of(large)));
+            assertThat(submit(follower, new Add(COUNTER, 1, large)).result()).isEqualTo(new Added(1));
+            assertThat(submit(follower, new Take(COUNTER)).attachment()).isEqualTo(new Notes(List.of(large)));
         }
     }
 
@@ -122,18 +127,18 @@ class DataGroupsTest {
     void aWaitingRequestOnAFollowerIsWoken() throws Exception {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             var follower = cluster.group(followers(cluster, 1).getFirst(), 1);
-            try (var parked = follower.park(new CounterTopic(SHEEP))) {
+            try (var parked = follower.park(new CounterTopic(COUNTER))) {
                 submit(leader(cluster, 1), add(1));
 
                 assertThat(parked.await(Duration.ofSeconds(20))).isTrue();
             }
-            assertThat(follower.askLocal(new ValueOf(SHEEP))).isEqualTo(new Value(1));
+            assertThat(follower.askLocal(new ValueOf(COUNTER))).isEqualTo(new Value(1));
             assertThat(follower.events()).isNotNull();
         }
     }
 
     @Test
-    void everyNodeLeadsItsShareAfterAWhile() throws IOException {
+    void leadershipIsEventuallyBalanced() throws IOException {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             awaitSpread(cluster);
 
@@ -155,7 +160,7 @@ class DataGroupsTest {
             var ending = cluster.awaitLeader();
             var handover = new NodeLifecycle.Handover(cluster.raftNode(ending));
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> {
                         handover.stop();
                         return cluster.raftNode(ending).groups().stream().noneMatch(LocalGroup::leads);
@@ -170,7 +175,7 @@ class DataGroupsTest {
     }
 
     @Test
-    void aRequestInFlightSurvivesItsLeader() throws Exception {
+    void aRequestInFlightSurvivesTheLossOfTheLeader() throws Exception {
         try (var cluster = new LocalCluster(data, 3, 1).startAll()) {
             var first = leaderOf(cluster, 0);
             var follower = cluster.group(followers(cluster, 0).getFirst(), 0);
@@ -180,12 +185,12 @@ class DataGroupsTest {
                             .toList(),
                     Thread::startVirtualThread);
 
-            LocalCluster.await(
-                    () -> !follower.askLocal(new ValueOf(SHEEP)).equals(new Value(0)), () -> "nothing was added yet");
+            Eventually.until(
+                    () -> !follower.askLocal(new ValueOf(COUNTER)).equals(new Value(0)), () -> "nothing was added yet");
             cluster.stop(first);
 
             assertThat(adding.get()).hasSize(200);
-            assertThat(follower.ask(new ValueOf(SHEEP))).isEqualTo(new Value(200));
+            assertThat(follower.ask(new ValueOf(COUNTER))).isEqualTo(new Value(200));
         }
     }
 
@@ -200,12 +205,12 @@ class DataGroupsTest {
 
             cluster.start("n2");
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> cluster.node("n2").view().groups().stream()
                             .allMatch(group -> group.ready() && group.peers().size() == 3),
                     () -> cluster.node("n2").view().toString());
             for (int group = 0; group < GROUPS; group++) {
-                assertThat(cluster.group("n2", group).ask(new ValueOf(SHEEP))).isEqualTo(new Value(group + 1));
+                assertThat(cluster.group("n2", group).ask(new ValueOf(COUNTER))).isEqualTo(new Value(group + 1));
             }
             assertThat(cluster.node("n2").view().groups())
                     .allSatisfy(group -> assertThat(group.peer()).matches("n2\\.[0-9a-f]{8}"));
@@ -220,7 +225,7 @@ class DataGroupsTest {
 
             cluster.startAll();
 
-            assertThat(cluster.group("n3", 0).ask(new ValueOf(SHEEP))).isEqualTo(new Value(7));
+            assertThat(cluster.group("n3", 0).ask(new ValueOf(COUNTER))).isEqualTo(new Value(7));
         }
     }
 
@@ -231,24 +236,24 @@ class DataGroupsTest {
 
             assertThatThrownBy(() -> cluster.start("n3", 2))
                     .isInstanceOf(ConfigurationRefusedException.class)
-                    .hasMessageContaining("write holdfast.data-groups=3");
+                    .hasMessageContaining("set holdfast.data-groups=3");
 
             wipe(cluster.data("n3"));
             cluster.start("n3", 2);
-            LocalCluster.await(() -> cluster.exitCode("n3") != null, () -> "n3 goes on");
+            Eventually.until(() -> cluster.exitCode("n3") != null, () -> "n3 goes on");
             assertThat(cluster.exitCode("n3")).isEqualTo(ConfigurationRefusedException.EXIT_CODE);
-            assertThat(cluster.raftNode("n3").refusal()).contains("write holdfast.data-groups=3");
+            assertThat(cluster.raftNode("n3").refusal()).contains("set holdfast.data-groups=3");
         }
     }
 
     @Test
-    void aClusterFormsOnlyIfAllAreConfiguredWithTheSameNumber() throws IOException {
+    void aClusterFormsOnlyIfAllNodesAgreeOnTheGroupCount() throws IOException {
         try (var cluster = new LocalCluster(data, 3, GROUPS)) {
             cluster.start("n1");
             cluster.start("n2");
             cluster.start("n3", 1);
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> cluster.raftNode("n1").waitsFor().contains("n3 has 1"),
                     () -> cluster.raftNode("n1").waitsFor());
             cluster.stop("n3");
@@ -263,10 +268,10 @@ class DataGroupsTest {
         try (var cluster = new LocalCluster(data, 3, 1, Duration.ofSeconds(2)).startAll()) {
             cluster.stop("n2");
             cluster.stop("n3");
-            LocalCluster.await(() -> cluster.group("n1", 0).leader() == null, () -> "n1 still knows a leader");
+            Eventually.until(() -> cluster.group("n1", 0).leader() == null, () -> "n1 still knows a leader");
 
             assertThatThrownBy(() -> submit(cluster.group("n1", 0), add(1))).isInstanceOf(NoLeaderException.class);
-            assertThatThrownBy(() -> cluster.group("n1", 0).ask(new ValueOf(SHEEP)))
+            assertThatThrownBy(() -> cluster.group("n1", 0).ask(new ValueOf(COUNTER)))
                     .isInstanceOf(NoLeaderException.class);
         }
     }
@@ -275,7 +280,7 @@ class DataGroupsTest {
         var best = cluster.raftNode(cluster.running().getFirst())
                 .clusterMembership()
                 .leaderBalancer();
-        LocalCluster.await(
+        Eventually.until(
                 () -> IntStream.range(0, GROUPS)
                         .allMatch(group -> cluster.running().stream()
                                 .anyMatch(node -> cluster.group(node, group).leads()
@@ -299,10 +304,10 @@ class DataGroupsTest {
     }
 
     private static void awaitLeader(LocalCluster cluster, int group) {
-        LocalCluster.await(
+        Eventually.until(
                 () -> cluster.running().stream()
                         .anyMatch(node -> cluster.group(node, group).leads()),
-                () -> "nobody leads group " + group);
+                () -> "no leader of group " + group);
     }
 
     private static DataGroup leader(LocalCluster cluster, int group) {
@@ -319,7 +324,7 @@ class DataGroupsTest {
     }
 
     private static Add add(int amount) {
-        return new Add(SHEEP, amount, NOTE);
+        return new Add(COUNTER, amount, NOTE);
     }
 
     private DataGroupReply submit(DataGroup group, Command command) {

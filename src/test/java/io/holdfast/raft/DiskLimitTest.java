@@ -1,7 +1,7 @@
 package io.holdfast.raft;
 
 import static io.holdfast.lock.LockPrimitive.LOCKS;
-import static io.holdfast.raft.StoreTestPrimitive.LARDER;
+import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterException;
@@ -17,6 +17,8 @@ import io.holdfast.lock.LockName;
 import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes, some of which have little disk space left. */
+/** Tests a three-node cluster in which some nodes are low on disk space. */
+@Slow
 class DiskLimitTest {
 
     private static final long RESERVE = 800;
@@ -49,7 +52,7 @@ class DiskLimitTest {
 
     @BeforeEach
     void start() throws IOException {
-        cluster = new LocalCluster(data, 3, List.of(LOCKS, LARDER))
+        cluster = new LocalCluster(data, 3, List.of(LOCKS, STORE))
                 .prepare((node, raftNode) -> {
                     var room = left.computeIfAbsent(node, _ -> new AtomicLong(AMPLE));
                     raftNode.disk().measure(new DiskSpace(RESERVE, room::get));
@@ -67,10 +70,10 @@ class DiskLimitTest {
         return new Request(new IdempotencyKey("", "k" + keys.incrementAndGet()), 1, null, command);
     }
 
-    /** The reason why it was refused; null if it was not. Waits through a change of leader. */
+    /** The reason why the request was rejected; null if it was accepted. Retries during a leader change. */
     private static @Nullable NoRoomException submit(Supplier<?> change) {
         var refusal = new NoRoomException[1];
-        LocalCluster.await(
+        Eventually.until(
                 () -> {
                     try {
                         var unused = change.get();
@@ -91,9 +94,9 @@ class DiskLimitTest {
                 .submit(keyed(new StoreTestPrimitive.Fill(0, 1, 10, 1, "jam"))));
     }
 
-    private @Nullable NoRoomException eat() {
-        return submit(
-                () -> cluster.group(cluster.running().getFirst(), 0).submit(keyed(new StoreTestPrimitive.Eat(0, 1))));
+    private @Nullable NoRoomException remove() {
+        return submit(() ->
+                cluster.group(cluster.running().getFirst(), 0).submit(keyed(new StoreTestPrimitive.Remove(0, 1))));
     }
 
     private @Nullable NoRoomException lock() {
@@ -109,41 +112,41 @@ class DiskLimitTest {
     }
 
     @Test
-    void messagesAreRefusedFirstAndLocksLastAndRemovalsNever() {
+    void fillingDiskRejectsMessagesBeforeLocksAndAlwaysAllowsDeletions() {
         assertThat(fill()).isNull();
 
         leave(LOW, "n1", "n2", "n3");
-        LocalCluster.await(() -> fill() != null, () -> "jars are taken");
+        Eventually.until(() -> fill() != null, () -> "values are accepted");
         assertThat(fill())
                 .hasMessageContaining("is nearly full")
                 .hasMessageContaining("delete something")
                 .extracting(NoRoomException::resource)
                 .isEqualTo(NoRoomException.Resource.DISK);
-        assertThat(eat()).isNull();
+        assertThat(remove()).isNull();
         assertThat(lock()).isNull();
 
         leave(SCARCE, "n1", "n2", "n3");
-        LocalCluster.await(() -> lock() != null, () -> "locks are taken");
-        assertThat(eat()).isNull();
+        Eventually.until(() -> lock() != null, () -> "locks are granted");
+        assertThat(remove()).isNull();
 
         leave(AMPLE, "n1", "n2", "n3");
-        LocalCluster.await(() -> fill() == null && lock() == null, () -> "refused");
+        Eventually.until(() -> fill() == null && lock() == null, () -> "refused");
     }
 
     @Test
-    void aNodeWithoutRoomStopsAndTheOthersGoOnWhileBothHaveSome() {
+    void aNodeWithAFullDiskStopsAndTheOthersContinueWhileTheyHaveSpace() {
         leave(LOW, "n3");
         assertThat(fill()).isNull();
 
         leave(NONE, "n3");
-        LocalCluster.await(() -> cluster.exitCode("n3") != null, () -> "n3 goes on");
+        Eventually.until(() -> cluster.exitCode("n3") != null, () -> "n3 goes on");
         assertThat(cluster.exitCode("n3")).isEqualTo(StorageRefusedException.EXIT_CODE);
         assertThat(cluster.raftNode("n3").sharedStorage().failure()).hasMessageContaining("is full");
         cluster.stop("n3");
         assertThat(fill()).isNull();
 
         leave(LOW, "n2");
-        LocalCluster.await(() -> fill() != null, () -> "n2 is filled, and nobody can do without it");
+        Eventually.until(() -> fill() != null, () -> "n2 is nearly full and required for a majority");
         assertThat(fill()).hasMessageContaining("the disk of n2 is nearly full");
     }
 }

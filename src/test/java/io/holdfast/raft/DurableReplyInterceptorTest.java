@@ -32,7 +32,7 @@ class DurableReplyInterceptorTest {
     }
 
     @Test
-    void entriesThatAreNotOnDiskAreAskedForAgain() {
+    void entriesThatAreNotOnDiskAreRequestedAgain() {
         var sent = sent(acknowledgement(FORCED + 2).build());
 
         assertThat(sent.getResult()).isEqualTo(AppendResult.INCONSISTENCY);
@@ -43,7 +43,7 @@ class DurableReplyInterceptorTest {
     }
 
     @Test
-    void aRejectionStaysAsItIs() {
+    void aRejectionIsPassedThroughUnchanged() {
         var reply =
                 acknowledgement(FORCED + 2).setResult(AppendResult.NOT_LEADER).build();
 
@@ -51,7 +51,7 @@ class DurableReplyInterceptorTest {
     }
 
     @Test
-    void aVoteIsForcedBeforeItIsGranted() {
+    void aVoteIsSyncedToDiskBeforeItIsGranted() {
         var vote = RequestVoteReplyProto.newBuilder()
                 .setServerReply(acknowledgement(0).getServerReply())
                 .build();

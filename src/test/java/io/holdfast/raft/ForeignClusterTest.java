@@ -17,7 +17,9 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -37,7 +39,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Another node answers at a node's address, as happens where containers get new addresses when they start. */
+/**
+ * Tests what happens when a node's address is taken over by a different node, as when restarted containers get new
+ * addresses.
+ */
+@Slow
 class ForeignClusterTest {
 
     private static final long OURS = 7;
@@ -51,12 +57,12 @@ class ForeignClusterTest {
     private volatile long cluster = OURS;
     private PeerServer server;
 
-    /** It is n3. */
+    /** The responding node is n3. */
     @BeforeEach
     void answer() throws IOException {
         var service = new PeerService(
                 messages,
-                question -> question instanceof PeerRequest.Introduce
+                request -> request instanceof PeerRequest.Introduce
                         ? new PeerResponse.Introduction("test", "n3", "", "", 3, Map.of(), List.of())
                         : new PeerResponse.Pong("n3", "", List.of()),
                 threads,
@@ -88,31 +94,29 @@ class ForeignClusterTest {
                 new NodeProperties(self, null, "127.0.0.1", 0), new ClusterProperties("test", all), 8080);
     }
 
-    private PeerResponse ask(PeerRequest question) {
+    private PeerResponse ask(PeerRequest request) {
         return peerClients
-                .ask("127.0.0.1:" + server.port(), question, SOON.toMillis())
+                .ask("127.0.0.1:" + server.port(), request, SOON.toMillis())
                 .join();
     }
 
-    /**
-     * If it acknowledged in the other node's place that a cached copy was dropped, that copy would be read for ever.
-     */
+    /** If the wrong node acknowledged an invalidation, the intended node would serve its stale copy forever. */
     @Test
     void requestsForAnotherNodeAreNotAnswered() {
         var peerDirectory = peerDirectory("n2");
         var messenger = new PeerMessenger(peerDirectory, peerClients, threads);
-        messenger.receive(question -> question);
+        messenger.receive(request -> request);
         var desk = new PeerRequestDispatcher(null, _ -> null, peerDirectory, codec, messenger);
-        var question = new Payload(new byte[] {7});
+        var request = new Payload(new byte[] {7});
 
-        assertThat(desk.answer(new PeerRequest.ComponentMessage("n2", question)))
-                .isEqualTo(new PeerResponse.Carried(question));
-        assertThat(desk.answer(new PeerRequest.ComponentMessage("n3", question)))
+        assertThat(desk.answer(new PeerRequest.ComponentMessage("n2", request)))
+                .isEqualTo(new PeerResponse.Carried(request));
+        assertThat(desk.answer(new PeerRequest.ComponentMessage("n3", request)))
                 .isEqualTo(new PeerResponse.Declined("this is n2, not n3"));
     }
 
     @Test
-    void aNodeOfAnotherClusterOnlyIntroducesItself() {
+    void aNodeOfAnotherClusterAnswersOnlyIdentityRequests() {
         var introduce = new PeerRequest.Introduce("test", "n1", "");
         assertThat(ask(new PeerRequest.Ping())).isInstanceOf(PeerResponse.Pong.class);
 
@@ -127,20 +131,20 @@ class ForeignClusterTest {
     @Test
     void theAddressIsResolvedAgainIfAnotherNodeAnswers() {
         var failureDetector = failureDetector(peerDirectory("n1", "n2"));
-        look(failureDetector, 3);
+        pingUntil(failureDetector, 3);
 
         cluster = 8;
 
-        look(failureDetector, 6);
+        pingUntil(failureDetector, 6);
         assertThat(failureDetector.state("n2")).isNotEqualTo(PeerState.ALIVE);
     }
 
-    /** As long as the node that it replaces has not been removed. */
+    /** Covers the period before the replaced node is removed from the cluster. */
     @Test
     void aNodeRegisteredAtAFormerNodesAddressKeepsItsConnections() {
         var failureDetector = failureDetector(peerDirectory("n1", "n2", "n3"));
 
-        LocalCluster.await(
+        Eventually.until(
                 () -> {
                     failureDetector.tick(System.nanoTime() / 1_000_000);
                     return failureDetector.state("n3") == PeerState.ALIVE
@@ -155,8 +159,8 @@ class ForeignClusterTest {
         return new FailureDetector(peerDirectory, peerClients, new LeaderHints(peerDirectory));
     }
 
-    private void look(FailureDetector failureDetector, int wanted) {
-        LocalCluster.await(
+    private void pingUntil(FailureDetector failureDetector, int wanted) {
+        Eventually.until(
                 () -> {
                     failureDetector.tick(System.nanoTime() / 1_000_000);
                     return connections.get() >= wanted;

@@ -1,9 +1,10 @@
 package io.holdfast.raft;
 
-import static io.holdfast.raft.StoreTestPrimitive.LARDER;
+import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.storage.DiskSpace;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that stopped because its disk was full, and has room again once it has cleaned up its own directory. */
+/** Tests restarting a node that stopped on a full disk, and that can free space by cleaning up its own directory. */
+@Slow
 class FullDiskStartTest {
 
     private static final long RESERVE = 800;
@@ -24,7 +26,7 @@ class FullDiskStartTest {
     @Test
     void theDiskIsMeasuredAfterTheCleanup() throws IOException {
         var leftovers = new ArrayList<Path>();
-        try (var cluster = new LocalCluster(data, 1, List.of(LARDER)).startAll()) {
+        try (var cluster = new LocalCluster(data, 1, List.of(STORE)).startAll()) {
             cluster.stop("n1");
             try (var groups = Files.newDirectoryStream(cluster.data("n1").resolve("raft"))) {
                 for (var group : groups) {

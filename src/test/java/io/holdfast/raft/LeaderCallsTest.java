@@ -15,7 +15,9 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -31,9 +33,10 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class LeaderCallsTest {
 
-    private static final PeerRequest QUESTION = new PeerRequest.AskReadiness("data-0");
+    private static final PeerRequest REQUEST = new PeerRequest.AskReadiness("data-0");
     private static final Duration SOON = Duration.ofSeconds(20);
 
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(CounterPrimitive.COUNTERS)));
@@ -55,14 +58,14 @@ class LeaderCallsTest {
     }
 
     @Test
-    void theResponseIsReturned() throws IOException {
+    void aCallReturnsTheLeadersResponse() throws IOException {
         serve(_ -> new PeerResponse.ReadyToLead());
 
         assertThat(ask(0, SOON)).isEqualTo(new PeerResponse.ReadyToLead());
     }
 
     @Test
-    void anUnreachableNodeMeansThatNothingChanged() {
+    void callToAnUnreachableNodeFailsAsNotApplied() {
         assertThatThrownBy(() -> ask(0, SOON)).isInstanceOf(NoLeaderException.class);
     }
 
@@ -90,19 +93,19 @@ class LeaderCallsTest {
     void theCallEndsWhenAnotherNodeLeads() throws IOException {
         serve(_ -> forever());
 
-        assertThatThrownBy(() -> leaderCalls.ask(bob, QUESTION, 0, System.nanoTime() + SOON.toNanos(), () -> true))
+        assertThatThrownBy(() -> leaderCalls.ask(bob, REQUEST, 0, System.nanoTime() + SOON.toNanos(), () -> true))
                 .isInstanceOf(OutcomeUnknownException.class);
     }
 
-    /** One thread times out all calls, so it must outlive this. */
+    /** A single thread enforces the timeouts of all calls, so it must survive this failure. */
     @Test
-    void aFailureToLookForTheLeaderEndsOnlyThatCall() throws IOException {
+    void aFailedLeaderCheckEndsOnlyItsOwnCall() throws IOException {
         serve(_ -> forever());
         BooleanSupplier broken = () -> {
             throw new IllegalStateException("the group has closed");
         };
 
-        assertThatThrownBy(() -> leaderCalls.ask(bob, QUESTION, 0, System.nanoTime() + SOON.toNanos(), broken))
+        assertThatThrownBy(() -> leaderCalls.ask(bob, REQUEST, 0, System.nanoTime() + SOON.toNanos(), broken))
                 .isInstanceOf(ClusterException.class);
         assertThatThrownBy(() -> ask(0, Duration.ofMillis(300))).isInstanceOf(ClusterException.class);
     }
@@ -126,7 +129,7 @@ class LeaderCallsTest {
                 .hasMessageNotContaining("try again");
 
         assertThat(asking).failsWithin(SOON);
-        LocalCluster.await(this::hasRoom, () -> "there is still no room");
+        Eventually.until(this::hasRoom, () -> "there is still no room");
     }
 
     /** Returns once the call has arrived at a node that never answers. */
@@ -154,7 +157,7 @@ class LeaderCallsTest {
     }
 
     private PeerResponse ask(int bytes, Duration time) {
-        return leaderCalls.ask(bob, QUESTION, bytes, System.nanoTime() + time.toNanos(), () -> false);
+        return leaderCalls.ask(bob, REQUEST, bytes, System.nanoTime() + time.toNanos(), () -> false);
     }
 
     private static PeerResponse forever() {

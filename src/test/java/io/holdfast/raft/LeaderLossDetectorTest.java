@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Slow
 class LeaderLossDetectorTest {
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(8);
@@ -24,7 +26,7 @@ class LeaderLossDetectorTest {
     @TempDir
     private Path root;
 
-    /** With such a timeout, only the broken connection can make a follower stand. */
+    /** With this timeout, only the broken connection can trigger an election. */
     @Test
     void aFollowerReplacesALeaderWhoseProcessHasEnded() throws IOException {
         try (var cluster = new LocalCluster(root, 3)
@@ -41,7 +43,7 @@ class LeaderLossDetectorTest {
     }
 
     @Test
-    void aProcessIsGoneIfItsPortRefusesOrEndsTheConnection() throws Exception {
+    void aProcessCountsAsDeadIfItsPortRefusesOrClosesTheConnection() throws Exception {
         String address;
         try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + listener.getLocalPort();
@@ -62,14 +64,14 @@ class LeaderLossDetectorTest {
         assertThat(LeaderLossDetector.isGone(address)).as("it refuses").isTrue();
     }
 
-    /** Like a name with an underscore, this form of the loopback address is no host of a URI. */
+    /** Like a name with an underscore, this form of the loopback address is not a valid URI host. */
     @Test
     void anyHostThatResolvesIsProbed() {
         assertThat(LeaderLossDetector.isGone("127.1:" + Ports.free())).isTrue();
     }
 
     @Test
-    void exactlyOneOfTwoStands() {
+    void exactlyOneOfTwoFollowersBecomesACandidate() {
         var positions = List.of(
                 new LeaderLoss("n1", true, 3, 10),
                 new LeaderLoss("n2", true, 3, 10),

@@ -24,10 +24,10 @@ import io.holdfast.raft.peer.PeerResponse.Failed;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.testing.Ports;
-import io.holdfast.testing.counter.CounterAnswer.Value;
 import io.holdfast.testing.counter.CounterCommand.Take;
-import io.holdfast.testing.counter.CounterInquiry.ValueOf;
 import io.holdfast.testing.counter.CounterPrimitive;
+import io.holdfast.testing.counter.CounterQuery.ValueOf;
+import io.holdfast.testing.counter.CounterQueryResult.Value;
 import io.holdfast.testing.counter.CounterResult.Taken;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node without a replica of the group, and two others with prepared answers. */
+/** Tests requests from a node without a replica of the group to two nodes with scripted responses. */
 class LeaderRequestTest {
 
     private static final Duration TIME = Duration.ofSeconds(10);
@@ -60,7 +60,7 @@ class LeaderRequestTest {
     private final Peer bob = new Peer();
     private final Peer carol = new Peer();
 
-    /** Gives its answers in turn, and then repeats the last one. */
+    /** Returns the scripted responses in order, and then repeats the last one. */
     private final class Peer {
         private final int port = Ports.free();
         private final Queue<PeerResponse> answers = new ConcurrentLinkedQueue<>();
@@ -72,8 +72,8 @@ class LeaderRequestTest {
             server = PeerServer.of(service.definition(), port);
         }
 
-        private PeerResponse answer(PeerRequest question) {
-            asked.add(question);
+        private PeerResponse answer(PeerRequest request) {
+            asked.add(request);
             return answers.size() > 1 ? answers.remove() : answers.peek();
         }
 
@@ -97,7 +97,7 @@ class LeaderRequestTest {
     }
 
     @Test
-    void itFollowsTheHintToTheLeader() {
+    void aRequestFollowsTheLeaderHint() {
         bob.answers(CAROL_LEADS);
         carol.answers(DONE);
 
@@ -106,7 +106,7 @@ class LeaderRequestTest {
     }
 
     @Test
-    void itWaitsForALeader() {
+    void aRequestWaitsForALeaderToBeElected() {
         bob.answers(NOBODY_LEADS, NOBODY_LEADS, DONE);
         carol.answers(NOBODY_LEADS);
 
@@ -114,7 +114,7 @@ class LeaderRequestTest {
     }
 
     @Test
-    void itFailsIfThereIsNoLeaderForLong() {
+    void aRequestFailsIfNoLeaderIsElectedInTime() {
         bob.answers(NOBODY_LEADS);
         carol.answers(NOBODY_LEADS);
 
@@ -123,7 +123,7 @@ class LeaderRequestTest {
     }
 
     @Test
-    void aRequestWithoutRoomIsNotRetried() {
+    void aRequestRejectedAsOverloadedIsNotRetried() {
         bob.answers(TOO_MUCH);
 
         assertThatThrownBy(() -> port(TIME).submit(take("k"))).isInstanceOf(OverloadedException.class);
@@ -169,8 +169,8 @@ class LeaderRequestTest {
         assertThat(port(TIME).isHere()).isFalse();
     }
 
-    private static boolean isRepetition(PeerRequest question) {
-        return ((PeerRequest.Propose) question).repeated();
+    private static boolean isRepetition(PeerRequest request) {
+        return ((PeerRequest.Propose) request).repeated();
     }
 
     private RoutedDataGroup port(Duration time) {
@@ -190,7 +190,7 @@ class LeaderRequestTest {
                 () -> null,
                 new LeaderCalls(peerClients),
                 new GroupProperties(1, 3, time, leaderWait));
-        return new RoutedDataGroup(context, codec, time);
+        return new RoutedDataGroup(context, codec, time, () -> 0);
     }
 
     private static Request take(String key) {

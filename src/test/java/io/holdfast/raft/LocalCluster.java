@@ -1,7 +1,5 @@
 package io.holdfast.raft;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.core.Primitive;
@@ -11,10 +9,12 @@ import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.storage.SnapshotTrigger;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterPrimitive;
 import java.io.IOException;
@@ -28,9 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.springframework.util.unit.DataSize;
 
 /** The nodes of one cluster in this JVM: the real Raft engine on loopback, without the web server. */
@@ -50,13 +48,14 @@ final class LocalCluster implements AutoCloseable {
     private static final SnapshotTrigger.Tolerance STRICT =
             new SnapshotTrigger.Tolerance(Duration.ofMillis(200), 1 << 20, 100);
 
-    private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
     private final Path root;
     private final List<Primitive<?, ?>> primitives;
     private SnapshotTrigger.Tolerance tolerance;
     private ConsensusProperties tuning = SMALL;
+    private VerifyProperties verify =
+            new VerifyProperties(Duration.ofDays(1), VerifyProperties.DivergenceAction.REBUILD, false);
     private BiConsumer<String, RaftNode> beforeStart = (_, _) -> {};
     private final List<String> members = new ArrayList<>();
     private final Map<String, String> joined = new LinkedHashMap<>();
@@ -82,17 +81,17 @@ final class LocalCluster implements AutoCloseable {
         this(root, size, dataGroups, timeout, List.of(LockPrimitive.LOCKS, CounterPrimitive.COUNTERS));
     }
 
-    /** With locks and a roster, which nodes may join and leave. */
+    /** A cluster with locks and a node registry, which nodes can join and leave. */
     static LocalCluster open(Path root, int size, int dataGroups) throws IOException {
         return new LocalCluster(
                 root,
                 size,
                 dataGroups,
                 REQUEST_TIMEOUT,
-                List.of(LockPrimitive.LOCKS, CounterPrimitive.COUNTERS, NodePrimitive.ROSTER));
+                List.of(LockPrimitive.LOCKS, CounterPrimitive.COUNTERS, NodePrimitive.NODES));
     }
 
-    /** Of one data group with these primitives. */
+    /** A cluster with one data group and these primitives. */
     LocalCluster(Path root, int size, List<Primitive<?, ?>> primitives) throws IOException {
         this(root, size, 1, REQUEST_TIMEOUT, primitives);
     }
@@ -118,6 +117,12 @@ final class LocalCluster implements AutoCloseable {
 
     LocalCluster tuned(ConsensusProperties properties) {
         tuning = properties;
+        return this;
+    }
+
+    /** Applies to nodes that are started after this call. */
+    LocalCluster verifying(Duration interval, VerifyProperties.DivergenceAction action, boolean awaitAllNodes) {
+        verify = new VerifyProperties(interval, action, awaitAllNodes);
         return this;
     }
 
@@ -147,7 +152,7 @@ final class LocalCluster implements AutoCloseable {
         return this;
     }
 
-    /** Starts every node and returns once each has joined and knows who leads. */
+    /** Starts every node and returns once each has joined and knows the leader. */
     LocalCluster startAll() {
         members.forEach(member -> start(member.substring(0, member.indexOf('/'))));
         nodes.keySet().forEach(this::awaitReady);
@@ -155,7 +160,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     void awaitReady(String node) {
-        await(
+        Eventually.until(
                 () -> node(node).view().groups().stream().allMatch(RaftGroupView::ready),
                 () -> node + ": " + node(node).view());
     }
@@ -168,7 +173,7 @@ final class LocalCluster implements AutoCloseable {
         return start(node, configuredGroups, new ClusterProperties("test", members, List.of(), voters, replaceAfter));
     }
 
-    /** Starts a node that is configured only with the address of a member, now or earlier. */
+    /** Starts or restarts a node that joins the cluster through the members' contact addresses. */
     RatisCoordinationGroup join(String node) {
         var entry = joined.computeIfAbsent(node, LocalCluster::entry);
         var contactAddresses =
@@ -216,6 +221,7 @@ final class LocalCluster implements AutoCloseable {
                 cluster,
                 tuning,
                 new GroupProperties(configuredGroups, replicas, timeout, timeout, archive),
+                verify,
                 PeerDirectory.of(properties, cluster, 8080),
                 tls.apply(node),
                 primitives,
@@ -223,6 +229,7 @@ final class LocalCluster implements AutoCloseable {
         var raftNode = new RaftNode(dependencies, tolerance);
         beforeStart.accept(node, raftNode);
         var life = new NodeLifecycle(raftNode, code -> exits.put(node, code));
+        exits.remove(node);
         life.start();
         nodes.put(node, raftNode);
         lives.put(node, life);
@@ -250,12 +257,12 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** The exit code with which the node's process would have ended; null if it would still run. */
+    /** Returns the code with which the node's process would have exited, or null if it would still be running. */
     Integer exitCode(String node) {
         return exits.get(node);
     }
 
-    /** The port of a node to a data group. */
+    /** Returns the data group as accessed through the given node. */
     DataGroup group(String node, int number) {
         return nodes.get(node).ports().group(number);
     }
@@ -278,7 +285,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     String awaitLeader() {
-        await(
+        Eventually.until(
                 () -> nodes.values().stream().anyMatch(node -> new RatisCoordinationGroup(node).leads()),
                 () -> "no leader: "
                         + nodes.values().stream().map(RaftNode::coordination).toList());
@@ -292,20 +299,7 @@ final class LocalCluster implements AutoCloseable {
         return node(awaitLeader());
     }
 
-    static void await(BooleanSupplier condition, Supplier<String> lastSeen) {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(lastSeen).isLessThan(deadline);
-            Thread.onSpinWait();
-            try {
-                Thread.sleep(20);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-    }
-
-    /** All at the same time: each takes a second, in which the writer of Ratis' log waits for more. */
+    /** Stop the nodes in parallel: each takes a second, while Ratis' log writer waits for more entries. */
     @Override
     public void close() {
         var ending = lives.values().stream()

@@ -5,6 +5,7 @@ import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.Primitive;
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class LocalDataGroups implements AutoCloseable {
 
     /** The node that leads the data group; waits until one does. */
     public String leader() {
-        LocalCluster.await(() -> leading() != null, () -> "nobody leads the data group");
+        Eventually.until(() -> leading() != null, () -> "the data group has no leader");
         return java.util.Objects.requireNonNull(leading());
     }
 
@@ -63,13 +64,9 @@ public final class LocalDataGroups implements AutoCloseable {
         group.handOver(to, 5_000);
     }
 
-    /** How many entries the data group's log has, as the node knows. */
+    /** The number of entries in the data group's log, according to this node. */
     public long logLength(String node) {
         return cluster.node(node).view().groups().getLast().commitIndex();
-    }
-
-    public static void await(java.util.function.BooleanSupplier condition, String what) {
-        LocalCluster.await(condition, () -> what);
     }
 
     @Override

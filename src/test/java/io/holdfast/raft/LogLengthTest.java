@@ -1,11 +1,12 @@
 package io.holdfast.raft;
 
-import static io.holdfast.raft.StoreTestPrimitive.LARDER;
+import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.unit.DataSize;
 
-/** The size of the log on disk, and how far back it reaches, while large entries arrive. */
+/** Tests the log's size on disk and its retention while large entries are appended. */
+@Slow
 class LogLengthTest {
 
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
@@ -28,7 +30,7 @@ class LogLengthTest {
     private static final String LABEL = "x".repeat(100_000);
     private static final int ENTRIES = 200;
 
-    /** So high that the number of entries never triggers a snapshot. */
+    /** High enough that the number of entries never triggers a snapshot. */
     private static final ConsensusProperties TUNING = new ConsensusProperties(
             Duration.ofMillis(300),
             Duration.ofMillis(600),
@@ -46,32 +48,32 @@ class LogLengthTest {
     private final TreeSet<Long> snapshots = new TreeSet<>();
 
     @Test
-    void theLogIsBoundedInBytesAndReachesTheOlderSnapshot() throws IOException {
+    void logSizeStaysBoundedAndEntriesSinceTheOlderSnapshotAreKept() throws IOException {
         try (var cluster =
-                new LocalCluster(data, 1, List.of(LARDER)).tuned(TUNING).startAll()) {
+                new LocalCluster(data, 1, List.of(STORE)).tuned(TUNING).startAll()) {
             for (int i = 0; i < ENTRIES; i++) {
                 var request = new Request(
                         new IdempotencyKey("", "k" + i), 1, null, new StoreTestPrimitive.Fill(i % 10, 1, 10, i, LABEL));
                 cluster.group("n1", 0).submit(request);
-                look();
+                measure();
             }
         }
-        // One for each megabyte; the writing of one may take as long as the next megabyte.
+        // One snapshot per megabyte; writing a snapshot may take as long as logging the next megabyte.
         assertThat(snapshots).hasSizeGreaterThan(ENTRIES / 10 / 2);
     }
 
-    private void look() throws IOException {
+    private void measure() throws IOException {
         var before = indices(SNAPSHOT, 2);
         long begin = indices(SEGMENT, 1).stream().min(Long::compare).orElse(0L);
         var after = indices(SNAPSHOT, 2);
         snapshots.addAll(after);
         if (before.equals(after) && before.size() > 1) {
-            assertThat(begin).as("begin of the log").isLessThanOrEqualTo(before.first() + 1);
+            assertThat(begin).as("start of the log").isLessThanOrEqualTo(before.first() + 1);
         }
         assertThat(logBytes()).isLessThan(TUNING.logSize().toBytes());
     }
 
-    /** In the data group, which is the only one with snapshots. */
+    /** Looks only at the data group, which is the only one with snapshots. */
     private TreeSet<Long> indices(Pattern name, int group) throws IOException {
         var found = new TreeSet<Long>();
         for (var file : files()) {
@@ -107,7 +109,7 @@ class LogLengthTest {
         }
     }
 
-    /** Files come and go meanwhile. */
+    /** Files are created and deleted concurrently. */
     private List<Path> files() throws IOException {
         for (int attempt = 0; ; attempt++) {
             try (var files = Files.walk(data)) {

@@ -22,6 +22,7 @@ import io.holdfast.raft.storage.SnapshotTrigger;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
 import io.holdfast.testing.Replicas;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.Snapshot;
 import io.holdfast.testing.UsedHeap;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A queue with as many small messages as it takes by default, stored on disk; a twentieth of them in quick runs. */
+/** A queue on disk, filled to its default capacity with small messages; quick runs use a twentieth of that. */
+@Slow
 class LongBacklogTest {
 
     private static final int BATCH = 100;
@@ -65,9 +67,9 @@ class LongBacklogTest {
         }
     }
 
-    /** More than stays in memory, with snapshots in between. */
+    /** More messages than are kept in memory, with snapshots in between. */
     @Test
-    void itSurvivesARestart() throws Exception {
+    void aLargeBacklogSurvivesARestart() throws Exception {
         int batches = 500;
         try (var cluster = new LocalCluster(data, 1, List.of(LOCKS, QUEUES)).startAll()) {
             submit(cluster, new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT));
@@ -109,7 +111,7 @@ class LongBacklogTest {
     }
 
     @Test
-    void itTakesHardlyAnyHeapAndIsReadBackInOrder() throws Exception {
+    void aLargeBacklogUsesLittleHeapAndIsReadInOrder() throws Exception {
         var stores = new SharedStorage(data, SnapshotTrigger.Tolerance.usual(0)).of(List.of(QUEUES));
         stores.place(data);
         try (var opened = stores.open(null)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.PeerView;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,9 +18,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A long election timeout says when a silent leader is replaced. Nothing else takes longer because of it. */
+/** A long election timeout determines when a silent leader is replaced. Nothing else takes longer because of it. */
 @Timeout(120)
 @TestMethodOrder(OrderAnnotation.class)
+@Slow
 class LongElectionTimeoutTest {
 
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(6);
@@ -55,13 +57,13 @@ class LongElectionTimeoutTest {
 
     @Test
     @Order(1)
-    void aNodeThatLostItsDiskCatchesUpByTheLogSoon() throws IOException {
+    void aNodeThatLostItsDiskCatchesUpQuicklyFromTheLog() throws IOException {
         assertThat(timeToRejoin()).isLessThan(TIMEOUT_MAX);
     }
 
     @Test
     @Order(2)
-    void aNodeThatLostItsDiskCatchesUpBySnapshotsSoon() throws IOException {
+    void aNodeThatLostItsDiskCatchesUpQuicklyFromSnapshots() throws IOException {
         cluster.running().forEach(node -> cluster.raftNode(node).backup().take().close());
 
         assertThat(timeToRejoin()).isLessThan(TIMEOUT_MAX);

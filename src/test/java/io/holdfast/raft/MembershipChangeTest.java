@@ -24,6 +24,8 @@ import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeResult;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +34,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that join an existing cluster, and nodes that leave it. */
+/** Tests adding nodes to an existing cluster and removing nodes from it. */
+@Slow
 class MembershipChangeTest {
 
     private static final SessionId ALICE = new SessionId(1, 1);
@@ -45,7 +48,7 @@ class MembershipChangeTest {
     private long keys;
 
     @Test
-    void aNodeJoinsAndVotesAndIsKnownToAllAndLeaves() throws IOException {
+    void aNodeCanJoinAsAVoterAndLeaveAgain() throws IOException {
         try (var cluster = LocalCluster.open(data, 3, 2).startAll()) {
             open(cluster);
             var token = acquire(cluster);
@@ -68,7 +71,7 @@ class MembershipChangeTest {
 
             retire(cluster, "n4");
             awaitStanding(cluster, "n4", MembershipState.REMOVED);
-            LocalCluster.await(
+            Eventually.until(
                     () -> cluster.raftNode("n4").clusterMembership().absence().contains("was removed"),
                     () -> newcomer.view().toString());
 
@@ -82,7 +85,7 @@ class MembershipChangeTest {
     }
 
     @Test
-    void aNodeThatJoinedStartsAgainAndKnowsTheOthers() throws IOException {
+    void aJoinedNodeKnowsItsPeersAfterARestart() throws IOException {
         try (var cluster = LocalCluster.open(data, 3, 1).startAll()) {
             open(cluster);
             cluster.join("n4");
@@ -94,15 +97,15 @@ class MembershipChangeTest {
             cluster.awaitReady("n4");
 
             assertThat(token(back)).isEqualTo(token);
-            LocalCluster.await(
+            Eventually.until(
                     () -> standings(back.view().nodes(), MembershipState.VOTER) == 4,
                     () -> back.view().nodes().toString());
         }
     }
 
-    /** Its configured members lack those that joined later, but its own state has them. */
+    /** The founder's configured member list lacks the nodes that joined later, but its replicated state has them. */
     @Test
-    void aFounderThatStartsAgainFindsWhoJoinedMeanwhile() throws IOException {
+    void aRestartedFounderKnowsTheNodesThatJoinedLater() throws IOException {
         try (var cluster = LocalCluster.open(data, 3, 1).startAll()) {
             open(cluster);
             var away = cluster.followers().getFirst();
@@ -113,7 +116,7 @@ class MembershipChangeTest {
             var back = cluster.start(away);
             cluster.awaitReady(away);
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> standings(back.view().nodes(), MembershipState.VOTER) == 4
                             && back.view().nodes().stream().allMatch(node -> node.state() == PeerState.ALIVE),
                     () -> back.view().nodes().toString());
@@ -130,7 +133,7 @@ class MembershipChangeTest {
             var leader = cluster.awaitLeader();
 
             retire(cluster, leader);
-            LocalCluster.await(
+            Eventually.until(
                     () -> cluster.raftNode(leader).clusterMembership().absence().contains("was removed"),
                     () -> cluster.node(leader).view().toString());
 
@@ -151,7 +154,7 @@ class MembershipChangeTest {
             awaitStanding(cluster, "n4", MembershipState.REMOVED);
 
             var late = cluster.join("n4");
-            LocalCluster.await(
+            Eventually.until(
                     () -> cluster.raftNode("n4").clusterMembership().absence().contains("was removed"),
                     () -> late.view().toString());
             assertThat(cluster.exitCode("n4")).isNull();
@@ -168,24 +171,24 @@ class MembershipChangeTest {
     }
 
     @Test
-    void aNodeWithoutAPlaceIsASpareAndReplacesAFailedVoter() throws IOException {
+    void aSurplusNodeBecomesASpareAndReplacesAFailedVoter() throws IOException {
         try (var cluster =
                 LocalCluster.open(data, 3, 1).voters(3, Duration.ofSeconds(4)).startAll()) {
             open(cluster);
             var token = acquire(cluster);
             var spare = cluster.join("n4");
             awaitStanding(cluster, "n4", MembershipState.SPARE);
-            LocalCluster.await(
+            Eventually.until(
                     () -> spare.leader() != null
                             && cluster.raftNode("n4")
                                     .clusterMembership()
                                     .absence()
-                                    .contains("waits for a place"),
+                                    .contains("is a spare"),
                     () -> cluster.raftNode("n4").clusterMembership().absence() + " "
                             + spare.view().nodes());
             assertThat(cluster.leader().view().coordination().peers()).hasSize(3);
             assertThatThrownBy(() -> spare.read(LockPrimitive.LOCKS, (locks, now) -> locks.lockCount()))
-                    .hasMessageContaining("waits for a place");
+                    .hasMessageContaining("is a spare");
 
             assertThat(spare.isSpare()).isTrue();
 
@@ -203,14 +206,14 @@ class MembershipChangeTest {
     }
 
     @Test
-    void aSecondNodeOfOneNameIsRefusedWhileTheFirstIsAlive() throws IOException {
+    void aSecondNodeWithTheSameNameIsRefusedWhileTheFirstIsAlive() throws IOException {
         try (var cluster = LocalCluster.open(data, 3, 0).startAll()) {
             open(cluster);
             var twin = LocalCluster.open(data.resolve("twin"), 0, 0);
             try (twin) {
                 twin.members(cluster).join("n2");
 
-                LocalCluster.await(
+                Eventually.until(
                         () -> cluster.leader().view().nodes().size() == 3
                                 && standings(cluster.leader().view().nodes(), MembershipState.VOTER) == 3,
                         () -> cluster.leader().view().nodes().toString());
@@ -227,7 +230,7 @@ class MembershipChangeTest {
     }
 
     private static void awaitStanding(LocalCluster cluster, String node, MembershipState membershipState) {
-        LocalCluster.await(
+        Eventually.until(
                 () -> cluster.leader().view().nodes().stream()
                         .anyMatch(one -> one.member().node().equals(node) && one.standing() == membershipState),
                 () -> cluster.leader().view().nodes().toString());
@@ -239,7 +242,7 @@ class MembershipChangeTest {
 
     private void open(LocalCluster cluster) {
         submit(cluster, new OpenSession(ALICE, "s", 3_600_000, Map.of()));
-        LocalCluster.await(
+        Eventually.until(
                 () -> standings(cluster.leader().view().nodes(), MembershipState.VOTER)
                                 == cluster.leader().view().nodes().size()
                         && cluster.raftNode(cluster.awaitLeader())
@@ -268,7 +271,7 @@ class MembershipChangeTest {
                 .token();
     }
 
-    /** On the current leader: on a busy machine it may change in between. */
+    /** Runs on the current leader, which can change on a busy machine. */
     private Object submit(LocalCluster cluster, Command command) {
         var request = new Request(new IdempotencyKey("", "k" + keys++), 1, null, command);
         for (int attempt = 0; ; attempt++) {

@@ -27,6 +27,8 @@ import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -36,7 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes, one of which has far less memory than the others. */
+/** Tests a three-node cluster in which one node has far less memory than the others. */
+@Slow
 class MemoryLimitTest {
 
     private static final SessionId WORKER = new SessionId(7, 7);
@@ -60,7 +63,7 @@ class MemoryLimitTest {
         return new Request(new IdempotencyKey("", "k" + keys.incrementAndGet()), command.hashCode(), null, command);
     }
 
-    /** Without an idempotency key, as a stored answer would take memory for some minutes. */
+    /** Uses no idempotency key, because a stored result would occupy memory for some minutes. */
     private static Request plain(Command command) {
         return new Request(null, 0, null, command);
     }
@@ -82,14 +85,14 @@ class MemoryLimitTest {
     }
 
     private void awaitRoom() {
-        LocalCluster.await(
+        Eventually.until(
                 () -> cluster.running().stream()
                         .noneMatch(node -> cluster.raftNode(node).memory().isFull()),
                 () -> "a node is still full");
     }
 
     @Test
-    void theLeaderRefusesWhatASmallNodeCannotHold() {
+    void theLeaderEnforcesTheMemoryLimitOfTheSmallestNode() {
         try (var nodes = cluster.startAll()) {
             nodes.leader().submit(keyed(new OpenSession(WORKER, "worker", 60_000, Collections.emptyMap())));
             var first = keyed(lock(0));
@@ -101,7 +104,7 @@ class MemoryLimitTest {
             assertThat(refusal.resource()).isEqualTo(NoRoomException.Resource.MEMORY);
             assertThat(refusal).hasMessageContaining("n2 has no memory for more");
             assertThat(nodes.raftNode(nodes.awaitLeader()).memory().refusals()).isPositive();
-            // Repeated requests get their answer again, and requests that free memory are still accepted.
+            // Retries still get their stored result, and requests that free memory are still accepted.
             assertThat(nodes.leader().submit(first).result()).isEqualTo(granted);
             nodes.leader().submit(keyed(new EndSession(WORKER)));
         }
@@ -132,14 +135,14 @@ class MemoryLimitTest {
         }
     }
 
-    /** Otherwise it would run out of memory when it comes back and receives the state. */
+    /** Otherwise the node would run out of memory when it comes back and receives the state. */
     @Test
-    void aSmallNodeThatIsAwayCountsAsWell() {
+    void theMemoryLimitOfAnUnreachableNodeStillApplies() {
         try (var nodes = cluster.startAll()) {
-            LocalCluster.await(
+            Eventually.until(
                     () -> nodes.raftNode("n1").memory().knows("n2")
                             && nodes.raftNode("n3").memory().knows("n2"),
-                    () -> "n2 has not said what it can hold");
+                    () -> "n2 has not reported its capacity");
             nodes.stop("n2");
             nodes.leader().submit(keyed(new OpenSession(WORKER, "worker", 60_000, Collections.emptyMap())));
             var count = new AtomicInteger();

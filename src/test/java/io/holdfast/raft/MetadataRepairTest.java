@@ -1,8 +1,10 @@
 package io.holdfast.raft;
 
-import static io.holdfast.raft.StoreTestPrimitive.LARDER;
+import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ratis leaves its small files empty if the disk is full. */
+/** Ratis leaves its metadata files empty if the disk is full. */
+@Slow
 class MetadataRepairTest {
 
     @TempDir
@@ -33,7 +36,7 @@ class MetadataRepairTest {
 
     @Test
     void anEmptiedConfigurationIsRestoredFromTheLog() throws IOException {
-        try (var cluster = new LocalCluster(data, 1, List.of(LARDER)).startAll()) {
+        try (var cluster = new LocalCluster(data, 1, List.of(STORE)).startAll()) {
             cluster.stop("n1");
             for (var file : smallFiles()) {
                 if (file.toString().endsWith(".conf")) {
@@ -50,14 +53,14 @@ class MetadataRepairTest {
 
     @Test
     void emptiedFilesAreRestoredAndTheNodeStartsAgain() throws IOException {
-        try (var cluster = new LocalCluster(data, 1, List.of(LARDER)).startAll()) {
+        try (var cluster = new LocalCluster(data, 1, List.of(STORE)).startAll()) {
             var files = smallFiles();
             assertThat(files).hasSize(4);
             for (var file : files) {
                 Files.write(file, new byte[0]);
             }
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> files.stream().allMatch(file -> size(file) > 0),
                     () -> files.stream().filter(file -> size(file) == 0).toList() + " are empty");
             cluster.stop("n1");

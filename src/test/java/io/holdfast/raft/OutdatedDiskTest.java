@@ -7,17 +7,22 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
+import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An older copy of a node's disk is put back, as people do with snapshots of virtual machines. */
+/** A node's disk is rolled back to an older copy, as when a virtual machine snapshot is restored. */
 @Timeout(180)
+@Slow
 class OutdatedDiskTest {
 
     private static final int SESSIONS_EACH = 30;
@@ -27,7 +32,7 @@ class OutdatedDiskTest {
 
     private int sessions;
 
-    /** Sessions that never end; each is acknowledged before the next. */
+    /** Opens sessions that outlive the test, waiting for each to be acknowledged before opening the next. */
     private void openSessions(CoordinationGroup leader) {
         for (int i = 0; i < SESSIONS_EACH; i++) {
             sessions++;
@@ -50,7 +55,7 @@ class OutdatedDiskTest {
     }
 
     @Test
-    void theNodeJoinsLikeOneWithoutADisk() throws IOException {
+    void aNodeWithAnOutdatedDiskRejoinsAsIfItWereEmpty() throws IOException {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
             openSessions(cluster.leader());
             var victim = cluster.followers().getFirst();
@@ -60,8 +65,8 @@ class OutdatedDiskTest {
             cluster.awaitReady(victim);
             assertThat(cluster.node(victim).view().coordination().peer()).isEqualTo(victim);
             openSessions(cluster.leader());
-            // The other two are a majority, so this one may be behind.
-            LocalCluster.await(
+            // The other two nodes form a majority, so this node may still be catching up.
+            Eventually.until(
                     () -> cluster.node(victim).readLocal(SESSIONS, (all, _) -> all.count()) == sessions,
                     () -> cluster.node(victim).view().toString());
             cluster.stop(victim);
@@ -69,18 +74,18 @@ class OutdatedDiskTest {
 
             var back = cluster.start(victim);
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> back.view().coordination().ready()
                             && back.view().coordination().peers().size() == 3,
                     () -> back.view().toString());
             assertThat(back.view().coordination().peer()).matches(victim + "\\.[0-9a-f]{8}");
             assertThat(sessionsOn(back)).isEqualTo(sessions);
             var outdated = cluster.data(victim).resolve("outdated");
-            LocalCluster.await(() -> !Files.exists(outdated), outdated::toString);
+            Eventually.until(() -> !Files.exists(outdated), outdated::toString);
         }
     }
 
-    /** The one node that has the last entries fails, and the other two would be a majority. */
+    /** The only node with the latest entries fails, and the two outdated nodes could form a majority. */
     @Test
     void nothingAcknowledgedIsLostWhenOnlyTheLeaderHasIt() throws Exception {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
@@ -101,12 +106,31 @@ class OutdatedDiskTest {
             cluster.stop(leader);
             cluster.start(away);
 
-            for (int look = 0; look < 50; look++) {
+            for (int attempt = 0; attempt < 50; attempt++) {
                 assertThat(cluster.node(victim).leads()).isFalse();
                 assertThat(cluster.node(away).leads()).isFalse();
                 Thread.sleep(100);
             }
             cluster.start(leader);
+            assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
+        }
+    }
+
+    @Test
+    void noLeaderIsElectedWhileARestartedNodeWaitsForAllPeers() throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 0)
+                .verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true)
+                .startAll()) {
+            openSessions(cluster.leader());
+            cluster.stop("n1");
+            cluster.stop("n2");
+            cluster.start("n2");
+
+            Thread.sleep(3_000);
+            assertThat(cluster.running()).noneMatch(node -> cluster.node(node).leads());
+            cluster.start("n1");
+
+            cluster.running().forEach(cluster::awaitReady);
             assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
         }
     }

@@ -18,7 +18,7 @@ class OutdatedFilesTest {
     @TempDir
     private Path root;
 
-    /** The process is killed after so many files were moved. */
+    /** The process is killed after this many files were moved. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void anInterruptedMoveIsCompletedAtTheNextStart(int moves) throws IOException {

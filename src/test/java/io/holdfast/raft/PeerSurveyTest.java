@@ -16,6 +16,7 @@ import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerSurvey;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.net.URI;
@@ -32,11 +33,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node asks the others for their figures; some of them are away, slow, or not upgraded. */
+/** A node asks the others for their statistics; some of them are down, slow, or not upgraded. */
+@Slow
 class PeerSurveyTest {
 
     private static final NodeFigures FIGURES =
-            new NodeFigures("1.2", 5, 6, 7, NodeFigures.UNKNOWN, 8, List.of(new GroupLag("coordination", 3)));
+            new NodeFigures("1.2", 5, 6, 7, NodeFigures.UNKNOWN, 8, List.of(new GroupLag("coordination", 3)), null);
 
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS)));
     private final PeerClients peerClients = new PeerClients(messages);
@@ -46,7 +48,7 @@ class PeerSurveyTest {
 
     @BeforeEach
     void answer() throws IOException {
-        var service = new PeerService(messages, question -> answers.apply(question), threads, () -> 0);
+        var service = new PeerService(messages, request -> answers.apply(request), threads, () -> 0);
         server = PeerServer.of(service);
     }
 
@@ -63,11 +65,11 @@ class PeerSurveyTest {
     }
 
     @Test
-    void theAnswerArrivesAsItWasGiven() {
+    void nodeStatisticsAreTransmittedUnchanged() {
         Eventually.until(() -> ask().get("n2").equals(new Reply.Answered(FIGURES)));
     }
 
-    /** Such a node cannot decode the request. */
+    /** A node of an earlier version cannot decode the request. */
     @Test
     void aNodeOfAnEarlierVersionIsRecognised() {
         answers = _ -> {
@@ -78,7 +80,7 @@ class PeerSurveyTest {
     }
 
     @Test
-    void anotherNodeAtTheAddressIsNoAnswer() {
+    void aResponseFromTheWrongNodeCountsAsMissing() {
         Eventually.until(() -> ask().get("n2") instanceof Reply.Answered);
         answers = _ -> new PeerResponse.Figures("n3", FIGURES);
 
@@ -86,7 +88,7 @@ class PeerSurveyTest {
     }
 
     @Test
-    void aNodeThatHangsIsNotWaitedFor() {
+    void aHangingNodeDoesNotBlockTheSurvey() {
         Eventually.until(() -> ask().get("n2") instanceof Reply.Answered);
         var end = new CountDownLatch(1);
         answers = _ -> {
@@ -103,7 +105,7 @@ class PeerSurveyTest {
     }
 
     @Test
-    void eachNodeOfAClusterReportsItselfUntilItIsAway(@TempDir Path data) throws IOException {
+    void everyNodeReportsItsStatisticsUntilItStops(@TempDir Path data) throws IOException {
         try (var cluster = LocalCluster.open(data, 3, 1)
                 .prepare((node, raftNode) -> raftNode.figures().version("1.2-" + node))
                 .startAll()) {

@@ -20,6 +20,7 @@ import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.session.SessionMachine;
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Slow;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -37,10 +38,11 @@ import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 
-/** Nodes with certificates made by the launcher, and a peer with a foreign one or none. */
+/** Tests TLS between nodes with launcher-generated certificates, and peers with an untrusted or missing certificate. */
+@Slow
 class PeerTlsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final SessionId ALICE = new SessionId(0, 1);
 
     @TempDir
@@ -62,7 +64,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void nodesOfOneAuthorityAgree(@TempDir Path root) throws IOException {
+    void nodesWithTheSameCaFormACluster(@TempDir Path root) throws IOException {
         try (var cluster =
                 new LocalCluster(root, 3).under(node -> tls("ours", node)).startAll()) {
             cluster.leader().submit(open());
@@ -75,13 +77,13 @@ class PeerTlsTest {
     }
 
     @Test
-    void aNodeOfAnotherAuthorityCannotConnect(@TempDir Path root) throws IOException {
+    void aNodeWithADifferentCaCannotConnect(@TempDir Path root) throws IOException {
         try (var cluster = new LocalCluster(root, 3).under(node -> tls(node.equals("n3") ? "theirs" : "ours", node))) {
             cluster.start("n1");
             cluster.start("n2");
             cluster.start("n3");
 
-            // A cluster forms only with all its nodes, and the others cannot reach this one.
+            // Forming a cluster requires all founders, and the others cannot reach this node.
             assertThat(cluster.node("n3").leads()).isFalse();
             assertThatNobodyHears(cluster, tls("theirs", "n3"));
             assertThatNobodyHears(cluster, PeerTls.NONE);
@@ -98,12 +100,12 @@ class PeerTlsTest {
             assertThatNobodyHears(cluster, tls("theirs", "n3"));
 
             var heard = ask(cluster, tls("ours", "n2"));
-            assertThat(heard).succeedsWithin(PATIENCE);
+            assertThat(heard).succeedsWithin(TIMEOUT);
         }
     }
 
     private static void assertThatNobodyHears(LocalCluster cluster, PeerTls stranger) {
-        assertThat(ask(cluster, stranger)).failsWithin(PATIENCE);
+        assertThat(ask(cluster, stranger)).failsWithin(TIMEOUT);
     }
 
     private static java.util.concurrent.CompletableFuture<PeerResponse> ask(LocalCluster cluster, PeerTls by) {
@@ -114,7 +116,7 @@ class PeerTlsTest {
                 .whenComplete((_, _) -> peerClients.close());
     }
 
-    /** Only one node is restarted, so that its connections are new. */
+    /** Restarts a single node to force new connections. */
     @Test
     void newConnectionsUseNewCertificates(@TempDir Path root) throws IOException {
         var shown = new ConcurrentHashMap<String, NodeCertificates>();
@@ -124,7 +126,7 @@ class PeerTlsTest {
             shown.forEach((node, certificates) -> certificates.renew(bundle("next", node)));
 
             assertThatNobodyHears(cluster, tls("ours", "n2"));
-            assertThat(ask(cluster, tls("next", "n2"))).succeedsWithin(PATIENCE);
+            assertThat(ask(cluster, tls("next", "n2"))).succeedsWithin(TIMEOUT);
 
             cluster.stop("n3");
             cluster.start("n3");
@@ -136,7 +138,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void certificatesThatCannotBeUsedChangeNothing() {
+    void unusableNewCertificatesAreIgnored() {
         var certificates = NodeCertificates.of(bundle("ours", "n1"));
         var before = certificates.trustManager();
 

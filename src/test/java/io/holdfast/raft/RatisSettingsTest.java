@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RatisSettingsTest {
 
     /**
-     * The same setting delays a leader that lost its followers from standing for election again, while the cluster
-     * waits.
+     * The wait is short in a multi-node cluster, because the same setting delays the next candidacy of a leader that
+     * lost its followers.
      */
     @ParameterizedTest
     @CsvSource({"true, 10000", "false, 1000"})
-    void aNodeWithoutOthersLeadsOnAfterAPauseOfSomeSeconds(boolean alone, long millis) {
+    void aSingleNodeKeepsLeadershipAfterAPauseOfSeveralSeconds(boolean alone, long millis) {
         var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, alone);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);

@@ -15,9 +15,11 @@ import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.peer.PeerDirectory;
-import io.holdfast.testing.counter.CounterAnswer.Value;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
-import io.holdfast.testing.counter.CounterInquiry.ValueOf;
+import io.holdfast.testing.counter.CounterQuery.ValueOf;
+import io.holdfast.testing.counter.CounterQueryResult.Value;
 import io.holdfast.testing.counter.CounterResult.Added;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +32,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data groups with replicas on some of the nodes only, which move when nodes join and leave. */
+/** Tests data groups that are replicated on a subset of the nodes, and that migrate when nodes join or leave. */
+@Slow
 class ReplicaSubsetTest {
 
     private static final int GROUPS = 3;
@@ -39,7 +42,7 @@ class ReplicaSubsetTest {
     /** Enough entries that sending them takes a moment. */
     private static final int HISTORY = 300;
 
-    private static final String SHEEP = "sheep";
+    private static final String COUNTER = "sheep";
     private static final Payload NOTE = new Payload(new byte[] {1});
 
     @TempDir
@@ -100,11 +103,11 @@ class ReplicaSubsetTest {
     }
 
     @Test
-    void theNextLeaderContinuesAMove() throws IOException {
+    void aNewLeaderContinuesAReplicaMigration() throws IOException {
         try (var cluster = open(3).startAll()) {
             count(cluster);
             cluster.join("n4");
-            LocalCluster.await(
+            Eventually.until(
                     () -> !cluster.leader().view().allotments().isEmpty(),
                     () -> cluster.leader().view().toString());
 
@@ -149,8 +152,8 @@ class ReplicaSubsetTest {
     }
 
     /**
-     * The part of the log that it has by then lists it as a member, as it was one, and only the node itself can ask the
-     * next leader.
+     * The part of the log that the node has received still lists it as a member, so only the node itself can ask the
+     * next leader to add it.
      */
     @Test
     void aRejoiningNodeAsksTheNextLeaderWhenItsLeaderStops() throws IOException {
@@ -164,8 +167,7 @@ class ReplicaSubsetTest {
             var name = LocalGroups.dataGroup(number);
 
             retire(cluster, "n4");
-            LocalCluster.await(
-                    () -> part(cluster, without, name).isOpen(), () -> name + " is not opened by " + without);
+            Eventually.until(() -> part(cluster, without, name).isOpen(), () -> name + " is not opened by " + without);
             var leader = cluster.group(without, number).leader();
             if (leader != null && !leader.node().equals("n4")) {
                 cluster.stop(leader.node());
@@ -197,9 +199,9 @@ class ReplicaSubsetTest {
                 .orElseThrow();
     }
 
-    /** All five nodes are founders of every group, which is more than its replicas. */
+    /** All five nodes are founders of every group, which exceeds the replication factor. */
     @Test
-    void moreFoundersThanReplicasShareTheGroups() throws IOException {
+    void groupsAreDistributedIfThereAreMoreFoundersThanReplicas() throws IOException {
         try (var cluster = open(5).startAll()) {
             count(cluster);
             awaitEven(cluster);
@@ -213,7 +215,7 @@ class ReplicaSubsetTest {
         return LocalCluster.open(data, size, GROUPS).replicas(COPIES);
     }
 
-    /** How many groups the node has left. */
+    /** Counts the groups from which the node has been removed. */
     private static long absences(LocalCluster cluster, String node) {
         try (var files = Files.list(cluster.data(node))) {
             return files.filter(file -> file.getFileName().toString().startsWith("absent-"))
@@ -225,7 +227,7 @@ class ReplicaSubsetTest {
 
     /** Each group is on its assigned nodes, and the number of groups on each node differs by at most one. */
     private static void awaitEven(LocalCluster cluster) {
-        LocalCluster.await(
+        Eventually.until(
                 () -> isEven(cluster),
                 () -> cluster.running().stream()
                         .map(node -> node + " "
@@ -267,7 +269,7 @@ class ReplicaSubsetTest {
         return cluster.data(node).resolve("raft").resolve(group.id().getUuid().toString());
     }
 
-    /** By the group's leader. */
+    /** Returns the group's members as reported by its leader. */
     private static List<String> members(LocalCluster cluster, String name) {
         return cluster.running().stream()
                 .flatMap(node -> cluster.raftNode(node).clusterMembership().led().stream())
@@ -291,7 +293,7 @@ class ReplicaSubsetTest {
                 .orElseThrow();
     }
 
-    /** Adds one in each group, at each node. */
+    /** Increments the counter in each group through each node. */
     private void count(LocalCluster cluster) {
         for (var node : cluster.running()) {
             for (int number = 0; number < GROUPS; number++) {
@@ -302,14 +304,14 @@ class ReplicaSubsetTest {
     }
 
     private Object add(DataGroup group) {
-        var request = new Request(new IdempotencyKey("", "k" + keys++), 1, null, new Add(SHEEP, 1, NOTE));
+        var request = new Request(new IdempotencyKey("", "k" + keys++), 1, null, new Add(COUNTER, 1, NOTE));
         return group.submit(request).result();
     }
 
     private void areServedEverywhere(LocalCluster cluster) {
         for (var node : cluster.running()) {
             for (int number = 0; number < GROUPS; number++) {
-                assertThat(cluster.group(node, number).ask(new ValueOf(SHEEP)))
+                assertThat(cluster.group(node, number).ask(new ValueOf(COUNTER)))
                         .as(node)
                         .isEqualTo(new Value(counted[number]));
             }
@@ -317,7 +319,7 @@ class ReplicaSubsetTest {
     }
 
     private static void awaitStanding(LocalCluster cluster, String node, MembershipState membershipState) {
-        LocalCluster.await(
+        Eventually.until(
                 () -> cluster.leader().view().nodes().stream()
                         .anyMatch(one -> one.member().node().equals(node) && one.standing() == membershipState),
                 () -> cluster.leader().view().nodes().toString());
@@ -325,7 +327,7 @@ class ReplicaSubsetTest {
 
     private void retire(LocalCluster cluster, String node) {
         var request = new Request(new IdempotencyKey("", "k" + keys++), 1, null, new Retire(node, Cause.REQUESTED));
-        LocalCluster.await(
+        Eventually.until(
                 () -> {
                     try {
                         cluster.leader().submit(request);

@@ -56,16 +56,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every version restores the archives in {@code src/test/resources/backups}, which earlier ones have written. They are never
- * changed. When the format of archives or snapshots changes, {@code -Dholdfast.rewrite=true} adds one under the next number.
+ * Every version must restore the archives in {@code src/test/resources/backups}, which earlier versions wrote. These
+ * files are never modified. When the archive or snapshot format changes, {@code -Dholdfast.rewrite=true} adds an
+ * archive with the next number.
  */
 class SavedArchiveTest {
 
@@ -75,13 +75,13 @@ class SavedArchiveTest {
             SemaphorePrimitive.SEMAPHORES,
             ElectionPrimitive.ELECTIONS,
             MemberGroupPrimitive.GROUPS,
-            QueueCatalogPrimitive.CATALOGUE,
+            QueueCatalogPrimitive.CATALOG,
             QueuePrimitive.QUEUES,
             FencePrimitive.FENCES,
             CacheCatalogPrimitive.CACHES,
             CachePrimitive.CACHE,
             ApiKeyPrimitive.KEYS,
-            NodePrimitive.ROSTER);
+            NodePrimitive.NODES);
 
     private static final int SAVED_GROUPS = 2;
     private static final int SHARDS = 4;
@@ -95,8 +95,8 @@ class SavedArchiveTest {
     @TempDir
     private Path work;
 
-    private LocalCluster cluster(String name, int dataGroups) throws IOException {
-        return new LocalCluster(work.resolve(name), 1, dataGroups, Duration.ofSeconds(20), PRIMITIVES);
+    private static LocalCluster cluster(Path directory, int dataGroups) throws IOException {
+        return new LocalCluster(directory, 1, dataGroups, Duration.ofSeconds(20), PRIMITIVES);
     }
 
     private static Request request(Command command) {
@@ -122,19 +122,20 @@ class SavedArchiveTest {
 
     @ParameterizedTest
     @MethodSource("archives")
-    void itIsRestored(Path saved, int dataGroups) throws IOException {
+    void anArchiveOfAnEarlierVersionCanBeRestored(Path saved, int dataGroups) throws IOException {
         var archive = work.resolve("backup.tar");
         try (var in = new GZIPInputStream(Files.newInputStream(saved))) {
             Files.copy(in, archive);
         }
 
-        try (var restored = cluster("restored", dataGroups).restoring(archive).startAll()) {
+        try (var restored =
+                cluster(work.resolve("restored"), dataGroups).restoring(archive).startAll()) {
             var leader = restored.leader();
             int permits = leader.read(
                     SemaphorePrimitive.SEMAPHORES,
                     (semaphores, _) -> semaphores.queries().inspect(SEATS).permits());
             assertThat(permits).isEqualTo(7);
-            int queues = leader.read(QueueCatalogPrimitive.CATALOGUE, (catalog, _) -> catalog.count());
+            int queues = leader.read(QueueCatalogPrimitive.CATALOG, (catalog, _) -> catalog.count());
             assertThat(queues).isOne();
             for (int shard = 0; shard < SHARDS; shard++) {
                 var group = restored.group("n1", groupOf(JOBS.value(), shard, dataGroups));
@@ -152,15 +153,17 @@ class SavedArchiveTest {
         }
     }
 
-    @Test
-    @EnabledIfSystemProperty(named = "holdfast.rewrite", matches = "true")
-    void anotherIsAdded() throws IOException {
+    @BeforeAll
+    static void addArchiveIfRequested(@TempDir Path directory) throws IOException {
+        if (!Boolean.getBoolean("holdfast.rewrite")) {
+            return;
+        }
         int number = 1;
         while (Files.exists(ARCHIVES.resolve(number + ".tar.gz"))) {
             number++;
         }
         Files.createDirectories(ARCHIVES);
-        try (var cluster = cluster("saved", SAVED_GROUPS).startAll()) {
+        try (var cluster = cluster(directory, SAVED_GROUPS).startAll()) {
             fill(cluster);
             try (var backup = cluster.raftNode("n1").backup().take();
                     var out = new GZIPOutputStream(Files.newOutputStream(ARCHIVES.resolve(number + ".tar.gz")))) {
@@ -190,7 +193,9 @@ class SavedArchiveTest {
         for (int i = 0; i < 10; i++) {
             var key = new CacheKey(USERS, "user" + i);
             var entry = new CacheCommand.NewEntry(
-                    new EntryContent("text/plain", false, text("name " + i)), Freshness.FOR_EVER, List.of("people"));
+                    new EntryContent("text/plain", false, text("name " + i)),
+                    Freshness.NEVER_EXPIRES,
+                    List.of("people"));
             cluster.group("n1", groupOf(key.rooted(), 0, SAVED_GROUPS))
                     .submit(request(new CacheCommand.Write(key, entry, CacheCommand.ANY_VERSION, null)));
         }

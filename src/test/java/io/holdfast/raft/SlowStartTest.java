@@ -11,6 +11,8 @@ import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.session.SessionMachine;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterMachine;
 import io.holdfast.testing.counter.CounterPrimitive;
 import java.io.IOException;
@@ -24,13 +26,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that leads one group while it still loads the state of another from disk. */
+/** Tests a node that becomes the leader of one group while it is still loading another group's state from disk. */
+@Slow
 class SlowStartTest {
 
     private static final Duration LONG = Duration.ofSeconds(6);
     private static final SessionId ALICE = new SessionId(0, 1);
 
-    /** Takes long to load one group's state, either the first or the second. */
+    /** Delays loading one group's state, either the first or the second. */
     private static final class Slow extends CounterPrimitive {
         private final AtomicBoolean isDue = new AtomicBoolean();
         private final Thread starter = Thread.currentThread();
@@ -49,8 +52,8 @@ class SlowStartTest {
         }
     }
 
-    /** Records the term in which each group was led, and whether the group could be queried then. */
-    private record Notes(String group, RaftNode node, Map<String, String> told) implements ProposalGate {
+    /** Records the term in which the node became each group's leader, and whether the group could be queried then. */
+    private record RecordingGate(String group, RaftNode node, Map<String, String> terms) implements ProposalGate {
 
         @Override
         public @Nullable Pass admit(Request request, Payload note) {
@@ -60,31 +63,31 @@ class SlowStartTest {
         @Override
         public void leading(long term) {
             var port = node.ports().group(Integer.parseInt(group.substring("data-".length())));
-            told.put(group, (term > 0 ? "a term" : "no term") + (port.isHere() ? "" : ", and is not here"));
+            terms.put(group, (term > 0 ? "a term" : "no term") + (port.isHere() ? "" : ", and is not here"));
         }
     }
 
     @Test
-    void aLedGroupCanBeQueriedAtOnce(@TempDir Path data) throws IOException {
+    void aGroupCanBeQueriedAsSoonAsTheStartingNodeLeadsIt(@TempDir Path data) throws IOException {
         var slow = new Slow();
-        var told = new ConcurrentHashMap<String, String>();
+        var terms = new ConcurrentHashMap<String, String>();
         try (var cluster = new LocalCluster(data, 1, 2, Duration.ofSeconds(20), List.of(LockPrimitive.LOCKS, slow))) {
             cluster.startAll();
             cluster.leader().submit(new Request(null, 0, null, new OpenSession(ALICE, "alice", 3_000, Map.of())));
             cluster.stop("n1");
             cluster.prepare((_, node) -> List.of("data-0", "data-1")
-                    .forEach(group -> node.gates().install(group, new Notes(group, node, told))));
+                    .forEach(group -> node.gates().install(group, new RecordingGate(group, node, terms))));
             slow.isDue.set(true);
 
             cluster.start("n1");
             cluster.awaitReady("n1");
-            LocalCluster.await(() -> told.size() == 2, told::toString);
+            Eventually.until(() -> terms.size() == 2, terms::toString);
 
             assertThat(slow.isDue).isFalse();
             assertThat(cluster.node("n1").read(SESSIONS, (SessionMachine all, long _) -> all.isAlive(ALICE)))
-                    .as("a session of which nobody could say so long that it lives")
+                    .as("a session that could not send keepalives during startup")
                     .isTrue();
-            assertThat(told).containsOnly(Map.entry("data-0", "a term"), Map.entry("data-1", "a term"));
+            assertThat(terms).containsOnly(Map.entry("data-0", "a term"), Map.entry("data-1", "a term"));
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Owner;
@@ -45,7 +46,9 @@ class SnapshotLevelTest {
     private Path group;
 
     private final SnapshotStorage storage = new SnapshotStorage(false);
-    private final ReplicaSnapshots snapshots = new ReplicaSnapshots(new Codec(List.of(LOCKS)), storage);
+    private int agreedLevel = FeatureBound.NAMES;
+    private final ReplicaSnapshots snapshots = new ReplicaSnapshots(
+            new Codec(List.of(LOCKS), () -> agreedLevel), storage, () -> new EventFeed.EventId(3, 1));
     private RaftStorage disk;
 
     @BeforeEach
@@ -77,6 +80,10 @@ class SnapshotLevelTest {
     void aSnapshotHasTheFeatureLevelOfItsContent() throws IOException {
         assertThat(levelOf(holding("orders"))).isEqualTo(FeatureBound.FIRST);
         assertThat(levelOf(holding("orders/42"))).isEqualTo(FeatureBound.NAMES);
+
+        agreedLevel = FeatureBound.VERIFICATION;
+
+        assertThat(levelOf(holding("orders"))).as("with the running hash").isEqualTo(FeatureBound.VERIFICATION);
     }
 
     private int levelOf(Replica replica) throws IOException {
@@ -85,7 +92,7 @@ class SnapshotLevelTest {
         var contents = SnapshotFile.read(snapshots.fileOf(at));
         assertThat(contents.digest()).isEqualTo(digest);
         var copy = Replicas.of(List.of(LOCKS));
-        assertThat(snapshots.read(snapshots.fileOf(at), copy)).isEqualTo(at);
+        assertThat(snapshots.read(snapshots.fileOf(at), copy).at()).isEqualTo(at);
         assertThat(copy.machine(LOCKS).lockCount()).isOne();
         return contents.header().featureLevel();
     }

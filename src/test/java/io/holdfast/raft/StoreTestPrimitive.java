@@ -17,22 +17,24 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A primitive for tests with all its data in its key-value store; only the count is on the heap. */
-final class StoreTestPrimitive extends Primitive<StoreTestPrimitive.Order, StoreTestPrimitive.Keeper> {
+final class StoreTestPrimitive extends Primitive<StoreTestPrimitive.StoreCommand, StoreTestPrimitive.StoreMachine> {
 
-    static final StoreTestPrimitive LARDER = new StoreTestPrimitive();
+    static final StoreTestPrimitive STORE = new StoreTestPrimitive();
 
-    private static final String LABEL = "jam ".repeat(100);
+    private static final String LABEL = "pad ".repeat(100);
 
     private StoreTestPrimitive() {
-        super(200, "larder", Order.class);
+        super(200, "store", StoreCommand.class);
     }
 
-    sealed interface Order extends Command {}
+    sealed interface StoreCommand extends Command {}
 
-    /** Stores {@code count} jars of this size, numbered from {@code first}; their content is derived from the seed. */
-    record Fill(int first, int count, int bytes, long seed, String label) implements Order {
+    /**
+     * Stores {@code count} values of this size, numbered from {@code first}; their content is derived from the seed.
+     */
+    record Fill(int first, int count, int bytes, long seed, String label) implements StoreCommand {
 
-        /** With a label that fills the log, so that it is purged sooner. */
+        /** Pads the command with a label, so that the log fills up and is purged sooner. */
         Fill(int first, int count, int bytes, long seed) {
             this(first, count, bytes, seed, LABEL);
         }
@@ -43,53 +45,69 @@ final class StoreTestPrimitive extends Primitive<StoreTestPrimitive.Order, Store
         }
     }
 
-    /** Removes jars one by one. */
-    record Eat(int first, int count) implements Order {}
+    /** Removes values one by one. */
+    record Remove(int first, int count) implements StoreCommand {}
 
-    /** Removes jars all at once. */
-    record Clear(int first, int count) implements Order {}
+    /** Removes values all at once. */
+    record Clear(int first, int count) implements StoreCommand {}
 
-    record Stock(int jars) implements Result {}
+    record Size(int values) implements Result {}
 
     /** The part of the state on the heap. */
-    record Count(int jars) {}
+    record Count(int values) {}
 
-    static final class Keeper implements Machine<Order> {
+    static final class StoreMachine implements Machine<StoreCommand> {
 
         private final KeyValueStore keyValueStore;
-        private int jars;
+        private int values;
+        private int reportingError;
 
-        Keeper(KeyValueStore keyValueStore) {
+        StoreMachine(KeyValueStore keyValueStore) {
             this.keyValueStore = keyValueStore;
         }
 
         @Override
-        public CommandOutcome<?> apply(Stamp at, Order order) {
-            switch (order) {
+        public CommandOutcome<?> apply(Stamp at, StoreCommand command) {
+            switch (command) {
                 case Fill fill -> fill(fill);
-                case Eat eat -> {
-                    for (int i = eat.first(); i < eat.first() + eat.count(); i++) {
+                case Remove remove -> {
+                    for (int i = remove.first(); i < remove.first() + remove.count(); i++) {
                         if (keyValueStore.get(key(i)) != null) {
                             keyValueStore.remove(key(i));
-                            jars--;
+                            values--;
                         }
                     }
                 }
                 case Clear clear -> {
-                    jars -= count(clear.first(), clear.count());
+                    values -= count(clear.first(), clear.count());
                     keyValueStore.removeRange(key(clear.first()), key(clear.first() + clear.count()));
                 }
             }
-            return CommandOutcome.of(new Stock(jars));
+            return CommandOutcome.of(new Size(values + reportingError));
+        }
+
+        /** Changes the row on the heap, outside the log. */
+        void miscount() {
+            values++;
+        }
+
+        /** Changes a value in the database, outside the log. */
+        void corrupt(int value, byte content) {
+            keyValueStore.put(key(value), new byte[] {content});
+        }
+
+        /** Corrupts subsequent results without changing the state. */
+        void misreport() {
+            reportingError = 1;
         }
 
         private void fill(Fill fill) {
             var random = new SplittableRandom(fill.seed());
             for (int i = fill.first(); i < fill.first() + fill.count(); i++) {
-                jars += keyValueStore.get(key(i)) == null ? 1 : 0;
-                var jar = new byte[fill.bytes()];
-                random.nextBytes(jar);
-                keyValueStore.put(key(i), jar);
+                values += keyValueStore.get(key(i)) == null ? 1 : 0;
+                var value = new byte[fill.bytes()];
+                random.nextBytes(value);
+                keyValueStore.put(key(i), value);
             }
         }
 
@@ -102,27 +120,27 @@ final class StoreTestPrimitive extends Primitive<StoreTestPrimitive.Order, Store
             return seen[0];
         }
 
-        /** The number of jars, and a checksum that changes if one of them does. */
+        /** The number of values, and a checksum that changes if one of them does. */
         String inventory() {
             var hash = new int[] {1};
-            keyValueStore.scan(key(0), key(Integer.MAX_VALUE), (key, jar) -> {
-                hash[0] = 31 * (31 * hash[0] + Arrays.hashCode(key)) + Arrays.hashCode(jar);
+            keyValueStore.scan(key(0), key(Integer.MAX_VALUE), (key, value) -> {
+                hash[0] = 31 * (31 * hash[0] + Arrays.hashCode(key)) + Arrays.hashCode(value);
                 return true;
             });
-            return jars + " jars, " + Integer.toHexString(hash[0]);
+            return values + " values, " + Integer.toHexString(hash[0]);
         }
 
         @Override
         public void save(RowSink rows) {
-            rows.put(new Count(jars));
+            rows.put(new Count(values));
         }
 
         @Override
         public void load(RowSource rows, int version) {
-            jars = rows.take(Count.class).jars();
+            values = rows.take(Count.class).values();
             int found = count(0, Integer.MAX_VALUE);
-            if (found != jars) {
-                throw new IllegalStateException("there are " + found + " jars on the shelf instead of " + jars);
+            if (found != values) {
+                throw new IllegalStateException("the store has " + found + " values instead of " + values);
             }
         }
     }
@@ -137,18 +155,18 @@ final class StoreTestPrimitive extends Primitive<StoreTestPrimitive.Order, Store
     }
 
     @Override
-    public Keeper newMachine(KeyValueStore keyValueStore) {
-        return new Keeper(keyValueStore);
+    public StoreMachine newMachine(KeyValueStore keyValueStore) {
+        return new StoreMachine(keyValueStore);
     }
 
     @Override
-    public List<TypeTag<Order>> commands() {
+    public List<TypeTag<StoreCommand>> commands() {
         return List.of(
-                new TypeTag<>(1, 1, Fill.class), new TypeTag<>(2, 1, Eat.class), new TypeTag<>(3, 1, Clear.class));
+                new TypeTag<>(1, 1, Fill.class), new TypeTag<>(2, 1, Remove.class), new TypeTag<>(3, 1, Clear.class));
     }
 
     @Override
     public List<TypeTag<Result>> results() {
-        return List.of(new TypeTag<>(1, 1, Stock.class));
+        return List.of(new TypeTag<>(1, 1, Size.class));
     }
 }

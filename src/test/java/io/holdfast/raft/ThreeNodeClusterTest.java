@@ -24,6 +24,8 @@ import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.lock.LockResult.Waiting;
 import io.holdfast.lock.LockTicketState;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +49,7 @@ class ThreeNodeClusterTest {
     private long keys;
 
     @Test
-    void aLockAndItsTokenSurviveTheirLeader() throws IOException {
+    void aLockAndItsTokenSurviveTheLossOfTheLeader() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
             var granted = (Granted) submit(cluster.leader(), acquire(ALICE, 0));
@@ -66,7 +68,7 @@ class ThreeNodeClusterTest {
     }
 
     @Test
-    void everyNodeReadsWhatTheLeaderAcknowledged() throws IOException {
+    void acknowledgedWritesAreVisibleOnEveryNode() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
             for (int round = 0; round < 50; round++) {
@@ -79,16 +81,17 @@ class ThreeNodeClusterTest {
         }
     }
 
-    /** Entries follow each other so fast that one follower gets them late. It may be the one that is left. */
+    /** Entries arrive so fast that one follower lags behind. That follower may be the only one to survive. */
     @Test
-    void bothFollowersGetEverythingAndEitherIsEnough() throws IOException {
+    @Slow
+    void bothFollowersReceiveAllEntriesAndEitherCompletesAMajority() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
             for (var follower : cluster.followers()) {
                 cycle(cluster.leader());
                 long applied = appliedAt(cluster, cluster.awaitLeader());
                 for (var node : cluster.running()) {
-                    LocalCluster.await(() -> appliedAt(cluster, node) >= applied, () -> node + " lags");
+                    Eventually.until(() -> appliedAt(cluster, node) >= applied, () -> node + " lags");
                 }
 
                 cluster.stop(follower);
@@ -111,7 +114,7 @@ class ThreeNodeClusterTest {
     }
 
     @Test
-    void aFollowerSendsChangesToTheLeader() throws IOException {
+    void aFollowerRejectsWritesAndNamesTheLeader() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             var leader = cluster.awaitLeader();
             var follower = cluster.node(cluster.followers().getFirst());
@@ -123,9 +126,13 @@ class ThreeNodeClusterTest {
         }
     }
 
-    /** A node that believed it would send the request back here at once, or tell its client to stop retrying. */
+    /**
+     * Otherwise a forwarding node would immediately resend the request to this node, or tell its client to stop
+     * retrying.
+     */
     @Test
-    void aLeaderThatIsTransferringLeadershipDoesNotSayThatItLeads() throws Exception {
+    @Slow
+    void aNodeDoesNotClaimLeadershipWhileTransferringIt() throws Exception {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
             var refused = new AtomicInteger();
@@ -147,7 +154,7 @@ class ThreeNodeClusterTest {
                                 refused.incrementAndGet();
                                 refusedByLeaders.addAndGet(led && node.leads() && round == rounds.get() ? 1 : 0);
                             } catch (OutcomeUnknownException _) {
-                                // in the log of the one that led before
+                                // the request reached the previous leader's log
                             }
                         }
                     }
@@ -168,21 +175,21 @@ class ThreeNodeClusterTest {
     }
 
     @Test
-    void everyNodeReportsHowMuchOfTheLogItHas() throws IOException {
+    void everyNodeReportsItsLogPosition() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
             long committed = cluster.leader().view().coordination().commitIndex();
 
             for (var name : cluster.followers()) {
                 var follower = cluster.node(name);
-                LocalCluster.await(
+                Eventually.until(
                         () -> ownMatchIndex(follower, name) >= committed,
                         () -> "not yet " + committed + ": " + follower.view());
             }
         }
     }
 
-    /** -1 also while the node does not know of itself yet, as it has not received the group's configuration. */
+    /** Returns the node's own match index, or -1 if it has not yet received the group's configuration. */
     private static long ownMatchIndex(CoordinationGroup node, String name) {
         return node.view().coordination().peers().stream()
                 .filter(peer -> peer.member().node().equals(name))
@@ -200,7 +207,7 @@ class ThreeNodeClusterTest {
             var ticket = ((Waiting) submit(cluster.leader(), acquire(BOB, 60_000))).ticket();
             var follower = cluster.node(cluster.followers().getFirst());
 
-            // Not on the common pool: Ratis replicates with its help, and it may have one thread only.
+            // Avoid the common pool: Ratis uses it for replication, and it may have only one thread.
             var turn = CompletableFuture.supplyAsync(
                     () -> follower.await(
                             LOCKS,
@@ -216,6 +223,7 @@ class ThreeNodeClusterTest {
     }
 
     @Test
+    @Slow
     void aNodeThatLostItsDiskRejoinsAnIdleClusterAsANewPeer() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
@@ -226,7 +234,7 @@ class ThreeNodeClusterTest {
 
             var back = cluster.start(victim);
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> back.view().coordination().ready()
                             && back.view().coordination().peers().size() == 3,
                     () -> back.view().toString());
@@ -238,6 +246,7 @@ class ThreeNodeClusterTest {
     }
 
     @Test
+    @Slow
     void aFollowerThatFellFarBehindCatchesUpBySnapshot() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
             open(cluster.leader(), ALICE);
@@ -260,6 +269,7 @@ class ThreeNodeClusterTest {
     }
 
     @Test
+    @Slow
     void aSingleNodeClusterWorks() throws IOException {
         try (var cluster = new LocalCluster(data, 1).startAll()) {
             open(cluster.leader(), ALICE);
@@ -272,13 +282,14 @@ class ThreeNodeClusterTest {
     }
 
     @Test
-    void aSilentSessionExpiresAndItsLockIsFree() throws IOException {
+    @Slow
+    void sessionWithoutKeepalivesExpiresAndReleasesItsLock() throws IOException {
         try (var cluster = new LocalCluster(data, 1).startAll()) {
             submit(cluster.leader(), new OpenSession(ALICE, "alice", 2_000, Map.of()));
             submit(cluster.leader(), acquire(ALICE, 0));
             var node = cluster.leader();
 
-            LocalCluster.await(
+            Eventually.until(
                     () -> node.readLocal(SESSIONS, (sessions, now) -> sessions.count()) == 0,
                     () -> node.view().toString());
 

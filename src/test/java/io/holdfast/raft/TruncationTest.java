@@ -1,6 +1,6 @@
 package io.holdfast.raft;
 
-import static io.holdfast.raft.StoreTestPrimitive.LARDER;
+import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -35,12 +35,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The durable index while a new leader replaces entries. The log runs its writes one after another: a truncation is
- * announced when it is requested, and done when all earlier writes are complete.
+ * Tests the durable index while a new leader replaces entries. The log performs writes sequentially: a truncation is
+ * announced when it is requested, and executed once all earlier writes are complete.
  */
 class TruncationTest {
 
-    private static final class Deaf implements ReplicaStateMachine.Listener {
+    private static final class NoOpListener implements ReplicaStateMachine.Listener {
 
         @Override
         public void applied(LogEntry entry, EntryOutcome entryOutcome) {}
@@ -81,9 +81,9 @@ class TruncationTest {
     void open() {
         durableIndex = DurableIndex.open(directory.resolve("durable"));
         machine = new ReplicaStateMachine(
-                new Codec(List.of(LARDER)),
-                new AppliedState(List.of(LARDER), Replicas.codec(List.of(LARDER)), GroupStorage.onHeap()),
-                new Deaf(),
+                new Codec(List.of(STORE)),
+                new AppliedState(List.of(STORE), Replicas.codec(List.of(STORE)), GroupStorage.onHeap()),
+                new NoOpListener(),
                 new ReplicaStateMachine.Disk(
                         LocalCluster.SMALL, new LogBudget(1_000, 1_000, 1), durableIndex, _ -> {}));
     }
@@ -99,7 +99,7 @@ class TruncationTest {
     }
 
     @Test
-    void entriesThatAreAboutToBeTruncatedDoNotRaiseIt() throws Exception {
+    void entriesThatAreAboutToBeTruncatedDoNotRaiseTheDurableIndex() throws Exception {
         machine.flush(7).get();
 
         var truncated = machine.truncate(5);
@@ -112,9 +112,9 @@ class TruncationTest {
         assertThat(stored()).isEqualTo(6);
     }
 
-    /** The log reports the old entries as flushed until their files are cut. */
+    /** The log reports the old entries as flushed until their files are truncated. */
     @Test
-    void entriesThatReplaceOthersAreForcedOnlyAfterTheirOwnFlush() throws Exception {
+    void replacementEntriesAreDurableOnlyAfterTheirOwnFlush() throws Exception {
         machine.flush(7).get();
         assertThat(durableIndex.forced(() -> 7)).isEqualTo(7);
 
@@ -144,7 +144,7 @@ class TruncationTest {
             return new CompletableFuture<>();
         };
         try (var batcher = new ProposalBatcher(
-                new Codec(List.of(LARDER)), () -> 0, log, () -> new NoLeaderException("none"), Duration.ofMinutes(1))) {
+                new Codec(List.of(STORE)), () -> 0, log, () -> new NoLeaderException("none"), Duration.ofMinutes(1))) {
             var unused = batcher.appendTimeEntry();
             var request = RaftClientRequest.newBuilder()
                     .setClientId(ClientId.randomId())
@@ -158,7 +158,7 @@ class TruncationTest {
     }
 
     @Test
-    void eachTruncationCountsUntilItIsCompleteItself() throws Exception {
+    void eachTruncationStaysPendingUntilItCompletes() throws Exception {
         machine.flush(20).get();
 
         var first = machine.truncate(10);
@@ -174,7 +174,7 @@ class TruncationTest {
 
     /** A snapshot replaces the log while the first truncation is in progress. */
     @Test
-    void aDiscardedTruncationIsNotTakenForALaterOne() throws Exception {
+    void aDiscardedTruncationIsNotMistakenForALaterOne() throws Exception {
         machine.flush(20).get();
 
         var first = machine.truncate(10);

@@ -15,6 +15,7 @@ import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +30,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node asks others, which are upgraded at some point, which records they can read. */
+/** Tests how a node determines the feature level that its peers support while they are being upgraded. */
+@Slow
 class UpgradeAgreementTest {
 
     @TempDir
@@ -39,7 +43,7 @@ class UpgradeAgreementTest {
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS)));
     private final PeerClients peerClients = new PeerClients(messages);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final AtomicInteger questions = new AtomicInteger();
+    private final AtomicInteger requests = new AtomicInteger();
     private volatile int level = FeatureBound.FIRST;
     private volatile int agreed = FeatureBound.FIRST;
     private PeerServer server;
@@ -50,9 +54,9 @@ class UpgradeAgreementTest {
         server = PeerServer.of(service);
     }
 
-    /** A node of the first version cannot decode the request, and so does not answer. */
-    private PeerResponse answer(PeerRequest question) {
-        questions.incrementAndGet();
+    /** A node of release 2b42174 cannot decode the request, and so does not answer. */
+    private PeerResponse answer(PeerRequest request) {
+        requests.incrementAndGet();
         if (level == FeatureBound.FIRST) {
             throw new IllegalStateException("unknown message between nodes");
         }
@@ -77,24 +81,56 @@ class UpgradeAgreementTest {
     }
 
     private void ask(UpgradeAgreement agreement) {
-        int before = questions.get();
+        int before = requests.get();
         Eventually.until(() -> {
             agreement.tick(true);
-            return agreement.isCurrent() || questions.get() > before + 1;
+            return isCurrent(agreement) || requests.get() > before + 1;
         });
     }
 
+    private static boolean isCurrent(UpgradeAgreement agreement) {
+        return agreement.agreed() == FeatureBound.CURRENT;
+    }
+
+    /** During a rolling upgrade, names such as orders/42 stay valid. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLevelOfThePreviousReleaseHoldsUntilTheLastNodeIsUpgraded(boolean hasRecord) throws IOException {
+        if (hasRecord) {
+            Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.NAMES));
+        }
+        level = FeatureBound.NAMES;
+        agreed = 0;
+        var agreement = agreement("n2");
+
+        Eventually.until(() -> {
+            agreement.tick(true);
+            return agreement.agreed() == FeatureBound.NAMES;
+        });
+        ask(agreement);
+
+        assertThat(agreement.reported()).isEqualTo(FeatureBound.NAMES);
+        assertThat(agreement.isUndecided()).isFalse();
+        assertThat(agreement.mayJoin("127.0.0.1:" + server.port())).isTrue();
+        level = FeatureBound.CURRENT;
+        Eventually.until(() -> {
+            agreement.tick(true);
+            return isCurrent(agreement);
+        });
+        assertThat(data.resolve("feature-level")).hasContent(Integer.toString(FeatureBound.CURRENT));
+    }
+
     @Test
-    void itWaitsForTheLastNodeAndRemembersThat() {
+    void agreementWaitsForTheLastNodeAndIsPersisted() {
         var agreement = agreement("n2");
         ask(agreement);
-        assertThat(agreement.isCurrent()).isFalse();
+        assertThat(isCurrent(agreement)).isFalse();
 
         level = FeatureBound.CURRENT;
         ask(agreement);
         Eventually.until(() -> {
             agreement.tick(true);
-            return agreement.isCurrent();
+            return isCurrent(agreement);
         });
 
         var restarted = agreement("n2");
@@ -102,36 +138,36 @@ class UpgradeAgreementTest {
         assertThat(restarted.isUndecided()).isTrue();
         Eventually.until(() -> {
             restarted.tick(true);
-            return restarted.isCurrent();
+            return isCurrent(restarted);
         });
     }
 
-    /** All nodes may have been downgraded to the first version, and now be upgraded a second time. */
+    /** All nodes may have been downgraded to release 2b42174, and now be upgraded a second time. */
     @Test
-    void theRecordIsVoidOnceAReachableNodeCannotReadAll() throws IOException {
+    void theRecordedLevelIsDiscardedIfAReachableNodeDoesNotSupportIt() throws IOException {
         Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.CURRENT));
         var agreement = agreement("n2");
-        assertThat(agreement.isCurrent()).isFalse();
+        assertThat(isCurrent(agreement)).isFalse();
 
         Eventually.until(() -> {
             agreement.tick(true);
             return !agreement.isUndecided();
         });
 
-        assertThat(agreement.isCurrent()).isFalse();
-        assertThat(agreement.level()).isEqualTo(FeatureBound.FIRST);
+        assertThat(isCurrent(agreement)).isFalse();
+        assertThat(agreement.reported()).isEqualTo(FeatureBound.FIRST);
         assertThat(agreement("n2").isUndecided()).isFalse();
 
         level = FeatureBound.CURRENT;
         Eventually.until(() -> {
             agreement.tick(true);
-            return agreement.isCurrent();
+            return isCurrent(agreement);
         });
     }
 
-    /** The unreachable node may still run the first version, as n2 has found out. */
+    /** The unreachable node may still run release 2b42174, as n2 has found out. */
     @Test
-    void theRecordIsVoidOnceANodeOfThisVersionContradictsIt() throws IOException {
+    void theRecordedLevelIsDiscardedIfAnUpgradedNodeContradictsIt() throws IOException {
         Files.writeString(data.resolve("feature-level"), Integer.toString(FeatureBound.CURRENT));
         level = FeatureBound.CURRENT;
         var agreement = agreement("n2", "n3");
@@ -141,56 +177,56 @@ class UpgradeAgreementTest {
             return !agreement.isUndecided();
         });
 
-        assertThat(agreement.isCurrent()).isFalse();
+        assertThat(isCurrent(agreement)).isFalse();
     }
 
     @Test
-    void aNodeThatCannotReadAllMayJoinOnlyWhereNothingIsAgreed() {
+    void anOlderNodeCanJoinOnlyBeforeAHigherLevelIsAgreed() {
         var address = "127.0.0.1:" + server.port();
         var agreement = agreement();
         assertThat(agreement.mayJoin(address)).isTrue();
 
         agreement.tick(true);
-        assertThat(agreement.isCurrent()).isTrue();
+        assertThat(isCurrent(agreement)).isTrue();
         assertThat(agreement.mayJoin(address)).isFalse();
 
         level = FeatureBound.CURRENT;
         assertThat(agreement.mayJoin(address)).isTrue();
     }
 
-    /** It may replace the unreachable one, and must accept what the others accept. */
+    /** The new node may replace the unreachable node, and must accept what the others accept. */
     @Test
-    void aNodeThatJoinsWhileAnotherIsAwayLearnsTheResultFromAMember() {
+    void aJoiningNodeLearnsTheLevelFromAMemberWhileAnotherIsDown() {
         level = FeatureBound.CURRENT;
         // Only n2 answers.
         var joined = agreement("n2", "n3");
         ask(joined);
-        assertThat(joined.level()).isEqualTo(FeatureBound.FIRST);
+        assertThat(joined.reported()).isEqualTo(FeatureBound.FIRST);
 
         agreed = FeatureBound.CURRENT;
         Eventually.until(() -> {
             joined.tick(true);
-            return joined.isCurrent();
+            return isCurrent(joined);
         });
-        assertThat(joined.level()).isEqualTo(FeatureBound.CURRENT);
+        assertThat(joined.reported()).isEqualTo(FeatureBound.CURRENT);
     }
 
     @Test
-    void aSingleNodeAgreesByItselfOnceItKnowsThatItIsAlone() {
+    void aSingleNodeRaisesTheLevelOnceItKnowsThatItHasNoPeers() {
         var agreement = agreement();
 
         agreement.tick(false);
-        assertThat(agreement.isCurrent()).isFalse();
+        assertThat(isCurrent(agreement)).isFalse();
         agreement.tick(true);
-        assertThat(agreement.isCurrent()).isTrue();
+        assertThat(isCurrent(agreement)).isTrue();
     }
 
     @Test
-    void aClusterOfThisVersionAgreesAndLaterDoesNotNeedAllNodes() throws IOException {
+    void anAgreedLevelNoLongerRequiresAllNodesToBeUp() throws IOException {
         var nodes = new HashMap<String, RaftNode>();
         try (var cluster = LocalCluster.open(data, 3, 0).prepare(nodes::put).startAll()) {
             Eventually.until(() -> nodes.values().stream()
-                    .allMatch(node -> node.clusterMembership().features().isCurrent()));
+                    .allMatch(node -> isCurrent(node.clusterMembership().features())));
 
             var away = cluster.awaitLeader();
             cluster.stop(away);
@@ -199,14 +235,14 @@ class UpgradeAgreementTest {
             cluster.start(other);
 
             cluster.awaitReady(other);
-            assertThat(nodes.get(other).clusterMembership().features().isCurrent())
+            assertThat(isCurrent(nodes.get(other).clusterMembership().features()))
                     .isTrue();
         }
     }
 
     /**
-     * The part of the roster that was replayed so far may lack a node, and the record does not cover one that joined
-     * since.
+     * A partially replayed node registry may lack a node, and the recorded feature level does not cover nodes that
+     * joined later.
      */
     @Test
     void aNodeWithoutALeaderDoesNotAssumeThatItKnowsAllOthers() throws IOException {
@@ -223,7 +259,7 @@ class UpgradeAgreementTest {
                     .rows()
                     .isEmpty());
             var clusterMembership = cluster.raftNode("n1").clusterMembership();
-            for (int looks = 0; looks < 10; looks++) {
+            for (int checks = 0; checks < 10; checks++) {
                 clusterMembership.tick();
                 pause();
             }
@@ -236,7 +272,7 @@ class UpgradeAgreementTest {
     }
 
     private static boolean isCurrent(LocalCluster cluster, String node) {
-        return cluster.raftNode(node).clusterMembership().features().isCurrent();
+        return isCurrent(cluster.raftNode(node).clusterMembership().features());
     }
 
     private static void pause() {

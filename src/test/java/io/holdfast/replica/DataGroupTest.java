@@ -27,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The primitives of a data group together in one replica. */
+/** Tests all primitives of a data group together in one replica. */
 class DataGroupTest {
 
     private static final List<Primitive<?, ?>> PRIMITIVES = List.of(QueuePrimitive.QUEUES, FencePrimitive.FENCES);
@@ -63,7 +63,7 @@ class DataGroupTest {
     }
 
     @Test
-    void aRepetitionIsAnsweredEvenIfItsTokenIsStaleNow() {
+    void aRetryIsAnsweredEvenIfItsTokenIsStaleNow() {
         var first = ask("key", OLD, send());
         ask(null, NEW, send());
 

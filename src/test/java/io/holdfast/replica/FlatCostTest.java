@@ -32,6 +32,7 @@ import io.holdfast.semaphore.SemaphoreCommand;
 import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.testing.Replicas;
+import io.holdfast.testing.Slow;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Operations take about as long with 9,900 items as with 99. */
+@Slow
 class FlatCostTest {
 
     private static final long WAIT = 60_000;
@@ -51,7 +53,7 @@ class FlatCostTest {
     private static final int PAGE = 10;
     private static final SemaphoreName PRINTERS = new SemaphoreName("printers");
 
-    /** Each creates so many items, and returns the operation. */
+    /** Each case creates the given number of items and returns the operation to measure. */
     static Stream<Named<IntFunction<Runnable>>> operations() {
         return Stream.of(
                 Named.of("wait for a lock", FlatCostTest::waitForLock),
@@ -65,10 +67,10 @@ class FlatCostTest {
                 Named.of("list API keys", FlatCostTest::listKeys));
     }
 
-    /** By the best of many short rounds, so that pauses of the machine do not count. */
+    /** Uses the fastest of many short rounds, so that machine pauses do not count. */
     @ParameterizedTest
     @MethodSource("operations")
-    void aHundredTimesTheItemsCostLessThanFourTimesAsMuch(IntFunction<Runnable> operation) {
+    void costGrowsLessThanFourfoldWithAHundredTimesMoreItems(IntFunction<Runnable> operation) {
         var few = operation.apply(99);
         var many = operation.apply(9_900);
         long fewNanos = Long.MAX_VALUE;
@@ -99,17 +101,17 @@ class FlatCostTest {
     }
 
     private static Runnable waitWhileHolding(int holds) {
-        var stage = new Stage();
-        stage.inNewSession(session -> lock("printer", session));
-        stage.inNewSession(session -> lock("file-0", session));
+        var fixture = new Fixture();
+        fixture.inNewSession(session -> lock("printer", session));
+        fixture.inNewSession(session -> lock("file-0", session));
         for (int i = 1; i < holds; i++) {
-            stage.apply(lock("file-" + i, session(1)));
+            fixture.apply(lock("file-" + i, session(1)));
         }
         return () -> {
-            var ticket = new TicketId(stage.step(null, lock("printer", session(1))));
-            assertThat(stage.replica.machine(LOCKS).queries().ticket(ticket).position())
+            var ticket = new TicketId(fixture.step(null, lock("printer", session(1))));
+            assertThat(fixture.replica.machine(LOCKS).queries().ticket(ticket).position())
                     .isEqualTo(1);
-            stage.apply(new LockCommand.Cancel(ticket, session(1)));
+            fixture.apply(new LockCommand.Cancel(ticket, session(1)));
         };
     }
 
@@ -133,59 +135,59 @@ class FlatCostTest {
     /** The holder leaves, and a newcomer joins the queue and learns its position. */
     private static Runnable moveUp(
             int waiters, Function<SessionId, Command> join, ToIntBiFunction<Replica, TicketId> position) {
-        var stage = new Stage();
-        stage.apply(new SemaphoreCommand.Define(PRINTERS, 1));
-        while (stage.sessions <= waiters) {
-            stage.inNewSession(join);
+        var fixture = new Fixture();
+        fixture.apply(new SemaphoreCommand.Define(PRINTERS, 1));
+        while (fixture.sessions <= waiters) {
+            fixture.inNewSession(join);
         }
         return () -> {
-            stage.apply(new SessionCommand.EndSession(session(stage.sessions - waiters - 1)));
-            var ticket = new TicketId(stage.inNewSession(join));
-            assertThat(position.applyAsInt(stage.replica, ticket)).isEqualTo(waiters);
+            fixture.apply(new SessionCommand.EndSession(session(fixture.sessions - waiters - 1)));
+            var ticket = new TicketId(fixture.inNewSession(join));
+            assertThat(position.applyAsInt(fixture.replica, ticket)).isEqualTo(waiters);
         };
     }
 
     private static Runnable findPermits(int holders) {
-        var stage = new Stage();
-        stage.apply(new SemaphoreCommand.Define(PRINTERS, holders));
-        var oldest = new FencingToken(stage.inNewSession(session -> permit(PRINTERS, session)));
-        while (stage.sessions < holders) {
-            stage.inNewSession(session -> permit(PRINTERS, session));
+        var fixture = new Fixture();
+        fixture.apply(new SemaphoreCommand.Define(PRINTERS, holders));
+        var oldest = new FencingToken(fixture.inNewSession(session -> permit(PRINTERS, session)));
+        while (fixture.sessions < holders) {
+            fixture.inNewSession(session -> permit(PRINTERS, session));
         }
         var release = new SemaphoreCommand.Release(PRINTERS, session(0), "a", oldest, 1);
-        return () -> assertThat(stage.replica.machine(SEMAPHORES).queries().holder(release))
+        return () -> assertThat(fixture.replica.machine(SEMAPHORES).queries().holder(release))
                 .isNotNull();
     }
 
     private static Runnable findUnclaimed(int semaphores) {
-        var stage = new Stage();
-        stage.apply(new SessionCommand.OpenSession(session(0), "", 30_000, Map.of()));
+        var fixture = new Fixture();
+        fixture.apply(new SessionCommand.OpenSession(session(0), "", 30_000, Map.of()));
         for (int i = 0; i < semaphores; i++) {
-            stage.apply(new SemaphoreCommand.Define(new SemaphoreName("s" + i), 1));
-            stage.apply(permit(new SemaphoreName("s" + i), session(0)));
+            fixture.apply(new SemaphoreCommand.Define(new SemaphoreName("s" + i), 1));
+            fixture.apply(permit(new SemaphoreName("s" + i), session(0)));
         }
         var asked = permit(new SemaphoreName("s0"), session(0));
-        return () -> assertThat(stage.replica.machine(SEMAPHORES).queries().unclaimed(asked))
+        return () -> assertThat(fixture.replica.machine(SEMAPHORES).queries().unclaimed(asked))
                 .isNull();
     }
 
     private static Runnable listByName(int semaphores) {
-        var stage = new Stage();
+        var fixture = new Fixture();
         for (int i = 0; i < semaphores; i++) {
-            stage.apply(new SemaphoreCommand.Define(new SemaphoreName("s" + i), 1));
+            fixture.apply(new SemaphoreCommand.Define(new SemaphoreName("s" + i), 1));
         }
-        return () -> assertThat(stage.replica.machine(SEMAPHORES).queries().list("s", null, PAGE))
+        return () -> assertThat(fixture.replica.machine(SEMAPHORES).queries().list("s", null, PAGE))
                 .hasSize(PAGE);
     }
 
     private static Runnable listMembers(int members) {
-        var stage = new Stage();
+        var fixture = new Fixture();
         var group = new MemberGroupName("workers");
-        while (stage.sessions < members) {
-            stage.inNewSession(
+        while (fixture.sessions < members) {
+            fixture.inNewSession(
                     session -> new MemberGroupCommand.Join(group, new MemberName("m" + session), session, ""));
         }
-        return () -> assertThat(stage.replica
+        return () -> assertThat(fixture.replica
                         .machine(GROUPS)
                         .queries()
                         .inspect(group, 0, PAGE)
@@ -194,12 +196,12 @@ class FlatCostTest {
     }
 
     private static Runnable listKeys(int keys) {
-        var stage = new Stage();
+        var fixture = new Fixture();
         for (int i = 0; i < keys; i++) {
-            stage.apply(new ApiKeyCommand.Create(
+            fixture.apply(new ApiKeyCommand.Create(
                     new ApiKeyId(i), "p" + i, new ApiKeyHash(1, 2, 3, 4), new Access(AccessRole.READER, List.of()), 0));
         }
-        return () -> assertThat(stage.replica.machine(KEYS).list("", new ApiKeyId(0), PAGE))
+        return () -> assertThat(fixture.replica.machine(KEYS).list("", new ApiKeyId(0), PAGE))
                 .hasSize(PAGE);
     }
 
@@ -215,8 +217,8 @@ class FlatCostTest {
         return new SessionId(1, number);
     }
 
-    /** A replica whose steps return their sequence, which is also the token or ticket that they make. */
-    private static final class Stage {
+    /** A replica whose steps return their sequence number, which is also the token or ticket id that they issue. */
+    private static final class Fixture {
 
         private final Replica replica = Replicas.of(List.of(LOCKS, SEMAPHORES, ELECTIONS, GROUPS, KEYS));
         private int sessions;

@@ -40,6 +40,7 @@ import io.holdfast.semaphore.SemaphorePrimitive;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.testing.DiscardingKeyValueStore;
 import io.holdfast.testing.Replicas;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.UsedHeap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +55,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The estimated size of a state is close to the heap that it really takes: nodes reject requests by this estimate. */
+/** The estimated state size must be close to the actual heap usage, because nodes reject requests based on it. */
+@Slow
 class HeapBytesTest {
 
     private static final int MANY = 40_000;
@@ -62,7 +64,7 @@ class HeapBytesTest {
     private static final CacheName USERS = new CacheName("users");
     private static final Shard JOBS = new Shard(new QueueName("jobs"), 0);
 
-    /** @param request the one with this number */
+    /** @param request creates the request with the given number */
     private record Load(String name, Primitive<?, ?> primitive, int count, IntFunction<Request> request) {
 
         @Override
@@ -100,7 +102,7 @@ class HeapBytesTest {
     }
 
     private static Request send(@Nullable String group, @Nullable String id) {
-        // With a time to live, or most of them would be paged out.
+        // The messages have a time to live; otherwise most of them would be paged out.
         var newMessage = new NewMessage(group, id, 0, 0, 0, 86_400_000, new Payload(new byte[20]));
         return plain(new QueueCommand.Send(JOBS, List.of(newMessage)));
     }
@@ -190,7 +192,7 @@ class HeapBytesTest {
 
     @ParameterizedTest
     @MethodSource("loads")
-    void theEstimateIsAccurateToAQuarter(Load load) {
+    void heapEstimateIsWithin25Percent(Load load) {
         var said = new AtomicLong();
 
         long measured = UsedHeap.keptBy(() -> {

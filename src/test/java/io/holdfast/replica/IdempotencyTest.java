@@ -1,14 +1,14 @@
 package io.holdfast.replica;
 
-import static io.holdfast.replica.ReplicaStage.ALICE;
-import static io.holdfast.replica.ReplicaStage.BOB;
-import static io.holdfast.replica.ReplicaStage.CAROL;
-import static io.holdfast.replica.ReplicaStage.WAIT;
-import static io.holdfast.replica.ReplicaStage.acquire;
-import static io.holdfast.replica.ReplicaStage.implicit;
-import static io.holdfast.replica.ReplicaStage.keyed;
-import static io.holdfast.replica.ReplicaStage.release;
-import static io.holdfast.replica.ReplicaStage.request;
+import static io.holdfast.replica.ReplicaFixture.ALICE;
+import static io.holdfast.replica.ReplicaFixture.BOB;
+import static io.holdfast.replica.ReplicaFixture.CAROL;
+import static io.holdfast.replica.ReplicaFixture.WAIT;
+import static io.holdfast.replica.ReplicaFixture.acquire;
+import static io.holdfast.replica.ReplicaFixture.implicit;
+import static io.holdfast.replica.ReplicaFixture.keyed;
+import static io.holdfast.replica.ReplicaFixture.release;
+import static io.holdfast.replica.ReplicaFixture.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.IdempotencyKey;
@@ -21,32 +21,32 @@ import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.testing.Snapshot;
 import org.junit.jupiter.api.Test;
 
-/** A repeated request has one effect and gets the same answer. */
+/** A retried request takes effect once, and always returns the same result. */
 class IdempotencyTest {
 
     private static final long ONE_REQUEST = 7;
     private static final long ANOTHER_REQUEST = 8;
 
-    private final ReplicaStage stage = new ReplicaStage();
+    private final ReplicaFixture fixture = new ReplicaFixture();
 
     @Test
-    void aRepetitionIsAnsweredTheSameAndChangesNothing() {
-        stage.open(ALICE);
-        var first = stage.apply(keyed("k", acquire(ALICE, 0)));
-        var before = Snapshot.of(stage.replica()).sections();
+    void retryReturnsTheSameResultAndChangesNothing() {
+        fixture.open(ALICE);
+        var first = fixture.apply(keyed("k", acquire(ALICE, 0)));
+        var before = Snapshot.of(fixture.replica()).sections();
 
-        var second = stage.apply(keyed("k", acquire(ALICE, 0)));
+        var second = fixture.apply(keyed("k", acquire(ALICE, 0)));
 
         assertThat(second.outcomes()).containsExactly(again(first.outcomes().getFirst()));
         assertThat(second.events()).isEmpty();
-        assertThat(Snapshot.of(stage.replica()).sections()).isEqualTo(before);
+        assertThat(Snapshot.of(fixture.replica()).sections()).isEqualTo(before);
     }
 
     @Test
-    void aRepetitionWithinOneEntryIsRecognised() {
-        stage.open(ALICE);
+    void aRetryWithinOneEntryIsRecognised() {
+        fixture.open(ALICE);
 
-        var entryOutcome = stage.apply(keyed("k", acquire(ALICE, 0)), keyed("k", acquire(ALICE, 0)));
+        var entryOutcome = fixture.apply(keyed("k", acquire(ALICE, 0)), keyed("k", acquire(ALICE, 0)));
 
         assertThat(entryOutcome.outcomes()).extracting(RequestOutcome::replayed).containsExactly(false, true);
         assertThat(((Granted) entryOutcome.outcomes().getLast().result()).holdCount())
@@ -55,124 +55,124 @@ class IdempotencyTest {
 
     @Test
     void aRepeatedReleaseDoesNotReleaseTheNextHold() {
-        stage.open(ALICE);
-        var token = stage.granted(ALICE).token();
-        var first = stage.apply(keyed("k", release(ALICE, token))).outcomes().getFirst();
-        stage.granted(ALICE);
+        fixture.open(ALICE);
+        var token = fixture.granted(ALICE).token();
+        var first = fixture.apply(keyed("k", release(ALICE, token))).outcomes().getFirst();
+        fixture.granted(ALICE);
 
-        var entryOutcome = stage.apply(keyed("k", release(ALICE, token)));
+        var entryOutcome = fixture.apply(keyed("k", release(ALICE, token)));
 
         assertThat(entryOutcome.outcomes()).containsExactly(again(first));
-        assertThat(stage.holders()).containsExactly(ALICE);
+        assertThat(fixture.holders()).containsExactly(ALICE);
     }
 
     @Test
-    void rejectionsAreRememberedToo() {
-        stage.open(ALICE);
-        stage.open(BOB);
-        var token = stage.granted(ALICE).token();
-        var held = stage.apply(keyed("k", acquire(BOB, 0))).outcomes().getFirst();
-        stage.ask(release(ALICE, token));
+    void rejectionsAreAlsoReplayed() {
+        fixture.open(ALICE);
+        fixture.open(BOB);
+        var token = fixture.granted(ALICE).token();
+        var held = fixture.apply(keyed("k", acquire(BOB, 0))).outcomes().getFirst();
+        fixture.ask(release(ALICE, token));
 
-        assertThat(stage.apply(keyed("k", acquire(BOB, 0))).outcomes()).containsExactly(again(held));
+        assertThat(fixture.apply(keyed("k", acquire(BOB, 0))).outcomes()).containsExactly(again(held));
     }
 
     @Test
-    void anotherRequestUnderTheSameKeyIsRejectedAndChangesNothing() {
-        stage.open(ALICE);
-        stage.apply(keyed("k", acquire(ALICE, 0)));
-        var before = Snapshot.of(stage.replica()).sections();
+    void keyReuseForADifferentRequestIsRejectedAndChangesNothing() {
+        fixture.open(ALICE);
+        fixture.apply(keyed("k", acquire(ALICE, 0)));
+        var before = Snapshot.of(fixture.replica()).sections();
 
-        var entryOutcome = stage.apply(keyed("k", new EndSession(ALICE)));
+        var entryOutcome = fixture.apply(keyed("k", new EndSession(ALICE)));
 
         assertThat(entryOutcome.outcomes())
                 .containsExactly(new RequestOutcome(
-                        new KeyReused("k"), stage.replica().last().sequence(), false));
+                        new KeyReused("k"), fixture.replica().last().sequence(), false));
         assertThat(entryOutcome.events()).isEmpty();
-        assertThat(Snapshot.of(stage.replica()).sections()).isEqualTo(before);
+        assertThat(Snapshot.of(fixture.replica()).sections()).isEqualTo(before);
     }
 
     @Test
-    void anotherRequestUnderTheKeyDoesNotReplaceTheAnswer() {
-        stage.open(ALICE);
-        var first = stage.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
-        stage.apply(keyed("k", new EndSession(ALICE)));
+    void keyReuseDoesNotReplaceTheStoredResult() {
+        fixture.open(ALICE);
+        var first = fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
+        fixture.apply(keyed("k", new EndSession(ALICE)));
 
-        assertThat(stage.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(first));
+        assertThat(fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(first));
     }
 
     @Test
     void twoPrincipalsMayUseTheSameKey() {
-        stage.open(ALICE);
+        fixture.open(ALICE);
         var alices = new Request(new IdempotencyKey("alice", "k"), ONE_REQUEST, null, acquire(ALICE, 0));
         var bobs = new Request(new IdempotencyKey("bob", "k"), ANOTHER_REQUEST, null, new EndSession(ALICE));
 
-        var entryOutcome = stage.apply(alices, bobs);
+        var entryOutcome = fixture.apply(alices, bobs);
 
         assertThat(entryOutcome.outcomes()).noneMatch(RequestOutcome::replayed);
-        assertThat(stage.holders()).isEmpty();
+        assertThat(fixture.holders()).isEmpty();
     }
 
     @Test
     void requestsWithoutAKeyAreAppliedEachTime() {
-        stage.open(ALICE);
+        fixture.open(ALICE);
 
-        stage.apply(request(acquire(ALICE, 0)), request(acquire(ALICE, 0)));
+        fixture.apply(request(acquire(ALICE, 0)), request(acquire(ALICE, 0)));
 
-        assertThat(((Granted) stage.ask(acquire(ALICE, 0))).holdCount()).isEqualTo(3);
-        assertThat(stage.replica().remembered()).isZero();
+        assertThat(((Granted) fixture.ask(acquire(ALICE, 0))).holdCount()).isEqualTo(3);
+        assertThat(fixture.replica().remembered()).isZero();
     }
 
     @Test
-    void aRepetitionDoesNotOpenAnotherImplicitSession() {
-        var first = stage.apply(implicit("k", ONE_REQUEST, acquire(ALICE, 0)))
+    void aRetryDoesNotOpenAnotherImplicitSession() {
+        var first = fixture.apply(implicit("k", ONE_REQUEST, acquire(ALICE, 0)))
                 .outcomes()
                 .getFirst();
 
-        var second = stage.apply(implicit("k", ONE_REQUEST, acquire(BOB, 0)));
+        var second = fixture.apply(implicit("k", ONE_REQUEST, acquire(BOB, 0)));
 
         assertThat(second.outcomes()).containsExactly(again(first));
-        assertThat(stage.replica().sessions().isAlive(BOB)).isFalse();
-        assertThat(stage.holders()).containsExactly(ALICE);
+        assertThat(fixture.replica().sessions().isAlive(BOB)).isFalse();
+        assertThat(fixture.holders()).containsExactly(ALICE);
     }
 
     @Test
-    void anAnswerOutlivesItsSession() {
-        stage.open(ALICE);
-        var granted = stage.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
-        stage.ask(new EndSession(ALICE));
+    void storedResultOutlivesItsSession() {
+        fixture.open(ALICE);
+        var granted = fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
+        fixture.ask(new EndSession(ALICE));
 
-        assertThat(stage.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(granted));
-        assertThat(stage.holders()).isEmpty();
+        assertThat(fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(granted));
+        assertThat(fixture.holders()).isEmpty();
     }
 
     @Test
-    void aRequestOfAnEndedSessionAlwaysGetsTheSameAnswer() {
-        var first = stage.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
-        stage.open(ALICE);
+    void requestOfAnEndedSessionAlwaysGetsTheSameResult() {
+        var first = fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
+        fixture.open(ALICE);
 
         assertThat(first.result()).isEqualTo(new SessionGone(ALICE));
-        assertThat(stage.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(first));
+        assertThat(fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(first));
     }
 
     @Test
-    void anAnswerSurvivesARestart() {
-        stage.open(ALICE);
-        var first = stage.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
+    void storedResultSurvivesARestart() {
+        fixture.open(ALICE);
+        var first = fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes().getFirst();
 
-        stage.restart();
+        fixture.restart();
 
-        assertThat(stage.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(first));
+        assertThat(fixture.apply(keyed("k", acquire(ALICE, 0))).outcomes()).containsExactly(again(first));
     }
 
     @Test
-    void anAnswerExpires() {
-        stage.open(ALICE);
-        stage.apply(keyed("k", acquire(ALICE, 0)));
-        stage.pass(IdempotencyTable.KEPT_MILLIS + 1);
-        stage.apply(keyed("later", acquire(ALICE, 0)));
+    void storedResultExpires() {
+        fixture.open(ALICE);
+        fixture.apply(keyed("k", acquire(ALICE, 0)));
+        fixture.pass(IdempotencyTable.KEPT_MILLIS + 1);
+        fixture.apply(keyed("later", acquire(ALICE, 0)));
 
-        var entryOutcome = stage.apply(keyed("k", acquire(ALICE, 0)));
+        var entryOutcome = fixture.apply(keyed("k", acquire(ALICE, 0)));
 
         assertThat(entryOutcome.outcomes().getFirst().replayed()).isFalse();
         assertThat(((Granted) entryOutcome.outcomes().getFirst().result()).holdCount())
@@ -181,15 +181,15 @@ class IdempotencyTest {
 
     @Test
     void aRepeatedAcquireGetsTheSameTicket() {
-        stage.open(ALICE);
-        stage.open(CAROL);
-        stage.granted(ALICE);
-        var first = stage.apply(keyed("k", acquire(CAROL, WAIT))).outcomes().getFirst();
+        fixture.open(ALICE);
+        fixture.open(CAROL);
+        fixture.granted(ALICE);
+        var first = fixture.apply(keyed("k", acquire(CAROL, WAIT))).outcomes().getFirst();
 
-        assertThat(stage.apply(keyed("k", acquire(CAROL, WAIT))).outcomes()).containsExactly(again(first));
+        assertThat(fixture.apply(keyed("k", acquire(CAROL, WAIT))).outcomes()).containsExactly(again(first));
     }
 
-    /** The same answer, of the same step. */
+    /** A replay returns the result and the sequence number of the original request. */
     private static RequestOutcome again(RequestOutcome first) {
         return new RequestOutcome(first.result(), first.sequence(), true);
     }

@@ -1,16 +1,16 @@
 package io.holdfast.replica;
 
 import static io.holdfast.lock.LockPrimitive.LOCKS;
-import static io.holdfast.replica.ReplicaStage.ALICE;
-import static io.holdfast.replica.ReplicaStage.BOB;
-import static io.holdfast.replica.ReplicaStage.CAROL;
-import static io.holdfast.replica.ReplicaStage.PRINTER;
-import static io.holdfast.replica.ReplicaStage.WAIT;
-import static io.holdfast.replica.ReplicaStage.acquire;
-import static io.holdfast.replica.ReplicaStage.acquireLeased;
-import static io.holdfast.replica.ReplicaStage.opening;
-import static io.holdfast.replica.ReplicaStage.release;
-import static io.holdfast.replica.ReplicaStage.request;
+import static io.holdfast.replica.ReplicaFixture.ALICE;
+import static io.holdfast.replica.ReplicaFixture.BOB;
+import static io.holdfast.replica.ReplicaFixture.CAROL;
+import static io.holdfast.replica.ReplicaFixture.PRINTER;
+import static io.holdfast.replica.ReplicaFixture.WAIT;
+import static io.holdfast.replica.ReplicaFixture.acquire;
+import static io.holdfast.replica.ReplicaFixture.acquireLeased;
+import static io.holdfast.replica.ReplicaFixture.opening;
+import static io.holdfast.replica.ReplicaFixture.release;
+import static io.holdfast.replica.ReplicaFixture.request;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -24,7 +24,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.lock.LockEvent;
-import io.holdfast.lock.LockEvent.Handed;
+import io.holdfast.lock.LockEvent.GrantedToWaiter;
 import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.lock.LockResult.LockUnavailable;
 import io.holdfast.lock.LockResult.Waiting;
@@ -41,23 +41,23 @@ import io.holdfast.testing.Snapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How entries are applied: order, time, sessions, snapshots. Repetitions are in {@link IdempotencyTest}. */
+/** Tests how entries are applied: order, time, sessions and snapshots. {@link IdempotencyTest} covers retries. */
 class ReplicaTest {
 
     private record Unheard() implements Command {}
 
-    private final ReplicaStage stage = new ReplicaStage();
+    private final ReplicaFixture fixture = new ReplicaFixture();
 
     @Test
-    void everyRequestTakesOneSequence() {
-        stage.apply(request(opening(ALICE)), request(opening(BOB)));
+    void everyRequestConsumesOneSequenceNumber() {
+        fixture.apply(request(opening(ALICE)), request(opening(BOB)));
 
-        assertThat(stage.replica().last().sequence()).isEqualTo(2);
+        assertThat(fixture.replica().last().sequence()).isEqualTo(2);
     }
 
     @Test
-    void everyRequestHasAnOutcomeInItsPlace() {
-        var entryOutcome = stage.apply(request(opening(ALICE)), request(acquire(ALICE, 0)), request(acquire(BOB, 0)));
+    void outcomesAreInRequestOrder() {
+        var entryOutcome = fixture.apply(request(opening(ALICE)), request(acquire(ALICE, 0)), request(acquire(BOB, 0)));
 
         assertThat(entryOutcome.outcomes())
                 .extracting(outcome -> (Object) outcome.result().getClass())
@@ -66,7 +66,7 @@ class ReplicaTest {
 
     @Test
     void aTokenIsTheSequenceOfItsRequestWithinTheBatch() {
-        var entryOutcome = stage.apply(request(opening(ALICE)), request(opening(BOB)), request(acquire(BOB, 0)));
+        var entryOutcome = fixture.apply(request(opening(ALICE)), request(opening(BOB)), request(acquire(BOB, 0)));
 
         assertThat(((Granted) entryOutcome.outcomes().getLast().result()).token())
                 .isEqualTo(new FencingToken(3));
@@ -74,163 +74,163 @@ class ReplicaTest {
 
     @Test
     void anAdvancedSequenceContinuesFromItsNewValue() {
-        stage.apply(request(opening(ALICE)));
+        fixture.apply(request(opening(ALICE)));
 
-        assertThat(stage.ask(new AdvanceSequence(1L << 40))).isEqualTo(new SessionResult.Advanced(1L << 40));
-        assertThat(((Granted) stage.ask(acquire(ALICE, 0))).token()).isEqualTo(new FencingToken((1L << 40) + 1));
+        assertThat(fixture.ask(new AdvanceSequence(1L << 40))).isEqualTo(new SessionResult.Advanced(1L << 40));
+        assertThat(((Granted) fixture.ask(acquire(ALICE, 0))).token()).isEqualTo(new FencingToken((1L << 40) + 1));
     }
 
     @Test
     void aSequenceNeverDecreases() {
-        stage.apply(request(opening(ALICE)), request(opening(BOB)));
+        fixture.apply(request(opening(ALICE)), request(opening(BOB)));
 
-        assertThat(stage.ask(new AdvanceSequence(1))).isEqualTo(new SessionResult.Advanced(3));
+        assertThat(fixture.ask(new AdvanceSequence(1))).isEqualTo(new SessionResult.Advanced(3));
         assertThatIllegalArgumentException().isThrownBy(() -> new AdvanceSequence(SessionLimits.SEQUENCE_MAX + 1));
     }
 
     @Test
     void anEntryWithoutRequestsAdvancesTheTime() {
-        stage.applyAt(100);
+        fixture.applyAt(100);
 
-        assertThat(stage.replica().last()).isEqualTo(new Stamp(0, 100));
+        assertThat(fixture.replica().last()).isEqualTo(new Stamp(0, 100));
     }
 
     @Test
     void timeNeverRunsBackwards() {
-        stage.applyAt(100);
-        stage.applyAt(50, request(opening(ALICE)));
+        fixture.applyAt(100);
+        fixture.applyAt(50, request(opening(ALICE)));
 
-        assertThat(stage.replica().last()).isEqualTo(new Stamp(1, 100));
-        assertThat(stage.replica().sessions().find(ALICE).openedMillis()).isEqualTo(100);
+        assertThat(fixture.replica().last()).isEqualTo(new Stamp(1, 100));
+        assertThat(fixture.replica().sessions().find(ALICE).openedMillis()).isEqualTo(100);
     }
 
     @Test
-    void anEarlierStampExpiresNothing() {
-        stage.open(ALICE);
-        stage.applyAt(100, request(acquireLeased(ALICE, 50)));
+    void earlierTimestampExpiresNothing() {
+        fixture.open(ALICE);
+        fixture.applyAt(100, request(acquireLeased(ALICE, 50)));
 
-        stage.applyAt(10);
+        fixture.applyAt(10);
 
-        assertThat(stage.holders()).containsExactly(ALICE);
-        assertThat(stage.replica().nextDeadline()).hasValue(150);
+        assertThat(fixture.holders()).containsExactly(ALICE);
+        assertThat(fixture.replica().nextDeadline()).hasValue(150);
     }
 
     @Test
-    void deadlinesComeBeforeTheRequestsOfAnEntry() {
-        stage.open(ALICE);
-        stage.open(BOB);
-        stage.ask(acquireLeased(ALICE, 50));
-        stage.pass(50);
+    void deadlinesAreProcessedBeforeTheRequestsOfAnEntry() {
+        fixture.open(ALICE);
+        fixture.open(BOB);
+        fixture.ask(acquireLeased(ALICE, 50));
+        fixture.pass(50);
 
-        assertThat(stage.ask(acquire(BOB, 0))).isInstanceOf(Granted.class);
+        assertThat(fixture.ask(acquire(BOB, 0))).isInstanceOf(Granted.class);
     }
 
     @Test
-    void deadlinesTakeOneSequenceWhenTheyAreDueAndNoneOtherwise() {
-        stage.open(ALICE);
-        stage.ask(acquireLeased(ALICE, 50));
-        stage.applyAt(49);
-        assertThat(stage.replica().last().sequence()).isEqualTo(2);
+    void deadlinesConsumeASequenceNumberOnlyWhenDue() {
+        fixture.open(ALICE);
+        fixture.ask(acquireLeased(ALICE, 50));
+        fixture.applyAt(49);
+        assertThat(fixture.replica().last().sequence()).isEqualTo(2);
 
-        var entryOutcome = stage.applyAt(50);
+        var entryOutcome = fixture.applyAt(50);
 
-        assertThat(stage.replica().last().sequence()).isEqualTo(3);
+        assertThat(fixture.replica().last().sequence()).isEqualTo(3);
         assertThat(entryOutcome.events()).hasExactlyElementsOfTypes(LockEvent.Lost.class);
-        assertThat(stage.replica().nextDeadline()).isEmpty();
+        assertThat(fixture.replica().nextDeadline()).isEmpty();
     }
 
     @Test
     void aCommandOfAnEndedSessionIsRejected() {
-        assertThat(stage.ask(acquire(ALICE, 0))).isEqualTo(new Rejection.SessionGone(ALICE));
-        assertThat(stage.ask(new EndSession(ALICE))).isEqualTo(new Rejection.SessionGone(ALICE));
-        assertThat(stage.holders()).isEmpty();
+        assertThat(fixture.ask(acquire(ALICE, 0))).isEqualTo(new Rejection.SessionGone(ALICE));
+        assertThat(fixture.ask(new EndSession(ALICE))).isEqualTo(new Rejection.SessionGone(ALICE));
+        assertThat(fixture.holders()).isEmpty();
     }
 
     @Test
     void theEndOfASessionReleasesItsLocksInTheSameStep() {
-        stage.open(ALICE);
-        stage.open(BOB);
-        var token = stage.granted(ALICE).token();
-        stage.ask(acquire(BOB, WAIT));
+        fixture.open(ALICE);
+        fixture.open(BOB);
+        var token = fixture.granted(ALICE).token();
+        fixture.ask(acquire(BOB, WAIT));
 
-        var entryOutcome = stage.apply(request(new EndSession(ALICE)));
+        var entryOutcome = fixture.apply(request(new EndSession(ALICE)));
 
         assertThat(entryOutcome.events())
-                .hasExactlyElementsOfTypes(SessionEvent.Ended.class, LockEvent.Lost.class, Handed.class);
-        assertThat(stage.holders()).containsExactly(BOB);
-        assertThat(stage.ask(release(ALICE, token))).isEqualTo(new Rejection.SessionGone(ALICE));
+                .hasExactlyElementsOfTypes(SessionEvent.Ended.class, LockEvent.Lost.class, GrantedToWaiter.class);
+        assertThat(fixture.holders()).containsExactly(BOB);
+        assertThat(fixture.ask(release(ALICE, token))).isEqualTo(new Rejection.SessionGone(ALICE));
     }
 
     @Test
     void anExpiredSessionReleasesEverythingItHolds() {
-        stage.open(ALICE);
-        stage.granted(ALICE);
-        long generation = stage.replica().sessions().find(ALICE).generation();
+        fixture.open(ALICE);
+        fixture.granted(ALICE);
+        long generation = fixture.replica().sessions().find(ALICE).generation();
 
-        assertThat(stage.ask(new ExpireSession(ALICE, generation))).isEqualTo(new SessionResult.Expired(ALICE));
-        assertThat(stage.holders()).isEmpty();
+        assertThat(fixture.ask(new ExpireSession(ALICE, generation))).isEqualTo(new SessionResult.Expired(ALICE));
+        assertThat(fixture.holders()).isEmpty();
     }
 
     @Test
     void aRequestBeforeTheExpiryKeepsTheSessionAlive() {
-        stage.open(ALICE);
-        long generation = stage.replica().sessions().find(ALICE).generation();
+        fixture.open(ALICE);
+        long generation = fixture.replica().sessions().find(ALICE).generation();
 
-        var entryOutcome = stage.apply(request(acquire(ALICE, 0)), request(new ExpireSession(ALICE, generation)));
+        var entryOutcome = fixture.apply(request(acquire(ALICE, 0)), request(new ExpireSession(ALICE, generation)));
 
         assertThat(entryOutcome.outcomes().getLast().result()).isEqualTo(new SessionResult.Spared(ALICE));
-        assertThat(stage.holders()).containsExactly(ALICE);
+        assertThat(fixture.holders()).containsExactly(ALICE);
     }
 
     @Test
     void evenARejectedRequestKeepsTheSessionAlive() {
-        stage.open(ALICE);
-        stage.open(BOB);
-        stage.granted(BOB);
-        long generation = stage.replica().sessions().find(ALICE).generation();
+        fixture.open(ALICE);
+        fixture.open(BOB);
+        fixture.granted(BOB);
+        long generation = fixture.replica().sessions().find(ALICE).generation();
 
-        assertThat(stage.ask(acquire(ALICE, 0))).isInstanceOf(LockUnavailable.class);
-        assertThat(stage.ask(new ExpireSession(ALICE, generation))).isEqualTo(new SessionResult.Spared(ALICE));
+        assertThat(fixture.ask(acquire(ALICE, 0))).isInstanceOf(LockUnavailable.class);
+        assertThat(fixture.ask(new ExpireSession(ALICE, generation))).isEqualTo(new SessionResult.Spared(ALICE));
     }
 
     @Test
     void anExplicitSessionStaysWhenItHoldsNothing() {
-        stage.open(ALICE);
-        var token = stage.granted(ALICE).token();
-        stage.ask(release(ALICE, token));
+        fixture.open(ALICE);
+        var token = fixture.granted(ALICE).token();
+        fixture.ask(release(ALICE, token));
 
-        assertThat(stage.replica().sessions().isAlive(ALICE)).isTrue();
+        assertThat(fixture.replica().sessions().isAlive(ALICE)).isTrue();
     }
 
     @Test
     void aRestartFromASnapshotChangesNothing() {
-        stage.open(ALICE);
-        stage.apply(ReplicaStage.implicit(acquire(BOB, 0)));
-        stage.apply(ReplicaStage.keyed("k", acquire(ALICE, WAIT)));
-        stage.ask(new EndSession(BOB));
-        var before = Snapshot.of(stage.replica());
+        fixture.open(ALICE);
+        fixture.apply(ReplicaFixture.implicit(acquire(BOB, 0)));
+        fixture.apply(ReplicaFixture.keyed("k", acquire(ALICE, WAIT)));
+        fixture.ask(new EndSession(BOB));
+        var before = Snapshot.of(fixture.replica());
 
-        stage.restart();
+        fixture.restart();
 
-        assertThat(Snapshot.of(stage.replica())).isEqualTo(before);
-        assertThat(stage.replica().nextDeadline()).isEmpty();
-        assertThat(stage.replica().remembered()).isEqualTo(1);
-        assertThat(stage.granted(ALICE).token()).isEqualTo(new FencingToken(4));
+        assertThat(Snapshot.of(fixture.replica())).isEqualTo(before);
+        assertThat(fixture.replica().nextDeadline()).isEmpty();
+        assertThat(fixture.replica().remembered()).isEqualTo(1);
+        assertThat(fixture.granted(ALICE).token()).isEqualTo(new FencingToken(4));
     }
 
     @Test
     void waitersKeepTheirPlacesAfterARestart() {
-        stage.open(ALICE);
-        stage.open(CAROL);
-        var token = stage.granted(ALICE).token();
-        var waiting = (Waiting) stage.ask(acquire(CAROL, WAIT));
+        fixture.open(ALICE);
+        fixture.open(CAROL);
+        var token = fixture.granted(ALICE).token();
+        var waiting = (Waiting) fixture.ask(acquire(CAROL, WAIT));
 
-        stage.restart();
-        var entryOutcome = stage.apply(request(release(ALICE, token)));
+        fixture.restart();
+        var entryOutcome = fixture.apply(request(release(ALICE, token)));
 
         assertThat(entryOutcome.events())
-                .filteredOn(Handed.class::isInstance)
-                .extracting(event -> ((Handed) event).ticket())
+                .filteredOn(GrantedToWaiter.class::isInstance)
+                .extracting(event -> ((GrantedToWaiter) event).ticket())
                 .containsExactly(waiting.ticket());
     }
 
@@ -238,26 +238,26 @@ class ReplicaTest {
     void anUnknownSectionIsNotSkipped() {
         var empty = new Rows().source();
 
-        assertThatIllegalArgumentException().isThrownBy(() -> stage.replica().load(99, 1, empty));
-        assertThatIllegalArgumentException().isThrownBy(() -> stage.replica().load(LOCKS.number(), 2, empty));
-        assertThatIllegalArgumentException().isThrownBy(() -> stage.replica().load(LOCKS.number(), 0, empty));
+        assertThatIllegalArgumentException().isThrownBy(() -> fixture.replica().load(99, 1, empty));
+        assertThatIllegalArgumentException().isThrownBy(() -> fixture.replica().load(LOCKS.number(), 2, empty));
+        assertThatIllegalArgumentException().isThrownBy(() -> fixture.replica().load(LOCKS.number(), 0, empty));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> stage.replica().load(Replica.IDEMPOTENCY_SECTION, 2, empty));
+                .isThrownBy(() -> fixture.replica().load(Replica.IDEMPOTENCY_SECTION, 2, empty));
     }
 
     @Test
     void sectionsAreWrittenInOrderOfTheirNumbers() {
-        assertThat(Snapshot.of(stage.replica()).sections().keySet())
+        assertThat(Snapshot.of(fixture.replica()).sections().keySet())
                 .containsExactly(SESSIONS.number(), LOCKS.number(), Replica.IDEMPOTENCY_SECTION);
     }
 
     @Test
     void anUnknownCommandStopsTheNode() {
-        assertThatIllegalStateException().isThrownBy(() -> stage.ask(new Unheard()));
+        assertThatIllegalStateException().isThrownBy(() -> fixture.ask(new Unheard()));
     }
 
     @Test
-    void primitivesHaveDifferentNumbers() {
+    void primitiveNumbersMustBeUnique() {
         assertThatIllegalArgumentException().isThrownBy(() -> Replicas.of(List.of(LOCKS, LOCKS)));
         assertThatIllegalArgumentException().isThrownBy(() -> Replicas.of(List.of(SESSIONS)));
     }
@@ -272,93 +272,93 @@ class ReplicaTest {
 
     @Test
     void theOutcomeOfAnEntryIsImmutable() {
-        var entryOutcome = stage.apply(request(opening(ALICE)));
+        var entryOutcome = fixture.apply(request(opening(ALICE)));
 
         assertThat(entryOutcome.outcomes()).isUnmodifiable();
         assertThat(entryOutcome.events()).isUnmodifiable();
     }
 
     @Test
-    void anImplicitSessionEndsInTheStepAfterWhichItHoldsNothing() {
-        var alice = (Granted) stage.apply(ReplicaStage.implicit(acquire(ALICE, 0)))
+    void implicitSessionEndsAsSoonAsItHoldsNothing() {
+        var alice = (Granted) fixture.apply(ReplicaFixture.implicit(acquire(ALICE, 0)))
                 .outcomes()
                 .getFirst()
                 .result();
-        assertThat(stage.replica().sessions().isImplicit(ALICE)).isTrue();
+        assertThat(fixture.replica().sessions().isImplicit(ALICE)).isTrue();
 
-        var entryOutcome = stage.apply(request(release(ALICE, alice.token())));
+        var entryOutcome = fixture.apply(request(release(ALICE, alice.token())));
 
         assertThat(entryOutcome.events()).last().isEqualTo(new SessionEvent.Ended(ALICE, Cause.UNUSED));
-        assertThat(stage.replica().sessions().count()).isZero();
-        assertThat(stage.ask(release(ALICE, alice.token()))).isEqualTo(new Rejection.SessionGone(ALICE));
+        assertThat(fixture.replica().sessions().count()).isZero();
+        assertThat(fixture.ask(release(ALICE, alice.token()))).isEqualTo(new Rejection.SessionGone(ALICE));
     }
 
     @Test
-    void anImplicitSessionEndsWithARejection() {
-        stage.apply(ReplicaStage.implicit(acquire(ALICE, 0)));
+    void implicitSessionEndsWhenItsRequestIsRejected() {
+        fixture.apply(ReplicaFixture.implicit(acquire(ALICE, 0)));
 
-        var entryOutcome = stage.apply(ReplicaStage.implicit(acquire(BOB, 0)));
+        var entryOutcome = fixture.apply(ReplicaFixture.implicit(acquire(BOB, 0)));
 
         assertThat(entryOutcome.outcomes().getFirst().result()).isEqualTo(new LockUnavailable(PRINTER, 1, 0, 0));
-        assertThat(stage.replica().sessions().isAlive(BOB)).isFalse();
+        assertThat(fixture.replica().sessions().isAlive(BOB)).isFalse();
         assertThat(entryOutcome.events()).last().isEqualTo(new SessionEvent.Ended(BOB, Cause.UNUSED));
     }
 
     @Test
     void anImplicitSessionLivesAsLongAsItWaits() {
-        stage.apply(ReplicaStage.implicit(acquire(ALICE, 0)));
-        stage.apply(ReplicaStage.implicit(acquire(BOB, WAIT)));
-        assertThat(stage.replica().sessions().isAlive(BOB)).isTrue();
+        fixture.apply(ReplicaFixture.implicit(acquire(ALICE, 0)));
+        fixture.apply(ReplicaFixture.implicit(acquire(BOB, WAIT)));
+        assertThat(fixture.replica().sessions().isAlive(BOB)).isTrue();
 
-        stage.applyAt(WAIT);
+        fixture.applyAt(WAIT);
 
-        assertThat(stage.replica().sessions().isAlive(BOB)).isFalse();
-        assertThat(stage.replica().sessions().isAlive(ALICE)).isTrue();
+        assertThat(fixture.replica().sessions().isAlive(BOB)).isFalse();
+        assertThat(fixture.replica().sessions().isAlive(ALICE)).isTrue();
     }
 
     @Test
     void anImplicitSessionEndsWithItsLease() {
-        stage.apply(ReplicaStage.implicit(acquireLeased(ALICE, 50)));
-        stage.apply(ReplicaStage.implicit(acquire(BOB, WAIT)));
+        fixture.apply(ReplicaFixture.implicit(acquireLeased(ALICE, 50)));
+        fixture.apply(ReplicaFixture.implicit(acquire(BOB, WAIT)));
 
-        stage.applyAt(50);
+        fixture.applyAt(50);
 
-        assertThat(stage.replica().sessions().isAlive(ALICE)).isFalse();
-        assertThat(stage.holders()).containsExactly(BOB);
+        assertThat(fixture.replica().sessions().isAlive(ALICE)).isFalse();
+        assertThat(fixture.holders()).containsExactly(BOB);
     }
 
     @Test
     void anUnusedImplicitSessionIsNotLeftBehind() {
-        var implicitSession = new ImplicitSession(ALICE, "alice", ReplicaStage.TTL);
+        var implicitSession = new ImplicitSession(ALICE, "alice", ReplicaFixture.TTL);
 
-        var entryOutcome = stage.apply(new Request(null, 0, implicitSession, acquire(BOB, 0)));
+        var entryOutcome = fixture.apply(new Request(null, 0, implicitSession, acquire(BOB, 0)));
 
         assertThat(entryOutcome.outcomes().getFirst().result()).isEqualTo(new Rejection.SessionGone(BOB));
-        assertThat(stage.replica().sessions().count()).isZero();
+        assertThat(fixture.replica().sessions().count()).isZero();
     }
 
     @Test
     void aRequestWhoseImplicitSessionIdIsTakenIsNotApplied() {
-        stage.open(ALICE);
+        fixture.open(ALICE);
 
-        var entryOutcome = stage.apply(ReplicaStage.implicit(acquire(ALICE, 0)));
+        var entryOutcome = fixture.apply(ReplicaFixture.implicit(acquire(ALICE, 0)));
 
         assertThat(entryOutcome.outcomes().getFirst().result()).isEqualTo(new Rejection.SessionTaken(ALICE));
-        assertThat(stage.replica().machine(LOCKS).queries().inspect(PRINTER).isFree())
+        assertThat(fixture.replica().machine(LOCKS).queries().inspect(PRINTER).isFree())
                 .isTrue();
-        assertThat(stage.replica().sessions().isAlive(ALICE)).isTrue();
+        assertThat(fixture.replica().sessions().isAlive(ALICE)).isTrue();
     }
 
     @Test
     void aRequestWhoseImplicitSessionExceedsTheLimitIsNotApplied() {
         for (int i = 0; i < SessionLimits.SESSIONS_MAX; i++) {
-            stage.apply(request(opening(new SessionId(1, i))));
+            fixture.apply(request(opening(new SessionId(1, i))));
         }
 
-        var entryOutcome = stage.apply(ReplicaStage.implicit(acquire(ALICE, 0)));
+        var entryOutcome = fixture.apply(ReplicaFixture.implicit(acquire(ALICE, 0)));
 
         assertThat(entryOutcome.outcomes().getFirst().result()).isInstanceOf(Rejection.SessionsExhausted.class);
-        assertThat(stage.replica().machine(LOCKS).queries().inspect(PRINTER).isFree())
+        assertThat(fixture.replica().machine(LOCKS).queries().inspect(PRINTER).isFree())
                 .isTrue();
     }
 }

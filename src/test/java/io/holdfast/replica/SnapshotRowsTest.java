@@ -29,7 +29,7 @@ class SnapshotRowsTest {
     private int requests;
 
     @Test
-    void rowsDoNotChangeWhenTheReplicaDoes() {
+    void snapshotRowsAreUnaffectedByLaterChanges() {
         propose(new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT));
         work();
         var rows = new ArrayList<Record>();

@@ -10,7 +10,7 @@ import io.holdfast.core.SessionId;
 import io.holdfast.lock.Deadlock;
 import io.holdfast.lock.Grant;
 import io.holdfast.lock.LockEvent;
-import io.holdfast.lock.LockEvent.Handed;
+import io.holdfast.lock.LockEvent.GrantedToWaiter;
 import io.holdfast.lock.LockEvent.Lost;
 import io.holdfast.lock.LockEvent.WaitEnded;
 import io.holdfast.lock.LockHolder;
@@ -112,7 +112,7 @@ final class TranscriptFormatter {
 
     String format(Event event) {
         return switch (event) {
-            case Handed handed ->
+            case GrantedToWaiter handed ->
                 "! " + handed.lock() + " handed to " + name(handed.owner()) + " token=" + handed.token() + " ticket="
                         + handed.ticket();
             case WaitEnded ended ->
@@ -128,7 +128,7 @@ final class TranscriptFormatter {
                         + requested.revocation().reason();
             case LockEvent.DeadlockBroken broken ->
                 "! deadlock " + broken.deadlock() + " broken: " + name(broken.owner()) + " given up";
-            case LockEvent.SessionGivenUp given -> "! " + name(given.owner()) + " gives its session up";
+            case LockEvent.VictimSessionEnded given -> "! " + name(given.owner()) + " gives its session up";
             case SessionEvent.Opened opened -> "! session of " + name(opened.session()) + " opened";
             case SessionEvent.Ended ended ->
                 "! session of " + name(ended.session()) + " ended: " + words(ended.cause());

@@ -284,7 +284,7 @@ final class TranscriptRunner {
             return new FencingToken(number("token", 0));
         }
 
-        /** The same line is the same request, whatever id its implicit session has. */
+        /** Returns the request's fingerprint, which ignores the id of an implicit session. */
         long fingerprint() {
             var line = new ArrayList<>(placed);
             if (line.remove("implicit")) {

@@ -30,7 +30,7 @@ class TranscriptTest {
     }
 
     @Test
-    void thereAreTranscripts() {
+    void transcriptListIsNotEmpty() {
         assertThat(transcripts()).hasSizeGreaterThan(7);
     }
 
@@ -60,7 +60,7 @@ class TranscriptTest {
         assertThat(actual).as(file.toString()).isEqualTo(expected);
     }
 
-    /** The transcript with the actual results of each part. Comments and empty lines stay. */
+    /** Returns the transcript with the actual results of each section, preserving comments and blank lines. */
     private static List<String> play(List<String> lines) {
         var runner = new TranscriptRunner();
         var actual = new ArrayList<String>();

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chain of an audit trail, as it is written and as the launcher verifies it. */
+/** Tests how the audit trail's hash chain is written, and how the launcher verifies it. */
 class AuditFileTest {
 
     private static final long LARGE = 1 << 20;
@@ -46,7 +46,7 @@ class AuditFileTest {
 
     @Test
     @SuppressWarnings("try") // The file is closed and written to again, as when a server is stopped and started.
-    void theChainContinuesAfterAPause() throws Exception {
+    void theChainContinuesAfterTheFileIsReopened() throws Exception {
         try (var file = new AuditFile(directory, "n1", 1_000_000, 3)) {
             file.append(List.of(line("before")));
             file.close();
@@ -89,10 +89,10 @@ class AuditFileTest {
         var whole = lines("audit.jsonl");
 
         put(whole, 2, whole.get(2).replace("alice", "mallo"));
-        assertThat(verify("audit.jsonl").text()).contains("line 4 does not follow");
+        assertThat(verify("audit.jsonl").text()).contains("line 4 breaks the hash chain");
 
         put(whole, 2, null);
-        assertThat(verify("audit.jsonl").text()).contains("line 3 does not follow");
+        assertThat(verify("audit.jsonl").text()).contains("line 3 breaks the hash chain");
 
         put(whole, 1, whole.get(3));
         assertThat(verify("audit.jsonl").exit()).isEqualTo(1);

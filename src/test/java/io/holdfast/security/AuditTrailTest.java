@@ -1,9 +1,10 @@
 package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 @SecuredTest
 class AuditTrailTest {
 
-    /** The trail of this process only: lines of another process would break the hash chain. */
+    /** Each process needs its own audit trail: lines from another process would break the hash chain. */
     private static final Path FILES = Path.of(
             "target/audit-of-tests", Long.toString(ProcessHandle.current().pid()));
 
@@ -30,7 +31,7 @@ class AuditTrailTest {
     private final String lock = "lock-" + UUID.randomUUID();
     private Tenant admin;
 
-    AuditTrailTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    AuditTrailTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
@@ -71,12 +72,12 @@ class AuditTrailTest {
                 .startsWith("coordination=")
                 .isNotEqualTo(step(held));
         assertThat(all().stream().filter(line -> line.contains("first-" + lock)))
-                .as("a repetition was decided where the first was")
+                .as("a retry has the log position of the original request")
                 .hasSize(2)
                 .allMatch(line -> line.contains("\"sequence\":\"" + step(held) + "\""));
     }
 
-    /** A token of a lock is the number of the step that granted it. */
+    /** A lock's fencing token is the sequence number of the step that granted it. */
     private static String step(Http.Answer held) {
         return "coordination=" + held.string("token");
     }
@@ -116,6 +117,15 @@ class AuditTrailTest {
         http.get("/api/v1/locks/" + lock);
 
         assertThat(lineWith(lock).path("status").asInt()).isEqualTo(401);
+    }
+
+    @Test
+    void aBackupIsRecorded() {
+        admin.get("/api/v1/backup");
+
+        await().atMost(Duration.ofSeconds(10))
+                .until(() ->
+                        all().stream().anyMatch(line -> line.contains("\"getBackup\"") && line.contains(admin.key())));
     }
 
     @Test

@@ -3,12 +3,12 @@ package io.holdfast.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** {@code GET /me} tells each key whose it is and what it may do. */
+/** {@code GET /me} returns the principal and the permissions of a key. */
 @SecuredTest
 class CallerTest {
 
@@ -16,13 +16,13 @@ class CallerTest {
 
     private final Http http;
 
-    CallerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    CallerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
 
     @Test
-    void aKeyLearnsItsRoleAndRules() {
+    void callerEndpointReturnsTheRoleAndRulesOfTheKey() {
         var tenant = Tenant.admin(http).with("writer", "lock:a.", "reader@*:shared.");
 
         var me = tenant.get(ME);
@@ -36,7 +36,7 @@ class CallerTest {
     }
 
     @Test
-    void aReaderMayAskToo() {
+    void callerEndpointIsAvailableToReaders() {
         var me = Tenant.admin(http).with("reader").get(ME);
 
         assertThat(me.string("role")).isEqualTo("reader");
@@ -44,7 +44,7 @@ class CallerTest {
     }
 
     @Test
-    void withoutAKeyTheAnswerSaysThatOneIsNeeded() {
+    void callerEndpointRequiresAKey() {
         var refused = http.get(ME);
 
         assertThat(refused.status()).isEqualTo(401);

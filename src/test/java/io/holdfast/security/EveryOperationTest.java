@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.AccessRole;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class EveryOperationTest {
     private Tenant operator;
     private Tenant stranger;
 
-    EveryOperationTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) throws IOException {
+    EveryOperationTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) throws IOException {
         consensus.lead();
         http = new Http(port);
         operations = operations();
@@ -64,7 +64,7 @@ class EveryOperationTest {
     }
 
     @Test
-    void everyOperationHasARowInTheTable() {
+    void everyOperationHasARowInTheAccessTable() {
         assertThat(OperationAccess.all().keySet())
                 .as("add a row to OperationAccess for a new operation")
                 .containsExactlyInAnyOrderElementsOf(
@@ -72,7 +72,7 @@ class EveryOperationTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> nobodyIsAnsweredWithoutAKey() {
+    Stream<DynamicTest> everyOperationRejectsAMissingKey() {
         return each(operations, operation -> {
             assertRefused(send(operation), 401, "unauthenticated");
             assertThat(send(operation).header("WWW-Authenticate")).isEqualTo("Bearer realm=\"holdfast\"");
@@ -80,7 +80,7 @@ class EveryOperationTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> nobodyIsAnsweredForAKeyThatIsNone() {
+    Stream<DynamicTest> everyOperationRejectsAnInvalidKey() {
         var last = Tenant.ADMIN_KEY.substring(0, Tenant.ADMIN_KEY.length() - 2);
         return each(operations, operation -> {
             assertRefused(send(operation, "Authorization", "Bearer " + last + "zz"), 401, "unauthenticated");
@@ -94,7 +94,7 @@ class EveryOperationTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> nobodyDoesWhatTheRoleIsTooLowFor() {
+    Stream<DynamicTest> everyOperationRejectsAnInsufficientRole() {
         return each(
                 operations.stream()
                         .filter(operation -> OperationAccess.of(operation.id()).role() != AccessRole.READER)
@@ -109,7 +109,7 @@ class EveryOperationTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> nobodyTouchesWhatNoRuleNames() {
+    Stream<DynamicTest> everyOperationRejectsResourcesOutsideTheCallersRules() {
         var named = Set.of(RequiredAccess.Extent.NAMED, RequiredAccess.Extent.LISTED, RequiredAccess.Extent.ALL);
         return each(
                 operations.stream()
@@ -121,7 +121,7 @@ class EveryOperationTest {
     }
 
     @Test
-    void onlyTheseOperationsNeedNothingButAKey() {
+    void onlyTheListedOperationsAreOpenToEveryKey() {
         var open = operations.stream()
                 .map(Operation::id)
                 .filter(operation -> OperationAccess.of(operation).extent() == RequiredAccess.Extent.NONE

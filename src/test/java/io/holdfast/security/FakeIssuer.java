@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FakeIssuer {
 
     private final int port = Ports.free();
-    private final AtomicInteger questions = new AtomicInteger();
+    private final AtomicInteger requests = new AtomicInteger();
     private final List<RSAKey> keys = new ArrayList<>();
     private HttpServer server;
 
@@ -37,8 +37,8 @@ final class FakeIssuer {
     }
 
     /** The number of requests for its keys. */
-    int questions() {
-        return questions.get();
+    int requests() {
+        return requests.get();
     }
 
     synchronized void start() {
@@ -51,7 +51,7 @@ final class FakeIssuer {
                 "/.well-known/openid-configuration", exchange -> answer(exchange, """
                         {"issuer": "%s", "jwks_uri": "%s/keys", "id_token_signing_alg_values_supported": ["RS256"]}""".formatted(uri(), uri())));
         server.createContext("/keys", exchange -> {
-            questions.incrementAndGet();
+            requests.incrementAndGet();
             answer(exchange, keySet());
         });
         server.start();
@@ -110,7 +110,7 @@ final class FakeIssuer {
         return token(key, null, claims);
     }
 
-    /** @param type of the token, as its header has it */
+    /** @param type the type in the token's header */
     static String token(RSAKey key, String type, JWTClaimsSet claims) {
         try {
             var header = new JWSHeader.Builder(JWSAlgorithm.RS256)

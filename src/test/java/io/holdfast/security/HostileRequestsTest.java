@@ -2,9 +2,10 @@ package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Slow;
 import io.holdfast.web.ApiAnswers;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -34,13 +36,13 @@ class HostileRequestsTest {
 
     private static final int REQUESTS_EACH = Integer.getInteger("holdfast.fuzz", 25);
     private static final int HALF_OPEN = 1_000;
-    private static final int LOOKS = 300;
+    private static final int SAMPLES = 300;
     private static final int ROUNDS = 5;
     private static final long NOISE_NANOS = 3_000_000;
     private static final long TWO_GIGABYTES = 2L << 30;
-    private static final long SEED = Long.getLong("holdfast.seed", 20_260_101);
+    private static final long SEED = Long.getLong("seed", 20_260_101);
 
-    private static final List<String> SCRAPS = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "",
             "null",
             "true",
@@ -67,7 +69,7 @@ class HostileRequestsTest {
     private final Http http;
     private final Tenant admin;
 
-    HostileRequestsTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    HostileRequestsTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         this.port = port;
         http = new Http(port);
@@ -75,7 +77,7 @@ class HostileRequestsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> nonsenseIsNeverADefect() throws IOException {
+    Stream<DynamicTest> malformedRequestsNeverCauseAnInternalError() throws IOException {
         var document = JsonMapper.shared().readTree(Files.readString(Path.of("docs/openapi.json")));
         return document.path("paths")
                 .propertyStream()
@@ -88,6 +90,7 @@ class HostileRequestsTest {
 
     private void fuzz(JsonNode document, String path, String method, JsonNode operation) {
         var random = new SplittableRandom(SEED ^ path.hashCode() ^ method.hashCode());
+        var statuses = new TreeSet<Integer>();
         for (int i = 0; i < REQUESTS_EACH; i++) {
             var target = target(random, path, ApiAnswers.parameters(document, operation));
             var body = body(random, document, operation);
@@ -109,7 +112,12 @@ class HostileRequestsTest {
                     .as(what)
                     .isTrue();
             assertThat(answer.text()).as(what).doesNotContain("\tat ").doesNotContain("Exception");
+            statuses.add(answer.status());
         }
+        assertThat(statuses)
+                .as("seed %d: some request must be executed or fail validation", SEED)
+                .doesNotContain(401)
+                .anyMatch(status -> status / 100 == 2 || status == 400);
     }
 
     private static String target(SplittableRandom random, String path, List<JsonNode> parameters) {
@@ -127,7 +135,7 @@ class HostileRequestsTest {
                     }
                 }
                 default -> {
-                    // headers are sent beside
+                    // headers are sent separately
                 }
             }
         }
@@ -161,7 +169,7 @@ class HostileRequestsTest {
     private static String body(SplittableRandom random, JsonNode document, JsonNode operation) {
         var schema = operation.at("/requestBody/content/application~1json/schema");
         return switch (random.nextInt(6)) {
-            case 0 -> pick(random, SCRAPS);
+            case 0 -> pick(random, FRAGMENTS);
             case 1 -> "{\"".repeat(random.nextInt(200));
             default -> object(random, document, schema, 3);
         };
@@ -191,7 +199,7 @@ class HostileRequestsTest {
                 return pick(random, List.of("\"a\"", "\"5s\"", "\"1\"", "\"" + "0".repeat(32) + "\"", "\"S\""));
             }
         }
-        var scrap = pick(random, SCRAPS);
+        var scrap = pick(random, FRAGMENTS);
         return scrap.isEmpty() ? "7" : scrap;
     }
 
@@ -205,6 +213,7 @@ class HostileRequestsTest {
     }
 
     @Test
+    @Slow
     void anEndlessBodyIsCutOff() throws IOException {
         long before = used();
 
@@ -242,6 +251,7 @@ class HostileRequestsTest {
     }
 
     @Test
+    @Slow
     void aThousandIdleConnectionsDoNotSlowOthersDown() throws IOException {
         best();
         long alone = best();
@@ -256,7 +266,7 @@ class HostileRequestsTest {
 
             long besides = best();
 
-            // Other load on the machine is in every measurement; the best of several has the least of it.
+            // Other load on the machine affects every measurement, so take the best of several.
             assertThat(besides).as("median, %s us alone", alone / 1_000).isLessThan(2 * alone + NOISE_NANOS);
         } finally {
             for (var socket : open) {
@@ -271,14 +281,14 @@ class HostileRequestsTest {
 
     /** The median, because the slowest requests mostly measure other load on the machine. */
     private long median() {
-        var nanos = new long[LOOKS];
-        for (int i = 0; i < LOOKS; i++) {
+        var nanos = new long[SAMPLES];
+        for (int i = 0; i < SAMPLES; i++) {
             long begun = System.nanoTime();
             assertThat(admin.get("/api/v1/cluster").status()).isEqualTo(200);
             nanos[i] = System.nanoTime() - begun;
         }
         Arrays.sort(nanos);
-        return nanos[LOOKS / 2];
+        return nanos[SAMPLES / 2];
     }
 
     private static byte[] chunk(int length) {

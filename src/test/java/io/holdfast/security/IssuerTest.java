@@ -3,9 +3,10 @@ package io.holdfast.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.jwk.RSAKey;
+import io.holdfast.testing.Slow;
 import io.holdfast.web.EdgeApplication;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.time.Instant;
 import java.util.Date;
 import java.util.HashSet;
@@ -22,10 +23,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/**
- * A node and the HTTP server of its token issuer, which goes up and down. The tests run in order and build on each
- * other.
- */
+/** Tests a node whose token issuer is intermittently unavailable. The tests run in order and depend on each other. */
 @SpringBootTest(
         classes = EdgeApplication.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
@@ -38,6 +36,7 @@ import org.springframework.test.context.DynamicPropertySource;
         })
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 class IssuerTest {
 
     private static final FakeIssuer ISSUER = new FakeIssuer();
@@ -46,7 +45,7 @@ class IssuerTest {
 
     private final Http http;
 
-    IssuerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    IssuerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
@@ -90,7 +89,7 @@ class IssuerTest {
         assertThat(taken.detail()).contains("jwt:carol");
     }
 
-    /** RFC 9068 requires a type for access tokens; older issuers use the others. */
+    /** RFC 9068 requires the type {@code at+jwt} for access tokens; older issuers use {@code JWT} or no type. */
     @Test
     @Order(3)
     void onlyAccessTokensAreAccepted() {
@@ -104,10 +103,10 @@ class IssuerTest {
         assertThat(see(FakeIssuer.token(FIRST, "logout+jwt", claims)).status()).isEqualTo(401);
     }
 
-    /** RFC 6750, 3. */
+    /** See RFC 6750, section 3. */
     @Test
     @Order(3)
-    void theChallengeTellsWhatIsWrongWithTheToken() {
+    void theChallengeExplainsWhyTheTokenWasRejected() {
         var ended = ISSUER.claims("reader")
                 .expirationTime(Date.from(Instant.now().minusSeconds(600)))
                 .build();
@@ -157,10 +156,10 @@ class IssuerTest {
 
     @Test
     @Order(6)
-    void unknownKeyIdsDoNotCauseARequestEach() {
+    void jwksRequestsForUnknownKeyIdsAreRateLimited() {
         ISSUER.start();
         var madeUp = FakeIssuer.key("made-up");
-        int before = ISSUER.questions();
+        int before = ISSUER.requests();
 
         var statuses = new HashSet<Integer>();
         for (int i = 0; i < 200; i++) {
@@ -168,7 +167,7 @@ class IssuerTest {
         }
 
         assertThat(statuses).isSubsetOf(401, 503);
-        assertThat(ISSUER.questions() - before).isLessThan(100);
+        assertThat(ISSUER.requests() - before).isLessThan(100);
         assertThat(Tenant.admin(http).get(LOCK).status()).isEqualTo(200);
     }
 }

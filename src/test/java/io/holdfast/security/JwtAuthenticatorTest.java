@@ -76,7 +76,7 @@ class JwtAuthenticatorTest {
     }
 
     @Test
-    void otherTextIsIgnored() {
+    void aTokenThatIsNotAJwtIsIgnored() {
         assertThat(of("hf_0123456789abcdef_x")).isNull();
         assertThat(of("a.b.c")).isNull();
     }
@@ -84,10 +84,10 @@ class JwtAuthenticatorTest {
     @Test
     void withoutTheIssuersKeysATokenIsNeitherAcceptedNorRejected() {
         var lost = new JwtAuthenticator(_ -> {
-            throw new JwtException("its keys cannot be had");
+            throw new JwtException("cannot fetch the signing keys");
         });
         var neverFound = new JwtAuthenticator(new SupplierJwtDecoder(() -> {
-            throw new IllegalStateException("nobody is there");
+            throw new IllegalStateException("connection refused");
         }));
 
         assertThatThrownBy(() -> lost.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);

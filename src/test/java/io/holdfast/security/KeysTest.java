@@ -3,7 +3,7 @@ package io.holdfast.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class KeysTest {
     private final Http http;
     private Tenant admin;
 
-    KeysTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    KeysTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
@@ -33,7 +33,7 @@ class KeysTest {
     }
 
     @Test
-    void onlyTheWayToUseAKeyNeedsNone() {
+    void theCliDownloadIsPublicButOtherCliPathsRequireAKey() {
         assertThat(http.get("/cli/holdfast").status()).isEqualTo(200);
         assertThat(http.get("/cli/another").status()).isEqualTo(401);
     }
@@ -111,7 +111,7 @@ class KeysTest {
                 "{\"principal\":\"x\",\"role\":\"reader\",\"rules\":[null]}",
                 "{\"principal\":\"x\",\"role\":\"reader\",\"ttl\":\"soon\"}"
             })
-    void invalidRequestsAreExplained(String body) {
+    void invalidRequestsAreRejectedWithAReason(String body) {
         var answer = admin.post(KEYS, body);
 
         assertThat(answer.status()).isEqualTo(400);

@@ -3,14 +3,14 @@ package io.holdfast.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** A rule and a path match the same name in every spelling. */
+/** An access rule matches a name regardless of how the name is encoded in the path. */
 @SecuredTest
 class RulesForNamesTest {
 
@@ -18,14 +18,14 @@ class RulesForNamesTest {
 
     private final Http http;
 
-    RulesForNamesTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    RulesForNamesTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
 
     @ParameterizedTest
     @CsvSource({
-        // the syntax of rules, within a prefix
+        // prefixes that contain the delimiters of the rule syntax
         "lock:a@b:, a%40b%3Ac, 200",
         "lock:a@b:, a%40c, 403",
         "writer@lock:x:admin@lock:, x%3Aadmin%40lock%3A1, 200",
@@ -38,7 +38,7 @@ class RulesForNamesTest {
         "lock:a/, a%252F1, 403",
         "lock:a%2F, a%2F1, 403",
         "lock:a/, a%2F..%2Fb, 400",
-        // one letter of two characters, and of one
+        // the same letter, decomposed and precomposed
         "lock:M\u00fc, Mu%CC%88ller, 200",
         "lock:Mu\u0308, M%C3%BCller, 200",
         "lock:Mu, Mu%CC%88ller, 403"

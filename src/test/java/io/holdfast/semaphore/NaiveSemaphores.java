@@ -50,7 +50,10 @@ final class NaiveSemaphores {
     CommandOutcome<SemaphoreResult> apply(Stamp at, SemaphoreCommand command) {
         var events = new ArrayList<Event>();
         var result = switch (command) {
-            case SemaphoreCommand.Define(var name, int permits) -> define(name, permits, events);
+            case SemaphoreCommand.Define(var name, int permits, boolean onlyIfAbsent) ->
+                onlyIfAbsent && sizes.containsKey(name)
+                        ? new SemaphoreResult.Refused(SemaphoreResult.Reason.EXISTS)
+                        : define(name, permits, events);
             case SemaphoreCommand.Drain(var name) -> drain(name, true, events);
             case SemaphoreCommand.Undrain(var name) -> drain(name, false, events);
             case SemaphoreCommand.Delete(var name) -> delete(name, events);
@@ -334,7 +337,7 @@ final class NaiveSemaphores {
                 hold.semaphore, hold.holder.owner(), hold.holder.token(), hold.holder.permits(), cause);
     }
 
-    /** Handles expired deadlines in order of time; at the same instant holds end before waits do. */
+    /** Handles expired deadlines in chronological order. On a tie, holds expire before waits. */
     List<Event> timePassed(Stamp at) {
         var events = new ArrayList<Event>();
         while (nextDeadline().orElse(NEVER) <= at.millis()) {

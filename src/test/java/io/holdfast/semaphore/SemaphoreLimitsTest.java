@@ -68,7 +68,7 @@ class SemaphoreLimitsTest {
     }
 
     @Test
-    void theWaitersOfASemaphoreAreLimited() {
+    void waitersPerSemaphoreAreLimited() {
         ask(new Define(DB, 1));
         acquire(ALICE, "", 0);
         for (int i = 0; i < WAITERS_MAX; i++) {
@@ -79,7 +79,7 @@ class SemaphoreLimitsTest {
     }
 
     @Test
-    void theHoldsAndWaitsOfASessionAreLimited() {
+    void holdsAndWaitsPerSessionAreLimited() {
         ask(new Define(DB, SESSION_ROWS_MAX - 1));
         for (int i = 1; i < SESSION_ROWS_MAX; i++) {
             assertThat(acquire(ALICE, "", 0)).isInstanceOf(Granted.class);
@@ -114,7 +114,7 @@ class SemaphoreLimitsTest {
     }
 
     @Test
-    void aGrantCanBeClaimedHoweverManyTicketsEndBefore() {
+    void unclaimedGrantSurvivesEvictionOfEndedTickets() {
         ask(new Define(DB, 1));
         var token = ((Granted) acquire(ALICE, "", 0)).token();
         var ticket = ((Waiting) acquire(BOB, "claims", 1_000)).ticket();
@@ -127,7 +127,7 @@ class SemaphoreLimitsTest {
     }
 
     @Test
-    void permitsAreFromOneToAMillion() {
+    void permitCountMustBeBetweenOneAndAMillion() {
         isLimit(() -> new Define(DB, 1), () -> new Define(DB, 0));
         isLimit(() -> new Define(DB, PERMITS_MAX), () -> new Define(DB, PERMITS_MAX + 1));
         isLimit(() -> acquire(1, 0, 0, CLAIM), () -> acquire(0, 0, 0, CLAIM));
@@ -149,9 +149,9 @@ class SemaphoreLimitsTest {
         isLimit(() -> extend(LEASE_MILLIS_MAX), () -> extend(LEASE_MILLIS_MAX + 1));
     }
 
-    /** If it got into the log, the exception in the state machine would stop every node. */
+    /** If such a command reached the log, the exception in the state machine would stop every node. */
     @Test
-    void anOwnersNameThatIsTooLongNeverGetsIntoACommand() {
+    void commandRejectsAnOverlongOwnerName() {
         isLimit(() -> new Owner(ALICE, LONGEST_NAME), () -> new Owner(ALICE, LONGEST_NAME + "o"));
         isLimit(
                 () -> new Release(DB, ALICE, LONGEST_NAME, TOKEN, 1),
@@ -162,7 +162,7 @@ class SemaphoreLimitsTest {
     }
 
     @Test
-    void aSemaphoresNameFollowsTheRuleOfNames() {
+    void semaphoreNameMustFollowNameSyntax() {
         isLimit(
                 () -> new SemaphoreName("s".repeat(NameSyntax.BYTES_MAX)),
                 () -> new SemaphoreName("s".repeat(NameSyntax.BYTES_MAX + 1)));

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the semaphore state machine with a naive second implementation: results, events and views after each of many
- * random moves, and after each snapshot. A failure reports its seed and the shortest sequence of moves that fails.
+ * Compares the semaphore state machine's results, events and views with those of a naive implementation after each
+ * random operation and each snapshot. A failure reports its seed and a minimal failing sequence.
  */
 class SemaphoreModelTest {
 
@@ -18,14 +18,14 @@ class SemaphoreModelTest {
     private static final int CASES_SOAKING = 100_000;
 
     @Test
-    void theMachineAgreesWithTheNaiveSemaphores() {
+    void machineMatchesTheReferenceModel() {
         SeededRandom.seeds(CASES, CASES_SOAKING)
                 .forEach(seed -> CommandShrinker.run(
                         seed, SemaphoreMove.draw(new SeededRandom(seed), MOVES), SemaphoreRun::play));
     }
 
     @Test
-    void everyKindOfMoveIsDrawn() {
+    void generatorCoversEveryOperationType() {
         var kinds = SemaphoreMove.draw(new SeededRandom(1), 1_000).stream()
                 .<Class<?>>map(SemaphoreMove::getClass)
                 .collect(Collectors.toSet());

@@ -16,28 +16,29 @@ sealed interface SemaphoreMove {
     List<SessionId> SESSIONS = List.of(new SessionId(0, 1), new SessionId(0, 2), new SessionId(-1, 0));
     List<String> NAMES = List.of("", "x");
 
-    record Size(SemaphoreName semaphore, int permits) implements SemaphoreMove {}
+    record DefineMove(SemaphoreName semaphore, int permits) implements SemaphoreMove {}
 
-    record Stop(SemaphoreName semaphore) implements SemaphoreMove {}
+    record DrainMove(SemaphoreName semaphore) implements SemaphoreMove {}
 
-    record GoOn(SemaphoreName semaphore) implements SemaphoreMove {}
+    record UndrainMove(SemaphoreName semaphore) implements SemaphoreMove {}
 
-    record Forget(SemaphoreName semaphore) implements SemaphoreMove {}
+    record DeleteMove(SemaphoreName semaphore) implements SemaphoreMove {}
 
-    record Ask(SemaphoreName semaphore, Owner owner, int permits, long waitMillis, long leaseMillis, long claimMillis)
+    record AcquireMove(
+            SemaphoreName semaphore, Owner owner, int permits, long waitMillis, long leaseMillis, long claimMillis)
             implements SemaphoreMove {}
 
     /** @param stale whether to use a token that was never granted */
-    record GiveBack(SemaphoreName semaphore, Owner owner, boolean named, boolean stale, int permits)
+    record ReleaseMove(SemaphoreName semaphore, Owner owner, boolean named, boolean stale, int permits)
             implements SemaphoreMove {}
 
-    record Lengthen(SemaphoreName semaphore, Owner owner, boolean named, boolean stale, long leaseMillis)
+    record ExtendMove(SemaphoreName semaphore, Owner owner, boolean named, boolean stale, long leaseMillis)
             implements SemaphoreMove {}
 
-    /** @param back which ticket, counted from the newest, which is 0 */
-    record Leave(int back, SessionId session) implements SemaphoreMove {}
+    /** @param back selects a ticket, counting back from the newest (0) */
+    record CancelMove(int back, SessionId session) implements SemaphoreMove {}
 
-    record Take(int back, SessionId session) implements SemaphoreMove {}
+    record ClaimMove(int back, SessionId session) implements SemaphoreMove {}
 
     record EndSession(SessionId session) implements SemaphoreMove {}
 
@@ -48,7 +49,7 @@ sealed interface SemaphoreMove {
 
     static List<SemaphoreMove> draw(SeededRandom seededRandom, int count) {
         var moves = new ArrayList<SemaphoreMove>(count);
-        SEMAPHORES.forEach(name -> moves.add(new Size(name, 3)));
+        SEMAPHORES.forEach(name -> moves.add(new DefineMove(name, 3)));
         while (moves.size() < count) {
             moves.add(draw(seededRandom));
         }
@@ -59,7 +60,7 @@ sealed interface SemaphoreMove {
         int dice = seededRandom.below(100);
         var name = seededRandom.pick(SEMAPHORES);
         if (dice < 38) {
-            return new Ask(
+            return new AcquireMove(
                     name,
                     owner(seededRandom),
                     1 + seededRandom.below(4),
@@ -68,7 +69,7 @@ sealed interface SemaphoreMove {
                     1_000 + seededRandom.below(1_500));
         }
         if (dice < 56) {
-            return new GiveBack(
+            return new ReleaseMove(
                     name,
                     owner(seededRandom),
                     seededRandom.percent(60),
@@ -76,7 +77,7 @@ sealed interface SemaphoreMove {
                     1 + seededRandom.below(4));
         }
         if (dice < 61) {
-            return new Lengthen(
+            return new ExtendMove(
                     name,
                     owner(seededRandom),
                     seededRandom.percent(60),
@@ -84,10 +85,10 @@ sealed interface SemaphoreMove {
                     1 + seededRandom.below(4_000));
         }
         if (dice < 73) {
-            return new Take(seededRandom.below(6), seededRandom.pick(SESSIONS));
+            return new ClaimMove(seededRandom.below(6), seededRandom.pick(SESSIONS));
         }
         if (dice < 79) {
-            return new Leave(seededRandom.below(6), seededRandom.pick(SESSIONS));
+            return new CancelMove(seededRandom.below(6), seededRandom.pick(SESSIONS));
         }
         return seldom(seededRandom, dice, name);
     }
@@ -100,20 +101,20 @@ sealed interface SemaphoreMove {
             return new Pass(seededRandom.between(0, 1_500));
         }
         if (dice < 95) {
-            return new Size(name, 1 + seededRandom.below(5));
+            return new DefineMove(name, 1 + seededRandom.below(5));
         }
         if (dice < 96) {
-            return new Stop(name);
+            return new DrainMove(name);
         }
         if (dice < 98) {
-            return new GoOn(name);
+            return new UndrainMove(name);
         }
-        return dice < 99 ? new Forget(name) : new Reload();
+        return dice < 99 ? new DeleteMove(name) : new Reload();
     }
 
     /**
-     * 0 with this chance in percent, otherwise up to {@code max}, which is short enough for many deadlines to expire
-     * within one run.
+     * Returns 0 with the given percent probability, otherwise a random duration up to {@code max}. Durations are
+     * short, so that many deadlines expire within one run.
      */
     private static long some(SeededRandom seededRandom, int chanceOfNone, int max) {
         return seededRandom.percent(chanceOfNone) ? 0 : 1 + seededRandom.below(max);

@@ -22,10 +22,10 @@ import io.holdfast.testing.Rows;
 import java.util.List;
 import java.util.Objects;
 
-/** Applies moves to the semaphore state machine and to {@link NaiveSemaphores}, and compares them after each. */
+/** Applies each operation to both the state machine and {@link NaiveSemaphores}, and compares the outcomes. */
 final class SemaphoreRun {
 
-    private static final int TICKETS_LOOKED_AT = 3;
+    private static final int TICKETS_COMPARED = 3;
 
     private final NaiveSemaphores naive = new NaiveSemaphores();
     private final SemaphoreInvariants invariants = new SemaphoreInvariants();
@@ -41,11 +41,12 @@ final class SemaphoreRun {
 
     private void play(SemaphoreMove move) {
         switch (move) {
-            case SemaphoreMove.Size(var name, int permits) -> compare(new Define(name, permits));
-            case SemaphoreMove.Stop(var name) -> compare(new Drain(name));
-            case SemaphoreMove.GoOn(var name) -> compare(new Undrain(name));
-            case SemaphoreMove.Forget(var name) -> compare(new Delete(name));
-            case SemaphoreMove.Ask ask ->
+            case SemaphoreMove.DefineMove(var name, int permits) ->
+                compare(new Define(name, permits, permits % 4 == 0));
+            case SemaphoreMove.DrainMove(var name) -> compare(new Drain(name));
+            case SemaphoreMove.UndrainMove(var name) -> compare(new Undrain(name));
+            case SemaphoreMove.DeleteMove(var name) -> compare(new Delete(name));
+            case SemaphoreMove.AcquireMove ask ->
                 compare(new Acquire(
                         ask.semaphore(),
                         ask.owner(),
@@ -53,22 +54,22 @@ final class SemaphoreRun {
                         ask.waitMillis(),
                         ask.leaseMillis(),
                         ask.claimMillis()));
-            case SemaphoreMove.GiveBack back ->
+            case SemaphoreMove.ReleaseMove back ->
                 compare(new Release(
                         back.semaphore(),
                         back.owner().session(),
                         back.named() ? back.owner().name() : null,
                         token(back.semaphore(), back.owner(), back.stale()),
                         back.permits()));
-            case SemaphoreMove.Lengthen longer ->
+            case SemaphoreMove.ExtendMove longer ->
                 compare(new Extend(
                         longer.semaphore(),
                         longer.owner().session(),
                         longer.named() ? longer.owner().name() : null,
                         token(longer.semaphore(), longer.owner(), longer.stale()),
                         longer.leaseMillis()));
-            case SemaphoreMove.Leave(int back, var session) -> compare(new Cancel(ticket(back), session));
-            case SemaphoreMove.Take(int back, var session) -> compare(new Claim(ticket(back), session));
+            case SemaphoreMove.CancelMove(int back, var session) -> compare(new Cancel(ticket(back), session));
+            case SemaphoreMove.ClaimMove(int back, var session) -> compare(new Claim(ticket(back), session));
             case SemaphoreMove.EndSession(var session) -> {
                 var at = next();
                 compare(at, naive.sessionEnded(at, session), machine.sessionEnded(at, session));
@@ -135,8 +136,8 @@ final class SemaphoreRun {
         for (var semaphore : SemaphoreMove.SEMAPHORES) {
             same(naive.inspect(semaphore), queries.inspect(semaphore), semaphore);
         }
-        for (int back = 0; back < TICKETS_LOOKED_AT; back++) {
-            var ticket = ticket((int) (back + sequence % 3 * TICKETS_LOOKED_AT));
+        for (int back = 0; back < TICKETS_COMPARED; back++) {
+            var ticket = ticket((int) (back + sequence % 3 * TICKETS_COMPARED));
             same(naive.ticket(ticket), queries.ticket(ticket), ticket);
         }
         for (var session : SemaphoreMove.SESSIONS) {
@@ -159,7 +160,7 @@ final class SemaphoreRun {
         same(naive.waiterCount(), machine.waiterCount(), "waiters");
     }
 
-    /** Builds the message only on failure, which makes it cheaper than an assertion. */
+    /** Asserts equality. For speed, the failure message is built only if the values differ. */
     private static void same(Object expected, Object actual, Object what) {
         if (!Objects.equals(expected, actual)) {
             assertThat(actual).as("%s", what).isEqualTo(expected);

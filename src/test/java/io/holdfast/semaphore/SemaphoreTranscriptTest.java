@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 class SemaphoreTranscriptTest {
 
     @TestFactory
-    Stream<DynamicTest> theStoryGoesAsItIsTold() {
+    Stream<DynamicTest> everyTranscriptMatches() {
         return Transcript.stories(
                 SEMAPHORES,
                 (semaphores, line) -> line.verb().equals("show")

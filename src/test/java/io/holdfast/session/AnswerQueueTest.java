@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The queue beside a plain map of the same answers. */
+/** Compares the queue with a plain map of the same results. */
 class AnswerQueueTest {
 
     private final AnswerQueue queue = new AnswerQueue(Replicas.codec(List.of(QueuePrimitive.QUEUES)));
@@ -25,10 +25,10 @@ class AnswerQueueTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void itHoldsWhatAMapHolds(long seed) {
+    void queueAgreesWithAMap(long seed) {
         var random = new Random(seed);
         for (int phase = 0; phase < 12; phase++) {
-            // Grows over many pages, and shrinks to nothing. Keys come again after they were removed.
+            // The queue grows to many pages and then shrinks until it is empty. Removed keys are reused.
             int addPercent = phase % 3 == 2 ? 10 : 70;
             for (int step = 0; step < 2_000; step++) {
                 var key = new IdempotencyKey("p".repeat(random.nextInt(3)), "k" + random.nextInt(2_000));
@@ -44,7 +44,7 @@ class AnswerQueueTest {
     }
 
     @Test
-    void aSnapshotDoesNotChangeWithTheQueue() {
+    void snapshotIsUnaffectedByLaterChanges() {
         add(0, 700);
         for (int i = 0; i < 300; i++) {
             removeFirst();
@@ -62,7 +62,7 @@ class AnswerQueueTest {
     }
 
     @Test
-    void principalAndKeyAreNotJoined() {
+    void principalAndKeyWithTheSameConcatenationDoNotCollide() {
         add(new IdempotencyKey("ab", "c"), 1);
 
         assertThat(queue.find(new IdempotencyKey("a", "bc"))).isNull();
@@ -75,7 +75,7 @@ class AnswerQueueTest {
     }
 
     private void add(IdempotencyKey key, int parts) {
-        var result = new QueueResult.Settled(Collections.nCopies(parts, QueueResult.Settling.DONE));
+        var result = new QueueResult.Settled(Collections.nCopies(parts, QueueResult.SettleOutcome.DONE));
         var answered = new Answered(key, key.hashCode(), ++sequence, 10 * sequence, result);
         queue.addLast(answered);
         model.put(key, answered);

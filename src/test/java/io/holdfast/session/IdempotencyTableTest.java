@@ -28,7 +28,7 @@ class IdempotencyTableTest {
     private long sequence;
 
     @Test
-    void anAnswerIsFound() {
+    void storedResultIsFoundByItsKey() {
         remember(5, FIRST);
 
         assertThat(memo.find(FIRST)).isEqualTo(new IdempotencyTable.Answered(FIRST, 42, 1, 5, DONE));
@@ -36,14 +36,14 @@ class IdempotencyTableTest {
     }
 
     @Test
-    void theSameKeyOfTwoPrincipalsIsTwoKeys() {
+    void keysAreScopedByPrincipal() {
         remember(5, new IdempotencyKey("alice", "k"));
 
         assertThat(memo.find(new IdempotencyKey("bob", "k"))).isNull();
     }
 
     @Test
-    void anAnswerExpires() {
+    void storedResultExpires() {
         remember(0, FIRST);
 
         remember(KEPT_MILLIS, key("second"));
@@ -55,7 +55,7 @@ class IdempotencyTableTest {
     }
 
     @Test
-    void onlyTheNewestAnswersAreKept() {
+    void onlyTheNewestResultsAreKept() {
         remember(0, FIRST);
         for (int i = 1; i < ROWS_MAX; i++) {
             remember(0, key("k" + i));
@@ -70,7 +70,7 @@ class IdempotencyTableTest {
     }
 
     @Test
-    void answersWithManyElementsCountAsSeveral() {
+    void largeResultsCountAsSeveralEntriesTowardsTheLimit() {
         var longest = listing(100);
         int rows = PARTS_MAX / 100;
         for (int i = 0; i < rows; i++) {
@@ -86,7 +86,7 @@ class IdempotencyTableTest {
     }
 
     @Test
-    void removedAnswersDoNotCount() {
+    void removedResultsDoNotCountTowardsTheLimit() {
         for (int i = 0; i < PARTS_MAX / 100; i++) {
             memo.remember(new Stamp(++sequence, 0), key("k" + i), 42, listing(100));
         }
@@ -100,11 +100,11 @@ class IdempotencyTableTest {
     }
 
     private static Result listing(int parts) {
-        return new QueueResult.Settled(Collections.nCopies(parts, QueueResult.Settling.DONE));
+        return new QueueResult.Settled(Collections.nCopies(parts, QueueResult.SettleOutcome.DONE));
     }
 
     @Test
-    void longKeysCountAsSeveral() {
+    void longKeysCountAsSeveralEntriesTowardsTheLimit() {
         var longest = "p".repeat(IdempotencyKey.PRINCIPAL_LENGTH_MAX);
         int rows = (int) (KEY_CHARS_MAX / (IdempotencyKey.PRINCIPAL_LENGTH_MAX + IdempotencyKey.KEY_LENGTH_MAX));
         for (int i = 0; i < rows; i++) {
@@ -137,7 +137,7 @@ class IdempotencyTableTest {
     }
 
     @Test
-    void answersAreLoadedInTheirOrder() {
+    void resultsAreRestoredInInsertionOrder() {
         remember(0, key("b"));
         remember(1, key("a"));
         var rows = new Rows();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SessionLimitsTest {
 
     @Test
-    void aTtlIsNeitherTooShortNorTooLong() {
+    void ttlMustBeWithinBounds() {
         assertThatCode(() -> open("", TTL_MILLIS_MIN)).doesNotThrowAnyException();
         assertThatCode(() -> open("", TTL_MILLIS_MAX)).doesNotThrowAnyException();
         assertThatIllegalArgumentException().isThrownBy(() -> open("", TTL_MILLIS_MIN - 1));

@@ -53,7 +53,7 @@ class SessionMachineTest {
     }
 
     @Test
-    void aSilentSessionExpires() {
+    void inactiveSessionExpires() {
         open(ALICE);
 
         var expired = apply(new ExpireSession(ALICE, sequence));
@@ -64,7 +64,7 @@ class SessionMachineTest {
     }
 
     @Test
-    void aSessionThatWasActiveSinceDoesNotExpire() {
+    void expiryIsIgnoredIfTheSessionWasActiveAfterItWasProposed() {
         open(ALICE);
         long known = sequence;
         machine.touch(next(), ALICE);
@@ -82,7 +82,7 @@ class SessionMachineTest {
     }
 
     @Test
-    void everyStepOfASessionIsANewGeneration() {
+    void sessionActivityAdvancesItsGeneration() {
         open(ALICE);
         open(BOB);
 
@@ -172,7 +172,7 @@ class SessionMachineTest {
     }
 
     @Test
-    void aLoadedStateIsSavedTheSame() {
+    void snapshotRoundTrips() {
         apply(new OpenSession(BOB, "bob", TTL, 7_000, Map.of("pid", "1", "host", "h1", "app", "billing")));
         machine.open(next(), new ImplicitSession(ALICE, "alice", TTL), "");
         machine.touch(next(), BOB);
@@ -213,7 +213,7 @@ class SessionMachineTest {
     }
 
     @Test
-    void sessionsHaveNoDeadlinesAndUseNoSessions() {
+    void sessionMachineReportsNoDeadlinesAndNoSessionsInUse() {
         open(ALICE);
 
         assertThat(machine.nextDeadline()).isEmpty();

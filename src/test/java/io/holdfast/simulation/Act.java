@@ -27,7 +27,7 @@ sealed interface Act {
     /** A node writes a snapshot; the log before it may be purged. */
     record TakeSnapshot(int node, boolean purge) implements Act {}
 
-    /** A node's clock is set off by this much. */
+    /** A node's clock is skewed by the given amount. */
     record Skew(int node, long millis) implements Act {}
 
     /** Nothing happens for this long. */

@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
  */
 record Build(
         List<Primitive<?, ?>> primitives,
-        Function<Replica, Questions> questions,
+        Function<Replica, ReplicaQueries> questions,
         Function<Replica, SavedState> image,
         Function<Replica, SavedState> disk,
         UnaryOperator<LogEntry> wire) {
@@ -58,15 +58,15 @@ record Build(
             replica -> WireSnapshot.of(CODEC, replica),
             entry -> CODEC.decode(CODEC.encode(entry)));
 
-    private static Questions ask(Replica replica) {
-        return new Questions(
+    private static ReplicaQueries ask(Replica replica) {
+        return new ReplicaQueries(
                 replica.machine(LOCKS).queries(),
                 replica.machine(SEMAPHORES).queries(),
                 replica.machine(ELECTIONS).queries(),
                 replica.machine(GROUPS).queries());
     }
 
-    private static Build of(List<Primitive<?, ?>> primitives, Function<Replica, Questions> questions) {
+    private static Build of(List<Primitive<?, ?>> primitives, Function<Replica, ReplicaQueries> questions) {
         return new Build(primitives, questions, Snapshot::of, Snapshot::of, UnaryOperator.identity());
     }
 
@@ -75,7 +75,7 @@ record Build(
         var broken = new Broken<>(LOCKS, machines);
         return of(
                 List.of(broken, SEMAPHORES, ELECTIONS, GROUPS),
-                replica -> new Questions(
+                replica -> new ReplicaQueries(
                         replica.machine(broken).sound.queries(),
                         replica.machine(SEMAPHORES).queries(),
                         replica.machine(ELECTIONS).queries(),
@@ -86,7 +86,7 @@ record Build(
         var broken = new Broken<>(SEMAPHORES, machines);
         return of(
                 List.of(LOCKS, broken, ELECTIONS, GROUPS),
-                replica -> new Questions(
+                replica -> new ReplicaQueries(
                         replica.machine(LOCKS).queries(),
                         replica.machine(broken).sound.queries(),
                         replica.machine(ELECTIONS).queries(),
@@ -97,7 +97,7 @@ record Build(
         var broken = new Broken<>(ELECTIONS, machines);
         return of(
                 List.of(LOCKS, SEMAPHORES, broken, GROUPS),
-                replica -> new Questions(
+                replica -> new ReplicaQueries(
                         replica.machine(LOCKS).queries(),
                         replica.machine(SEMAPHORES).queries(),
                         replica.machine(broken).sound.queries(),
@@ -108,7 +108,7 @@ record Build(
         var broken = new Broken<>(GROUPS, machines);
         return of(
                 List.of(LOCKS, SEMAPHORES, ELECTIONS, broken),
-                replica -> new Questions(
+                replica -> new ReplicaQueries(
                         replica.machine(LOCKS).queries(),
                         replica.machine(SEMAPHORES).queries(),
                         replica.machine(ELECTIONS).queries(),

@@ -10,7 +10,7 @@ record Schedule(int nodes, FaultPlan faults, List<Turn> turns) {
     private static final int PER_MILLE = 1_000;
     private static final long USUAL_MILLIS_MAX = 200;
     private static final long STALL_MILLIS_MAX = 30_000;
-    /** Longer than results are kept for idempotency keys. */
+    /** A duration that exceeds the retention period of idempotency keys. */
     private static final long LONG_STALL_MILLIS = 400_000;
 
     static Schedule draw(long seed, int turns) {

@@ -47,8 +47,8 @@ final class SimulatedClient {
     private static final long TTL_MILLIS_MIN = 2_000;
     private static final long TTL_MILLIS_MAX = 8_000;
     private static final long MILLIS_MAX = 10_000;
-    /** After this time a request is not repeated, well before its result is dropped. */
-    private static final long PATIENCE_MILLIS = 60_000;
+    /** The client stops retrying after this time, well before the stored result expires. */
+    private static final long TIMEOUT_MILLIS = 60_000;
 
     private static final int MINTED_MAX = 8;
 
@@ -80,8 +80,8 @@ final class SimulatedClient {
 
     /** A new request, or null while the last one is in flight. */
     @Nullable
-    Request ask(SeededRandom dice, Questions questions, long now) {
-        if (asked != null && now - asked.sinceMillis() < PATIENCE_MILLIS) {
+    Request ask(SeededRandom dice, ReplicaQueries questions, long now) {
+        if (asked != null && now - asked.sinceMillis() < TIMEOUT_MILLIS) {
             return null;
         }
         if (dice.percent(70)) {
@@ -93,23 +93,23 @@ final class SimulatedClient {
         return request(asked);
     }
 
-    /** Repeats the request in flight, or else the last one that was answered. */
+    /** Retries the request in flight, or the last completed request if there is none. */
     @Nullable
     Request repeat(long now) {
         var again = asked != null ? asked : answered;
-        return again == null || now - again.sinceMillis() >= PATIENCE_MILLIS ? null : request(again);
+        return again == null || now - again.sinceMillis() >= TIMEOUT_MILLIS ? null : request(again);
     }
 
-    /** A different request under an idempotency key that was used. */
+    /** Returns a different request that reuses an earlier idempotency key. */
     @Nullable
     Request misuse(long now) {
-        return answered == null || session == null || now - answered.sinceMillis() >= PATIENCE_MILLIS
+        return answered == null || session == null || now - answered.sinceMillis() >= TIMEOUT_MILLIS
                 ? null
                 : new Request(answered.key(), -1, null, new EndSession(session));
     }
 
     /**
-     * An implicit session gets a new id each time, as on another node; the fingerprint of the request stays the same.
+     * Each retry gets a new implicit session id, as it would on another node; the request's fingerprint is unchanged.
      */
     private Request request(Asked what) {
         long fingerprint = what.key().key().hashCode();
@@ -123,13 +123,13 @@ final class SimulatedClient {
         return new Request(what.key(), fingerprint, null, what.command());
     }
 
-    /** The command for an implicit session; null if it needs none. */
+    /** Rebinds the command to the implicit session; returns null if the command does not support one. */
     private @Nullable Command of(Command command, ImplicitSession implicitSession) {
         if (command instanceof Acquire acquire) {
             var owner = new Owner(implicitSession.session(), acquire.owner().name());
             return new Acquire(acquire.wants(), owner, acquire.options());
         }
-        var other = OtherWishes.of(command, implicitSession);
+        var other = OtherRequests.of(command, implicitSession);
         if (other != null) {
             minted.addLast(implicitSession.session());
             if (minted.size() > MINTED_MAX) {
@@ -139,7 +139,7 @@ final class SimulatedClient {
         return other;
     }
 
-    private Command nextCommand(SeededRandom dice, Questions questions, boolean implicit) {
+    private Command nextCommand(SeededRandom dice, ReplicaQueries questions, boolean implicit) {
         boolean aboutLocks = dice.percent(60) || (session == null && !implicit);
         if (aboutLocks) {
             return nextLockCommand(dice, questions.locks(), implicit);
@@ -148,7 +148,7 @@ final class SimulatedClient {
         if (session != null) {
             mine.add(session);
         }
-        return new OtherWishes(dice, questions, mine).draw(session == null ? mint.get() : session);
+        return new OtherRequests(dice, questions, mine).draw(session == null ? mint.get() : session);
     }
 
     private Command nextLockCommand(SeededRandom dice, LockQueries locks, boolean implicit) {

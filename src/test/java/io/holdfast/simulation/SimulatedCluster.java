@@ -7,17 +7,17 @@ import io.holdfast.core.Stamp;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.simulation.SimulatedLeader.Call;
 import io.holdfast.simulation.invariant.AnswersNeverChange;
-import io.holdfast.simulation.invariant.ImplicitSessionsStandForSomething;
+import io.holdfast.simulation.invariant.ImplicitSessionsAreInUse;
 import io.holdfast.simulation.invariant.Invariant;
 import io.holdfast.simulation.invariant.KeptAliveStaysAlive;
 import io.holdfast.simulation.invariant.NoConflictingHolders;
-import io.holdfast.simulation.invariant.NobodyIsOvertaken;
+import io.holdfast.simulation.invariant.NoWaiterIsOvertaken;
 import io.holdfast.simulation.invariant.NothingIsOverdue;
 import io.holdfast.simulation.invariant.OneLeadsAtATime;
-import io.holdfast.simulation.invariant.OnlyTheLivingHoldOrWait;
+import io.holdfast.simulation.invariant.OwnersHaveLiveSessions;
 import io.holdfast.simulation.invariant.OwnersWaitOnce;
+import io.holdfast.simulation.invariant.PermitsAreGrantedInOrder;
 import io.holdfast.simulation.invariant.PermitsAreNotExceeded;
-import io.holdfast.simulation.invariant.PermitsGoByTurns;
 import io.holdfast.simulation.invariant.RepetitionsChangeNothing;
 import io.holdfast.simulation.invariant.ReplicasAgree;
 import io.holdfast.simulation.invariant.Seen;
@@ -48,14 +48,14 @@ final class SimulatedCluster {
     private final List<Invariant> promises = new ArrayList<>(List.of(
             new NoConflictingHolders(),
             new TokensOnlyGrow(),
-            new NobodyIsOvertaken(),
+            new NoWaiterIsOvertaken(),
             new OwnersWaitOnce(),
             new PermitsAreNotExceeded(),
-            new PermitsGoByTurns(),
+            new PermitsAreGrantedInOrder(),
             new OneLeadsAtATime(),
             new VersionsGrow(),
-            new OnlyTheLivingHoldOrWait(),
-            new ImplicitSessionsStandForSomething(),
+            new OwnersHaveLiveSessions(),
+            new ImplicitSessionsAreInUse(),
             new NothingIsOverdue(),
             new TimeNeverRunsBack(),
             new TicksActOnSomething(),
@@ -96,7 +96,7 @@ final class SimulatedCluster {
         cluster.settle();
     }
 
-    /** A new session id; ids are in no order of time. */
+    /** A new session id; ids are not ordered by time. */
     private SessionId mint() {
         minted++;
         return new SessionId(minted * 0x9e3779b97f4a7c15L, minted);
@@ -167,7 +167,7 @@ final class SimulatedCluster {
         }
     }
 
-    /** Like the read barrier, applies all committed entries before the answer. */
+    /** Sends a keepalive. As with a read barrier, the leader applies all committed entries before it responds. */
     private void keepAlive(SimulatedClient client, SeededRandom dice) {
         var session = client.session();
         withLeader(ready -> {

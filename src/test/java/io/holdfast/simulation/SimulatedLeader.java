@@ -60,7 +60,7 @@ final class SimulatedLeader {
         return ready;
     }
 
-    /** Renews the session for its full ttl from now, and returns when it ends. */
+    /** Renews the session for its full ttl, and returns the new expiry time. */
     private long renew(SessionId id, long now) {
         var session = node.replica().sessions().find(id);
         long until = session == null ? now : now + session.ttlMillis();
@@ -73,8 +73,8 @@ final class SimulatedLeader {
     }
 
     /**
-     * Handles a keepalive, which does not go through the log. Returns until when the session lives; null if it is
-     * expiring or has ended.
+     * Handles a keepalive, which bypasses the log. Returns the session's new expiry time, or null if it is expiring or
+     * has ended.
      */
     @Nullable
     Long keepAlive(SessionId session, long now) {

@@ -32,7 +32,7 @@ final class SimulatedNode {
         return replica;
     }
 
-    Questions questions() {
+    ReplicaQueries questions() {
         return build.questions().apply(replica());
     }
 

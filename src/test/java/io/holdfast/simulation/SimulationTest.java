@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ class SimulationTest {
     }
 
     @Test
+    @Slow
     void theRunsCoverNearlyAllResultsAndEvents() {
         var tally = new Tally();
         for (long seed = 1; seed <= 20; seed++) {
@@ -40,7 +42,7 @@ class SimulationTest {
         }
 
         assertThat(tally.counts().keySet())
-                .contains("Granted", "Waiting", "Handed", "LockUnavailable", "Busy", "Released", "Extended")
+                .contains("Granted", "Waiting", "GrantedToWaiter", "LockUnavailable", "Busy", "Released", "Extended")
                 .contains("Cancelled", "Cancelled after the grant", "wait CANCELLED", "wait TIMED_OUT")
                 .contains("LOST", "NOT_OWNER", "AMBIGUOUS_OWNER", "WEAKER_MODE")
                 .contains("lost, LEASE_ENDED", "lost, SESSION_ENDED", "wait SESSION_ENDED")

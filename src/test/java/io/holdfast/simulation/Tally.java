@@ -50,8 +50,8 @@ final class Tally implements Invariant {
     }
 
     /**
-     * The simple class name, with the primitive in front unless it is locks, because several primitives have results of
-     * the same name.
+     * Returns the simple class name, prefixed with the primitive (except for locks), because several primitives have
+     * results of the same name.
      */
     private static String name(Object what) {
         var kind = what.getClass().getEnclosingClass();

@@ -3,6 +3,7 @@ package io.holdfast.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -13,11 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A large database moves its values to other blob files only if that frees space. */
+@Slow
 class BlobGarbagePolicyTest {
 
     private static final int VALUE_BYTES = 8_192;
 
-    /** So many values make a database large. */
+    /** The number of values at which a database counts as large. */
     private static final int VALUES = (int) (1.25 * BlobGarbagePolicy.SMALL_BYTES / VALUE_BYTES);
 
     @TempDir
@@ -32,7 +34,7 @@ class BlobGarbagePolicyTest {
         group = new StoredRows(dataDir);
         storage = group.open();
         put(0, VALUES);
-        // A snapshot waits until all values are in files, which is what the policy looks at.
+        // Taking a snapshot flushes all values to files, which the policy examines.
         storage.freeze();
         storage.writeTo(dataDir.resolve("copy"));
         Eventually.until(storage::tidy);
@@ -45,7 +47,7 @@ class BlobGarbagePolicyTest {
     }
 
     @Test
-    void aGrowingBacklogLeavesItsOldValuesWhereTheyAre() {
+    void aGrowingBacklogDoesNotRewriteOldValues() {
         var before = blobFiles();
 
         put(VALUES, 2 * VALUES);
@@ -55,7 +57,7 @@ class BlobGarbagePolicyTest {
     }
 
     @Test
-    void aFewValuesThatStayDoNotKeepTheFilesOfAllOthers() {
+    void aFewLiveValuesDoNotRetainAllBlobFiles() {
         long before = StoreFiles.bytes(storage.directory());
         IntPredicate stays = number -> number % 100 == 0;
 

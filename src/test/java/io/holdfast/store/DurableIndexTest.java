@@ -50,7 +50,7 @@ class DurableIndexTest {
     }
 
     @Test
-    void oneStoreIsEnoughForManyRaisedIndexes() {
+    void oneWritePersistsSeveralIndexIncreases() {
         try (var marker = DurableIndex.open(file)) {
             assertThat(marker.raise(5)).isTrue();
             assertThat(marker.raise(6)).isFalse();
@@ -116,7 +116,7 @@ class DurableIndexTest {
     }
 
     @Test
-    void aDamagedByteLosesAtMostTheLastStep() throws IOException {
+    void aDamagedByteLosesAtMostTheLastUpdate() throws IOException {
         raiseTo(41);
         raiseTo(42);
         var sound = Files.readAllBytes(file);
@@ -129,7 +129,7 @@ class DurableIndexTest {
         }
     }
 
-    /** Positions in and around the two slots; what lies between is never read. */
+    /** Byte offsets in and around the two slots; the bytes between the slots are never read. */
     private static int[] slotBytes(int last) {
         return IntStream.rangeClosed(0, last)
                 .filter(at -> at % 4_096 < 24 || at == last)

@@ -32,9 +32,9 @@ class FormerMembershipTest {
         assertThat(FormerMembership.of(group, 7, 40)).isEqualTo(new FormerMembership(7, "n2", 40, false));
     }
 
-    /** It cannot have voted in a term that it did not know. */
+    /** The node cannot have voted in a term that it did not know. */
     @Test
-    void aRemovedNodeTakesOverTheTermOfTheConfirmation() throws IOException {
+    void removedNodeAdoptsTheHigherTermInWhichItsRemovalWasConfirmed() throws IOException {
         promise("term=7\nvotedFor=n2\n");
 
         assertThat(FormerMembership.of(group, 9, 40)).isEqualTo(new FormerMembership(9, "", 40, false));
@@ -52,7 +52,7 @@ class FormerMembershipTest {
     }
 
     @Test
-    void aVoteAfterTheReturnCountsForTheNextAbsence() throws IOException {
+    void aVoteCastAfterRejoiningIsKeptAtTheNextRemoval() throws IOException {
         promise("term=9\nvotedFor=n3\n");
 
         var again = new FormerMembership(7, "n2", 40, true).withVoteOf(group);
@@ -61,7 +61,7 @@ class FormerMembershipTest {
     }
 
     @Test
-    void itIsStoredLoadedAndFinallyDeleted() {
+    void theRecordCanBeStoredLoadedAndDeleted() {
         var formerMembership = new FormerMembership(7, "n2.cafe", 40, true);
         assertThat(FormerMembership.load(file)).isNull();
 
@@ -73,7 +73,7 @@ class FormerMembershipTest {
     }
 
     @Test
-    void theDirectoryForTheReturnHoldsOnlyTermAndVote() throws IOException {
+    void theDirectoryForRejoiningHoldsOnlyTermAndVote() throws IOException {
         new FormerMembership(7, "n2", 40, true).begin(group);
 
         assertThat(new RaftMetadata(group.resolve("current")).voteDamage(7)).isNull();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Writes a group's directory as the consensus library does, so that a test can say exactly what is in it. */
+/** Writes a group's directory in the format of Ratis, so that a test controls its exact contents. */
 public final class GroupFiles {
 
     static final int HEADER_BYTES = 8;
@@ -96,7 +96,7 @@ public final class GroupFiles {
         out.write((int) rest);
     }
 
-    /** Where the record of this index begins in a segment that starts at {@code start}. */
+    /** Returns the offset of the record with this index in a segment that starts at {@code start}. */
     static int offset(long start, long index) {
         int offset = HEADER_BYTES;
         for (long i = start; i < index; i++) {

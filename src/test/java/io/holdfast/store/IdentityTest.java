@@ -23,7 +23,7 @@ class IdentityTest {
     }
 
     @Test
-    void everyFirstStartGeneratesANewBirth() {
+    void everyFirstStartGeneratesANewBirthId() {
         var first = Identity.generate("n1");
         var second = Identity.generate("n1");
 
@@ -34,7 +34,7 @@ class IdentityTest {
     }
 
     @Test
-    void whatIsStoredIsLoaded() {
+    void anIdentityIsLoadedAsStored() {
         var dataDir = directory.resolve("data/n1");
         var formed = new Identity("n1", "00ff", "n1-3f9a61c2", "c0ffee", 3, Map.of("n2", "b2", "n1", "00ff"));
 

@@ -19,7 +19,7 @@ class InsertBufferTest {
     }
 
     @Test
-    void everyWayOfLeavingMakesRoom() {
+    void everyKindOfRowRemovalFreesBufferSpace() {
         buffer.offer(StoredRows.key(1), MOST);
         buffer.remove(StoredRows.key(1));
         assertThat(buffer.offer(StoredRows.key(2), MOST)).isTrue();

@@ -109,7 +109,7 @@ class LogRepairSnapshotsTest {
     }
 
     @Test
-    void aSnapshotUnderAnothersNameIsDamaged() throws IOException {
+    void aSnapshotWithAMismatchedFileNameIsDamaged() throws IOException {
         files.snapshot(20);
         Files.copy(files.snapshot(30), files.snapshots.resolve("snapshot.2_40"));
         files.open(0, 50, 0);

@@ -30,7 +30,7 @@ class LogRepairTest {
     @TempDir
     Path directory;
 
-    private final ListAppender<ILoggingEvent> said = new ListAppender<>();
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
     private DamagedDataDirectory damagedDataDirectory;
     private GroupFiles files;
@@ -43,14 +43,14 @@ class LogRepairTest {
 
     @BeforeEach
     void listen() {
-        said.start();
-        STORE.addAppender(said);
+        logged.start();
+        STORE.addAppender(logged);
         STORE.setAdditive(false);
     }
 
     @AfterEach
     void stopListening() {
-        STORE.detachAppender(said);
+        STORE.detachAppender(logged);
         STORE.setAdditive(true);
     }
 
@@ -74,7 +74,7 @@ class LogRepairTest {
 
         assertThat(examine(320)).isEqualTo(new Diagnosis(0, 320, -1, false, false));
         assertThat(damagedDataDirectory.contents()).isEqualTo(before);
-        assertThat(said.list).isEmpty();
+        assertThat(logged.list).isEmpty();
     }
 
     @Test
@@ -161,7 +161,7 @@ class LogRepairTest {
 
         examine(19);
 
-        assertThat(said.list).singleElement().satisfies(line -> {
+        assertThat(logged.list).singleElement().satisfies(line -> {
             assertThat(line.getLevel()).isEqualTo(Level.WARN);
             assertThat(line.getFormattedMessage())
                     .contains("file=" + open, "bytes=" + lost, "lastIndex=19", "reason=the checksum");
@@ -222,7 +222,7 @@ class LogRepairTest {
     }
 
     @Test
-    void aGapBetweenEntriesIsDamage() throws IOException {
+    void gapBetweenEntriesIsTreatedAsCorruption() throws IOException {
         var open = files.open(0, 20, 0);
         var bytes = Files.readAllBytes(open);
         Files.write(open, Arrays.copyOf(bytes, GroupFiles.offset(0, 15)));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.store.LogRepair.Diagnosis;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link LogRepair} and Ratis agree on the content of the files, and Ratis starts with files that have passed the
  * check.
  */
+@Slow
 class LogRepairWithRatisTest {
 
     private static final int COMMANDS = 200;
@@ -30,11 +32,11 @@ class LogRepairWithRatisTest {
     @BeforeEach
     void nameTheDirectories() {
         storage = dataDir.resolve("raft");
-        group = LoneServer.groupDirectory(storage);
+        group = SingleRatisServer.groupDirectory(storage);
     }
 
     private void run(int commands, boolean snapshot) throws Exception {
-        try (var server = new LoneServer(storage)) {
+        try (var server = new SingleRatisServer(storage)) {
             server.send(commands);
             if (snapshot) {
                 server.takeSnapshot();
@@ -43,7 +45,7 @@ class LogRepairWithRatisTest {
     }
 
     private long countAfterStart() throws Exception {
-        try (var server = new LoneServer(storage)) {
+        try (var server = new SingleRatisServer(storage)) {
             return server.count();
         }
     }

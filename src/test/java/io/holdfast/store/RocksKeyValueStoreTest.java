@@ -66,7 +66,7 @@ class RocksKeyValueStoreTest {
         }
     }
 
-    /** Each of them would slow down the next read for as long as they are in the write buffer. */
+    /** Each range deletion slows down reads while it is in the write buffer. */
     @Test
     void manyRemovedRangesAreFlushed() {
         try (var storage = group.open()) {
@@ -99,7 +99,7 @@ class RocksKeyValueStoreTest {
     }
 
     @Test
-    void aSnapshotHoldsTheRowsThatTheBufferHadNoRoomFor() {
+    void snapshotIncludesRowsThatOverflowedTheBuffer() {
         try (var storage = group.open()) {
             var store = storage.of(StoredRows.PRIMITIVE);
             var value = new byte[100_000];
@@ -157,7 +157,7 @@ class RocksKeyValueStoreTest {
         var storage = group.open();
         var store = storage.of(StoredRows.PRIMITIVE);
         storage.close();
-        // Which changes nothing.
+        // Closing a second time has no effect.
         storage.close();
 
         assertThatIllegalStateException().isThrownBy(() -> store.get(StoredRows.key(1)));
@@ -167,7 +167,7 @@ class RocksKeyValueStoreTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void itHoldsTheSameRowsAsTheStoreOnTheHeap(long seed) {
+    void theRocksStoreBehavesLikeTheInMemoryStore(long seed) {
         var draw = new SeededRandom(seed);
         try (var storage = group.open()) {
             var disk = storage.of(StoredRows.PRIMITIVE);
@@ -175,14 +175,17 @@ class RocksKeyValueStoreTest {
 
             for (int i = 0; i < OPERATIONS; i++) {
                 change(draw, disk, heap);
-                look(draw, disk, heap);
+                compare(draw, disk, heap);
             }
 
             assertThat(StoredRows.rows(disk)).isEqualTo(StoredRows.rows(heap));
         }
     }
 
-    /** Writes go to the heap while a snapshot is written, and the snapshot has the rows from when it was started. */
+    /**
+     * While a snapshot is written, writes are buffered on the heap, and the snapshot contains the rows as of its
+     * start.
+     */
     @ParameterizedTest
     @MethodSource("seeds")
     void aSnapshotHoldsTheRowsFromWhenItWasStarted(long seed) throws Exception {
@@ -198,14 +201,14 @@ class RocksKeyValueStoreTest {
                 storage.freeze();
                 for (int i = draw.below(100); i > 0; i--) {
                     change(draw, disk, heap);
-                    look(draw, disk, heap);
+                    compare(draw, disk, heap);
                 }
                 var snapshot = group.snapshot(index);
                 var writing = new FutureTask<@Nullable Void>(() -> storage.writeTo(StoreFiles.of(snapshot)), null);
                 Thread.startVirtualThread(writing);
                 while (!writing.isDone()) {
                     change(draw, disk, heap);
-                    look(draw, disk, heap);
+                    compare(draw, disk, heap);
                 }
                 writing.get();
 
@@ -243,7 +246,7 @@ class RocksKeyValueStoreTest {
         }
     }
 
-    private static void look(SeededRandom draw, KeyValueStore disk, KeyValueStore heap) {
+    private static void compare(SeededRandom draw, KeyValueStore disk, KeyValueStore heap) {
         var key = StoredRows.key(draw.below(KEYS));
         assertThat(StoredRows.text(disk.get(key))).isEqualTo(StoredRows.text(heap.get(key)));
         if (draw.percent(5)) {

@@ -140,7 +140,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void aLeftoverOfACrashIsOverwritten() throws IOException {
+    void temporaryFileLeftByACrashIsOverwritten() throws IOException {
         Files.write(directory.resolve("snapshot.3_120.tmp"), new byte[100_000]);
 
         SnapshotFile.write(file, HEADER, STATE);

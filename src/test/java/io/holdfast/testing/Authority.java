@@ -20,12 +20,12 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /**
- * A private certificate authority in a directory of its own, with the certificates that it signed, all created by the
+ * A private certificate authority in its own directory, with the certificates that it signed, all created by the
  * launcher.
  */
 public record Authority(Path directory) {
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /** @param nodes for each certificate a name, followed by its host names and addresses, separated by commas */
     public static Authority of(Path directory, String... nodes) {
@@ -38,7 +38,7 @@ public record Authority(Path directory) {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(log)).isZero();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -61,7 +61,7 @@ public record Authority(Path directory) {
         return directory.resolve(node + "-key.pem");
     }
 
-    /** A node's certificate and key, with trust in this authority. */
+    /** Returns a node's certificate and key, with this authority as the trust anchor. */
     public SslBundle bundle(String node) {
         return bundle(node, this);
     }

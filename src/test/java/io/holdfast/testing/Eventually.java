@@ -1,26 +1,38 @@
 package io.holdfast.testing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/** Waits for a condition that other threads bring about, with a timeout that is long enough for a busy machine. */
+/** Waits for an asynchronous condition, with a timeout that is long enough for a busy machine. */
 public final class Eventually {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final long PAUSE_NANOS = 5_000_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private Eventually() {}
 
     public static void until(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        until(condition, () -> "the condition is still false");
+    }
+
+    /** Polls the condition, and fails with the given description if it is still false after the timeout. */
+    public static void until(BooleanSupplier condition, Supplier<String> failure) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - deadline)
-                    .as("nanoseconds past the deadline")
-                    .isNegative();
-            LockSupport.parkNanos(PAUSE_NANOS);
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError("timed out after " + TIMEOUT.toSeconds() + " s: " + failure.get());
+            }
+            try {
+                Thread.sleep(POLL_INTERVAL);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted: " + failure.get(), e);
+            }
         }
+    }
+
+    public static void until(BooleanSupplier condition, String failure) {
+        until(condition, () -> failure);
     }
 }

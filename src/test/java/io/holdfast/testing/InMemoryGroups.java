@@ -7,7 +7,7 @@ import io.holdfast.core.Stamp;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** New data groups on the heap, which names are spread over by their hash codes. */
+/** In-memory target groups for a redistribution. Names are assigned to groups by hash code. */
 public record InMemoryGroups(Stamp last, List<InMemoryKeyValueStore> stores) implements Redistribution.NewGroups {
 
     public static InMemoryGroups of(int count, Stamp last) {

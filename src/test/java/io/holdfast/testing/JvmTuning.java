@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The options for speed that the launcher and the image give the JVM of a node. */
+/** The performance options that the launcher and the image give the JVM of a node. */
 public final class JvmTuning {
 
-    /** The collector of the image and the packages. */
+    /** The garbage collector options of the container image and the packages. */
     public static final List<String> G1 = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=30");
 
     private JvmTuning() {}

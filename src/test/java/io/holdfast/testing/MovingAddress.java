@@ -5,12 +5,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP proxy whose target can be changed, to simulate a host name that moves in a failover. */
 public final class MovingAddress implements Closeable {
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private volatile int target;
+
+    /** Connections of an earlier generation no longer forward data. */
+    private final AtomicInteger generation = new AtomicInteger();
 
     public MovingAddress(int target) throws IOException {
         this.target = target;
@@ -26,6 +30,11 @@ public final class MovingAddress implements Closeable {
         target = other;
     }
 
+    /** Stops forwarding on existing connections without closing them, as if the target machine had crashed. */
+    public void silenceConnections() {
+        generation.incrementAndGet();
+    }
+
     private void accept() {
         while (!server.isClosed()) {
             try {
@@ -39,10 +48,18 @@ public final class MovingAddress implements Closeable {
         }
     }
 
-    private static void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to) {
+        int own = generation.get();
         try (from;
                 to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            var buffer = new byte[8_192];
+            for (int count = from.getInputStream().read(buffer);
+                    count >= 0;
+                    count = from.getInputStream().read(buffer)) {
+                if (own == generation.get()) {
+                    to.getOutputStream().write(buffer, 0, count);
+                }
+            }
         } catch (IOException _) {
             // one side has closed, so the other is closed too
         }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsRedis.Condition.class)
+@Slow
 public @interface NeedsRedis {
 
     final class Condition implements ExecutionCondition {
@@ -24,8 +25,8 @@ public @interface NeedsRedis {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return isRequired() || isInstalled()
-                    ? ConditionEvaluationResult.enabled("there is a redis-server, or there has to be one")
-                    : ConditionEvaluationResult.disabled("there is no redis-server here");
+                    ? ConditionEvaluationResult.enabled("redis-server is installed or required")
+                    : ConditionEvaluationResult.disabled("redis-server is not installed");
         }
 
         private static boolean isRequired() {

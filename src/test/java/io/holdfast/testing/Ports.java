@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Finds free ports. They are below the range that the system uses for outgoing connections, so that a node's port is
- * still free when it restarts. Test runs that go on at the same time get ranges of their own by {@code -Dholdfast.ports=}
- * and the first port; of up to four processes of one run, each has a part of its range.
+ * Finds free ports below the ephemeral range, so that a node's port is still free when it restarts. Give concurrent
+ * test runs separate ranges with {@code -Dholdfast.ports=FIRST_PORT}. Each range is divided among up to four processes
+ * of the run.
  */
 public final class Ports {
 

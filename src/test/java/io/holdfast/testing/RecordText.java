@@ -149,7 +149,7 @@ public final class RecordText {
         }
     }
 
-    /** Converts a line to the one of these record types that has its name. */
+    /** Parses a line into the record type that it names, which must be one of the given types. */
     public <T> T read(Line line, List<? extends Class<? extends T>> types) {
         for (var type : types) {
             if (spaced(type.getSimpleName()).equals(line.verb())) {
@@ -184,8 +184,8 @@ public final class RecordText {
 
     private Object value(RecordComponent component, String word) {
         boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        var said = word == null && component.getType() == String.class && !nullable ? "" : word;
-        return value(component.getType(), said);
+        var literal = word == null && component.getType() == String.class && !nullable ? "" : word;
+        return value(component.getType(), literal);
     }
 
     private Object value(Class<?> type, String word) {
@@ -194,6 +194,9 @@ public final class RecordText {
         }
         if (type == long.class) {
             return word == null ? 0L : Long.parseLong(word);
+        }
+        if (type == boolean.class) {
+            return Boolean.parseBoolean(word);
         }
         if (type == Map.class) {
             return Collections.emptyMap();

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A real Redis on a port of its own, empty at each start unless it was told to save, with the user {@link RedisUser}, for
- * tests that say {@link NeedsRedis}.
+ * A real Redis server on its own port, for tests annotated with {@link NeedsRedis}. It is configured with {@link
+ * RedisUser}, and starts empty unless its data was saved explicitly.
  */
 public final class RedisServer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Path directory;
     private final int port;
@@ -50,7 +50,7 @@ public final class RedisServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("redis.log").toFile())
                 .start();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!answers()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 throw new IllegalStateException("redis-server does not answer; see " + directory);
@@ -82,7 +82,7 @@ public final class RedisServer implements AutoCloseable {
                     .start()
                     .waitFor();
             if (status != 0) {
-                throw new IllegalStateException("redis-server takes no signal " + signal);
+                throw new IllegalStateException("cannot send redis-server the signal " + signal);
             }
         } catch (IOException e) {
             throw new IllegalStateException(e);
@@ -95,8 +95,8 @@ public final class RedisServer implements AutoCloseable {
     public void kill() {
         process.destroyForcibly();
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("redis-server does not end");
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IllegalStateException("redis-server did not exit");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -9,7 +9,7 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 /** The Redis user of the manual, with exactly the permissions that are documented there. */
 public final class RedisUser {
 
-    private static final Path MANUAL = Path.of("docs/primitives/cache.md");
+    private static final Path MANUAL = Path.of("docs/reference/cache.md");
     private static final String COMMAND = "ACL SETUSER ";
 
     private RedisUser() {}

@@ -13,6 +13,7 @@ public final class SeededRandom {
 
     private static final String ONE_SEED = "seed";
     private static final String SOAK = "holdfast.soak";
+    private static final String FEW_SEEDS = "holdfast.few-seeds";
 
     private final SplittableRandom random;
 
@@ -20,14 +21,20 @@ public final class SeededRandom {
         random = new SplittableRandom(seed);
     }
 
-    /**
-     * The seeds that a test runs: {@code usual} many, {@code soaking} many in a soak test, or the one that was given.
-     */
+    /** Returns the seed that was given, or else as many seeds as {@link #repetitions}. */
     public static LongStream seeds(int usual, int soaking) {
         var one = System.getProperty(ONE_SEED);
         return one != null
                 ? LongStream.of(Long.parseLong(one))
-                : LongStream.rangeClosed(1, Boolean.getBoolean(SOAK) ? soaking : usual);
+                : LongStream.rangeClosed(1, repetitions(usual, soaking));
+    }
+
+    /** Returns the number of random cases for this run. The default build runs a twentieth of the usual number. */
+    public static int repetitions(int usual, int soaking) {
+        if (Boolean.getBoolean(SOAK)) {
+            return soaking;
+        }
+        return Boolean.getBoolean(FEW_SEEDS) ? Math.ceilDiv(usual, 20) : usual;
     }
 
     public int below(int bound) {

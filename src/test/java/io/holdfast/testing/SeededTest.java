@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class SeededTest {
 
     @Test
-    void oneSeedDrawsTheSameEveryTime() {
+    void theSameSeedProducesTheSameValues() {
         assertThat(drawn(new SeededRandom(7)))
                 .isEqualTo(drawn(new SeededRandom(7)))
                 .isNotEqualTo(drawn(new SeededRandom(8)));
     }
 
     @Test
-    void boundsAreDrawnToo() {
+    void rangesIncludeTheirBounds() {
         var seededRandom = new SeededRandom(1);
 
         var drawn = IntStream.range(0, 100)
@@ -27,7 +27,7 @@ class SeededTest {
     }
 
     @Test
-    void nothingIsCertainBelowAHundredPercent() {
+    void percentIsTrueWithTheGivenProbability() {
         var seededRandom = new SeededRandom(1);
 
         assertThat(IntStream.range(0, 1_000)

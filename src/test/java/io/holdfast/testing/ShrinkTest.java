@@ -15,13 +15,13 @@ class ShrinkTest {
             IntStream.rangeClosed(1, 100).boxed().toList();
 
     @Test
-    void whatDoesNotMatterIsLeftOut() {
+    void irrelevantCommandsAreRemoved() {
         assertThat(CommandShrinker.fewest(HUNDRED, commands -> commands.contains(13) && commands.contains(77)))
                 .containsExactly(13, 77);
     }
 
     @Test
-    void orderIsKept() {
+    void shrinkingPreservesCommandOrder() {
         Predicate<List<Integer>> threeEven =
                 commands -> commands.stream().filter(n -> n % 2 == 0).count() >= 3;
 
@@ -29,12 +29,12 @@ class ShrinkTest {
     }
 
     @Test
-    void aFailureOfNothingAtAllShrinksToNothing() {
+    void anUnconditionalFailureShrinksToAnEmptyList() {
         assertThat(CommandShrinker.fewest(HUNDRED, _ -> true)).isEmpty();
     }
 
     @Test
-    void theMessageTellsTheSeedAndTheCommands() {
+    void theFailureMessageContainsTheSeedAndTheCommands() {
         assertThatThrownBy(() -> CommandShrinker.run(42, HUNDRED, commands -> {
                     if (commands.contains(13)) {
                         throw new IllegalStateException("thirteen");
@@ -46,7 +46,7 @@ class ShrinkTest {
     }
 
     @Test
-    void commandsThatPassAreLeftInPeace() {
+    void passingCommandsAreNotShrunk() {
         assertThatCode(() -> CommandShrinker.run(
                         42, HUNDRED, commands -> assertThat(commands).hasSize(100)))
                 .doesNotThrowAnyException();

@@ -46,30 +46,30 @@ public final class Transcript<M extends Machine<?>> {
     private static final long TTL_MILLIS = 15_000;
 
     /** Answers the queries of a transcript; returns null if the line is not a query. */
-    public interface Look<M> {
+    public interface Query<M> {
 
         @Nullable
         Record at(M machine, RecordText.Line line);
     }
 
     private final Primitive<?, M> primitive;
-    private final Look<M> look;
+    private final Query<M> query;
     private final RecordText recordText = new RecordText();
     private Replica replica;
     private long now;
 
-    private Transcript(Primitive<?, M> primitive, Look<M> look) {
+    private Transcript(Primitive<?, M> primitive, Query<M> query) {
         this.primitive = primitive;
-        this.look = look;
+        this.query = query;
         this.replica = Replicas.of(List.of(primitive));
     }
 
     /** One test for each transcript in the folder of the primitive. */
-    public static <M extends Machine<?>> Stream<DynamicTest> stories(Primitive<?, M> primitive, Look<M> look) {
+    public static <M extends Machine<?>> Stream<DynamicTest> stories(Primitive<?, M> primitive, Query<M> query) {
         try (var files = Files.list(STORIES.resolve(primitive.name()))) {
             return files.sorted().toList().stream()
                     .map(file -> DynamicTest.dynamicTest(
-                            file.getFileName().toString(), () -> new Transcript<>(primitive, look).play(file)));
+                            file.getFileName().toString(), () -> new Transcript<>(primitive, query).play(file)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -77,16 +77,16 @@ public final class Transcript<M extends Machine<?>> {
 
     private void play(Path file) throws IOException {
         var written = Files.readString(file);
-        var told = String.join("\n", retell(written.lines().toList())) + "\n";
+        var output = String.join("\n", retell(written.lines().toList())) + "\n";
         if (Boolean.getBoolean("holdfast.rewrite")) {
-            Files.writeString(file, told);
+            Files.writeString(file, output);
             return;
         }
-        assertThat(told).as(file.toString()).isEqualTo(written);
+        assertThat(output).as(file.toString()).isEqualTo(written);
     }
 
     private List<String> retell(List<String> lines) {
-        var told = new ArrayList<String>();
+        var output = new ArrayList<String>();
         var asked = new ArrayList<String>();
         boolean answering = false;
         for (var line : lines) {
@@ -95,56 +95,56 @@ public final class Transcript<M extends Machine<?>> {
                 asked.clear();
             }
             if (line.equals(DASHES)) {
-                told.add(DASHES);
-                told.addAll(tell(asked));
+                output.add(DASHES);
+                output.addAll(tell(asked));
                 answering = true;
             } else if (!answering) {
-                told.add(line);
+                output.add(line);
                 if (!line.startsWith("#") && !line.isEmpty()) {
                     asked.add(line);
                 }
             }
         }
-        return told;
+        return output;
     }
 
     private List<String> tell(List<String> lines) {
-        var told = new ArrayList<String>();
+        var output = new ArrayList<String>();
         var requests = new ArrayList<Request>();
         for (var text : lines) {
             var line = new RecordText.Line(text);
             switch (line.verb()) {
                 case "pass" -> {
-                    flush(requests, told);
+                    flush(requests, output);
                     now += Long.parseLong(line.at(1));
-                    tell(replica.apply(new LogEntry(now, List.of())), told);
+                    tell(replica.apply(new LogEntry(now, List.of())), output);
                 }
                 case "restart" -> {
-                    flush(requests, told);
+                    flush(requests, output);
                     replica = Snapshot.of(replica).restore(Replicas.of(List.of(primitive)));
                 }
                 case "show", "ticket" -> {
-                    flush(requests, told);
-                    var seen = look.at(replica.machine(primitive), line);
-                    told.add(seen == null ? "nothing" : recordText.tell(seen));
+                    flush(requests, output);
+                    var seen = query.at(replica.machine(primitive), line);
+                    output.add(seen == null ? "nothing" : recordText.tell(seen));
                 }
                 default -> requests.add(request(line));
             }
         }
-        flush(requests, told);
-        return told;
+        flush(requests, output);
+        return output;
     }
 
-    private void flush(List<Request> requests, List<String> told) {
+    private void flush(List<Request> requests, List<String> output) {
         if (!requests.isEmpty()) {
-            tell(replica.apply(new LogEntry(now, requests)), told);
+            tell(replica.apply(new LogEntry(now, requests)), output);
             requests.clear();
         }
     }
 
-    private void tell(EntryOutcome entryOutcome, List<String> told) {
-        entryOutcome.outcomes().forEach(outcome -> told.add(tell(outcome)));
-        entryOutcome.events().forEach(event -> told.add("! " + tell(event)));
+    private void tell(EntryOutcome entryOutcome, List<String> output) {
+        entryOutcome.outcomes().forEach(outcome -> output.add(tell(outcome)));
+        entryOutcome.events().forEach(event -> output.add("! " + tell(event)));
     }
 
     private String tell(RequestOutcome outcome) {

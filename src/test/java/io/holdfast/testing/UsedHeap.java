@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Measures the live heap. */
 public final class UsedHeap {
 
-    /** The serial collector leaves some garbage where it lies, but for one collection in so many. */
+    /** The serial collector leaves some garbage in place, and compacts fully only once in this many collections. */
     private static final int COMPACTING =
             Integer.parseInt(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                     .getVMOption("MarkSweepAlwaysCompactCount")
@@ -19,8 +19,8 @@ public final class UsedHeap {
     private UsedHeap() {}
 
     /**
-     * The bytes of heap that an object keeps alive: as many as are free once it is dropped. Measured before it is built
-     * and after, the heap would also grow by what other threads of the test process keep in all that time.
+     * The heap bytes that an object retains, measured as the bytes freed when it is dropped. Measuring before and
+     * after building it would include what other test threads allocate meanwhile.
      */
     public static <T> long keptBy(Supplier<T> builder) {
         var built = new AtomicReference<>(builder.get());

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import io.holdfast.web.EdgeApplication;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -36,7 +37,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** A node that serves HTTPS with certificates that the launcher has made and that are replaced while it runs. */
+/** Tests HTTPS with launcher-generated certificates, including their replacement while the node runs. */
 @SpringBootTest(
         classes = EdgeApplication.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
@@ -48,9 +49,10 @@ import org.springframework.test.context.DynamicPropertySource;
         })
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @DirtiesContext
+@Slow
 class ClientTlsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int STREAMS = 50;
 
     @TempDir
@@ -58,7 +60,7 @@ class ClientTlsTest {
 
     private final URI origin;
 
-    ClientTlsTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    ClientTlsTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         origin = URI.create("https://127.0.0.1:" + port);
     }
@@ -86,9 +88,7 @@ class ClientTlsTest {
     }
 
     private HttpRequest.Builder at(String path) {
-        return HttpRequest.newBuilder(origin.resolve(path))
-                .timeout(PATIENCE)
-                .header("Content-Type", "application/json");
+        return HttpRequest.newBuilder(origin.resolve(path)).timeout(TIMEOUT).header("Content-Type", "application/json");
     }
 
     private static HttpResponse<String> send(HttpClient client, HttpRequest.Builder request)
@@ -98,7 +98,7 @@ class ClientTlsTest {
 
     @Test
     @Order(1)
-    void bothVersionsOfHttpWork() throws Exception {
+    void http1AndHttp2WorkOverTls() throws Exception {
         for (var version : List.of(Version.HTTP_1_1, Version.HTTP_2)) {
             try (var client = trusting("ours", version)) {
                 var opened = send(client, at("/api/v1/sessions").POST(BodyPublishers.ofString("{}")));
@@ -112,8 +112,8 @@ class ClientTlsTest {
 
     @Test
     @Order(2)
-    void problemsAreTheSameInHttp2() throws Exception {
-        // The unread rest of a rejected body may close its connection, so the next request has its own.
+    void problemResponsesAreTheSameOverHttp2() throws Exception {
+        // The unread rest of a rejected body may close its connection, so the next request uses a new one.
         try (var client = trusting("ours", Version.HTTP_2);
                 var other = trusting("ours", Version.HTTP_2)) {
             var large = "{\"name\":\"" + "x".repeat(100_000) + "\"}";
@@ -142,18 +142,18 @@ class ClientTlsTest {
                                 .POST(BodyPublishers.ofString(worker))
                                 .build(),
                         BodyHandlers.ofString());
-                Eventually.until(() -> look(client, lock).contains("\"waiterCount\":1"));
+                Eventually.until(() -> lockState(client, lock).contains("\"waiterCount\":1"));
 
                 waiting.cancel(true);
                 Thread.sleep(500); // there is no signal that the cancellation has arrived
                 release(client, lock, held.body());
 
-                assertThat(look(client, lock)).contains("\"owner\":\"w\"", "\"claimed\":false");
+                assertThat(lockState(client, lock)).contains("\"owner\":\"w\"", "\"claimed\":false");
             }
         }
     }
 
-    private String look(HttpClient client, String lock) {
+    private String lockState(HttpClient client, String lock) {
         try {
             return send(client, at(lock).GET()).body().replace(" ", "");
         } catch (IOException e) {
@@ -177,7 +177,7 @@ class ClientTlsTest {
     /** All waiters share one connection with the requests that release them. */
     @Test
     @Order(3)
-    void manyWaitOnOneConnection() throws Exception {
+    void manyRequestsCanWaitOnOneConnection() throws Exception {
         try (var client = trusting("ours", Version.HTTP_2)) {
             var held = send(client, at("/api/v1/locks/one/acquire").POST(BodyPublishers.ofString("{\"owner\":\"a\"}")));
             var waiting = IntStream.range(0, STREAMS)
@@ -215,7 +215,7 @@ class ClientTlsTest {
 
     @Test
     @Order(5)
-    void anInvalidCertificateChangesNothing() throws Exception {
+    void anInvalidNewCertificateIsIgnored() throws Exception {
         Files.writeString(directory.resolve("live.pem"), "no certificate");
         long end = System.nanoTime() + Duration.ofSeconds(2).toNanos();
         while (System.nanoTime() < end) {
@@ -227,7 +227,7 @@ class ClientTlsTest {
     }
 
     private void awaitTrust(String authority) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!isTrusted(authority)) {
             assertThat(System.nanoTime()).as("the new certificate is shown").isLessThan(end);
             Thread.sleep(50);

@@ -22,7 +22,7 @@ class AcceptTest {
     private final RequestMappingHandlerMapping operations;
 
     AcceptTest(
-            @Autowired ReplicaConsensus consensus,
+            @Autowired InMemoryCoordinationGroup consensus,
             @Autowired @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping operations,
             @LocalServerPort int port) {
         consensus.lead();
@@ -30,9 +30,11 @@ class AcceptTest {
         http = new Http(port);
     }
 
-    /** As sent by clients generated from the OpenAPI document, for operations whose success has no body. */
+    /**
+     * Clients generated from the OpenAPI document send this header for operations whose success response has no body.
+     */
     @TestFactory
-    Stream<DynamicTest> whoAcceptsProblemsIsAnsweredByEveryOperation() {
+    Stream<DynamicTest> everyOperationAllowsAcceptingOnlyProblemJson() {
         return operations.getHandlerMethods().entrySet().stream()
                 .filter(operation ->
                         operation.getValue().getBeanType().getName().startsWith("io.holdfast."))
@@ -45,7 +47,7 @@ class AcceptTest {
     }
 
     @Test
-    void itIsAnsweredInTheUsualForms() {
+    void acceptingProblemJsonStillYieldsNormalResponses() {
         var lock = http.get("/api/v1/locks/accepted", "Accept", PROBLEM);
         var created = http.put("/api/v1/caches/accepted", "{}", "Accept", PROBLEM);
         var deleted = http.delete("/api/v1/caches/accepted/entries/x", "Accept", PROBLEM);

@@ -45,7 +45,10 @@ public final class ApiAnswers {
         this.document = document;
     }
 
-    /** How a response differs from the document; empty if it does not, or if no operation has the path. */
+    /**
+     * Returns the differences between a response and the document; empty if it conforms or no operation matches the
+     * path.
+     */
     public List<String> violations(
             String method, String path, int status, Map<String, List<String>> headers, String body) {
         var operation = operation(method, path);

@@ -31,8 +31,8 @@ public final class ApiStory {
     /** Examples that list resources which this application does not have. */
     private static final Set<String> NOTHING_HERE = Set.of("step-001", "step-014", "step-110");
 
-    private static final int LOOKS = 100;
-    private static final long LOOK_MILLIS = 100;
+    private static final int POLLS_MAX = 100;
+    private static final long POLL_MILLIS = 100;
 
     private final Http http;
     private final Map<String, String> real = new LinkedHashMap<>();
@@ -81,8 +81,8 @@ public final class ApiStory {
     /** Repeats a read until it matches the example: earlier steps may still take effect in the background. */
     private Http.Answer settled(Step step) throws InterruptedException {
         var answer = send(step);
-        for (int looks = 1; looks < LOOKS && isRead(step) && answer.status() != step.status(); looks++) {
-            Thread.sleep(LOOK_MILLIS);
+        for (int looks = 1; looks < POLLS_MAX && isRead(step) && answer.status() != step.status(); looks++) {
+            Thread.sleep(POLL_MILLIS);
             answer = send(step);
         }
         return answer;
@@ -123,7 +123,7 @@ public final class ApiStory {
         return path + query;
     }
 
-    /** Replaces the generated values of the examples by those of the node. */
+    /** Replaces the generated values in the examples with those that the node actually returned. */
     private String put(String text) {
         if (real.containsKey(text)) {
             return real.get(text);

@@ -1,5 +1,6 @@
 package io.holdfast.web;
 
+import io.holdfast.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -13,11 +14,12 @@ import org.springframework.test.annotation.DirtiesContext.ClassMode;
  */
 @EdgeTest
 @DirtiesContext(classMode = ClassMode.BEFORE_CLASS)
+@Slow
 class ApiStoryTest {
 
     private final ApiStory story;
 
-    ApiStoryTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    ApiStoryTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         story = new ApiStory(port);
     }

@@ -13,13 +13,13 @@ class BearerChallengeTest {
 
     /** RFC 6750, 3 allows only these characters, and a line break would end the header. */
     @Test
-    void aDescriptionHasNoCharactersThatMayNotStandThere() {
+    void descriptionContainsOnlyAllowedCharacters() {
         assertThat(BearerChallenge.invalidToken("say \"ü\\\r\nX: y\""))
                 .isEqualTo("Bearer realm=\"holdfast\", error=\"invalid_token\", error_description=\"say '?'??X: y'\"");
     }
 
     @Test
-    void aRoleIsNamedWhereItIsWhatLacks() {
+    void challengeNamesTheMissingRole() {
         var reader = new Caller("bob", "k1", new Access(AccessRole.READER, List.of()), "");
         var elsewhere = new Caller(
                 "bob", "k1", new Access(AccessRole.ADMIN, List.of(AccessRule.parse("lock:a.", AccessRole.ADMIN))), "");

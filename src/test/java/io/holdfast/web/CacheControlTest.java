@@ -23,13 +23,13 @@ class CacheControlTest {
 
     private final Http http;
 
-    CacheControlTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    CacheControlTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
 
     @TestFactory
-    Stream<DynamicTest> noReadMayBeShownAgainWithoutAsking() throws IOException {
+    Stream<DynamicTest> readsMustBeRevalidated() throws IOException {
         var paths = JsonMapper.shared()
                 .readTree(Files.readString(Path.of("docs/openapi.json")))
                 .path("paths");
@@ -48,7 +48,7 @@ class CacheControlTest {
     }
 
     @Test
-    void theAnswerToACallerIsForNoOther() {
+    void authenticatedResponseIsPrivate() {
         for (var header : List.of("Authorization", "X-Api-Key")) {
             var answer = http.get("/api/v1/locks/1", header, "Bearer key");
 
@@ -58,7 +58,7 @@ class CacheControlTest {
     }
 
     @Test
-    void anEntryIsAskedForAgainByItsTag() {
+    void entryIsRevalidatedByItsEtag() {
         http.put("/api/v1/caches/pages", "{\"ttl\": \"5m\"}");
         http.put(ENTRY, "1", "Cache-Control", "max-age=300, stale-while-revalidate=60, stale-if-error=600");
 

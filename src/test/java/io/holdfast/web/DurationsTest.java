@@ -46,7 +46,7 @@ class DurationsTest {
         "0, 0",
         "999999999999999ms, 999999999999999"
     })
-    void durationsAreReadAsPeopleWriteThem(String text, long millis) {
+    void humanReadableDurationsAreParsed(String text, long millis) {
         assertThat(Durations.millis("wait", text)).isEqualTo(millis);
     }
 
@@ -76,7 +76,7 @@ class DurationsTest {
                 "P999999999999999D",
                 "30s30s"
             })
-    void whatIsNoDurationIsRefusedByName(String text) {
+    void invalidDurationIsRefusedWithTheFieldName(String text) {
         assertThatThrownBy(() -> Durations.millis("wait", text))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("\"wait\" is not a duration")
@@ -85,7 +85,7 @@ class DurationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"30", "-1", "1.0", "1e3"})
-    void aNumberWithoutAUnitIsToldHowToHaveOne(String text) {
+    void numberWithoutAUnitGetsAHint(String text) {
         assertThatThrownBy(() -> Durations.millis("wait", text))
                 .hasMessageContaining("\"wait\" needs a unit: write " + text + "s for seconds");
     }
@@ -93,7 +93,7 @@ class DurationsTest {
     /** Compares with a reference parser that uses regular expressions and BigDecimal. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatIsReadIsWhatWasWritten(long seed) {
+    void durationsRoundTrip(long seed) {
         var random = new SeededRandom(seed);
         var pieces =
                 List.of("1", "30", "0.5", "1.25", "007", "99999999999999", "s", "m", "h", "d", "ms", "S", " ", ".");
@@ -141,12 +141,12 @@ class DurationsTest {
     void durationsHaveLimits() {
         assertThat(Durations.millis("poll", "60s", Duration.ofMinutes(1))).isEqualTo(60_000);
         assertThatThrownBy(() -> Durations.millis("poll", "61s", Duration.ofMinutes(1)))
-                .hasMessageContaining("\"poll\" is at most 60s, not \"61s\"");
+                .hasMessageContaining("\"poll\" must be at most 60s, not \"61s\"");
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0ms", "999, 999ms", "28999, 28s", "119999, 119s", "120000, 2m", "7200000, 2h"})
-    void durationsAreToldInWords(long millis, String words) {
+    void durationsAreFormattedForMessages(long millis, String words) {
         assertThat(Durations.words(millis)).isEqualTo(words);
     }
 }

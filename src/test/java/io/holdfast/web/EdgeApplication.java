@@ -15,12 +15,14 @@ import org.springframework.context.annotation.ComponentScan;
 @ComponentScan({
     "io.holdfast.web",
     "io.holdfast.actuator",
+    "io.holdfast.cache.service",
     "io.holdfast.cache.web",
     "io.holdfast.election.web",
     "io.holdfast.fence.web",
     "io.holdfast.apikey.web",
     "io.holdfast.lock.web",
     "io.holdfast.group.web",
+    "io.holdfast.queue.service",
     "io.holdfast.queue.web",
     "io.holdfast.nodes.web",
     "io.holdfast.security",
@@ -32,8 +34,8 @@ public class EdgeApplication {
     private static final int DATA_GROUPS = 3;
 
     @Bean
-    ReplicaConsensus consensus(List<Primitive<?, ?>> primitives) {
-        return new ReplicaConsensus(primitives.stream()
+    InMemoryCoordinationGroup consensus(List<Primitive<?, ?>> primitives) {
+        return new InMemoryCoordinationGroup(primitives.stream()
                 .filter(primitive -> primitive.scope() == Scope.COORDINATION)
                 .toList());
     }
@@ -51,6 +53,11 @@ public class EdgeApplication {
     @Bean
     SettableSurvey survey() {
         return new SettableSurvey();
+    }
+
+    @Bean
+    SettableVerification verification() {
+        return new SettableVerification();
     }
 
     @Bean

@@ -53,7 +53,7 @@ public final class FakeLeader implements AutoCloseable {
     }
 
     public ClusterNode clusterNode() {
-        return ReplicaConsensus.clusterNode(node, server.getAddress().getPort());
+        return InMemoryCoordinationGroup.clusterNode(node, server.getAddress().getPort());
     }
 
     public synchronized FakeLeader then(Script script) {

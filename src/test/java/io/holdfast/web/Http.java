@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** An HTTP client for the node under test. */
 public final class Http {
 
-    /** A response; the JSON body is missing if it is of another type. */
+    /** An HTTP response. {@link #json()} parses its body as JSON. */
     public record Answer(int status, HttpHeaders headers, String text) {
 
         public JsonNode json() {

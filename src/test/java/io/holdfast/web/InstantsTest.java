@@ -36,7 +36,7 @@ class InstantsTest {
         "1896076800, 2030-01-31T08:00:00Z",
         "1896076800000, 2030-01-31T08:00:00Z"
     })
-    void timesAreReadAsTheyAreWritten(String text, Instant instant) {
+    void supportedTimeFormatsAreParsed(String text, Instant instant) {
         assertThat(Instants.read("deliverAt", text)).isEqualTo(instant);
     }
 
@@ -60,7 +60,7 @@ class InstantsTest {
                 "2030-01-31T 08:00:00Z",
                 "-5"
             })
-    void whatIsAmbiguousOrNoneIsRefused(String text) {
+    void ambiguousOrInvalidTimeIsRefused(String text) {
         assertThatThrownBy(() -> Instants.read("deliverAt", text))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("\"deliverAt\" must be a time with its zone, such as 2030-01-31T08:00:00Z");
@@ -69,7 +69,7 @@ class InstantsTest {
     /** Random instants in several formats are parsed correctly. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatWasWrittenIsRead(long seed) {
+    void instantsRoundTrip(long seed) {
         var random = new SeededRandom(seed);
         for (int i = 0; i < 1_000; i++) {
             var instant = Instant.ofEpochSecond(random.between(0, 99_999_999_999L));

@@ -6,15 +6,15 @@ import io.holdfast.core.Request;
 import java.util.List;
 import org.mockito.Mockito;
 
-/** A node that has not applied everything yet: only linearizable reads see what the rest of the cluster has. */
+/** Simulates a lagging node, on which only linearizable reads see the latest state. */
 public final class LaggingNode {
 
-    private final ReplicaConsensus here;
-    private final ReplicaConsensus cluster;
+    private final InMemoryCoordinationGroup here;
+    private final InMemoryCoordinationGroup cluster;
 
     public LaggingNode(List<Primitive<?, ?>> primitives) {
-        here = new ReplicaConsensus(primitives);
-        cluster = new ReplicaConsensus(primitives);
+        here = new InMemoryCoordinationGroup(primitives);
+        cluster = new InMemoryCoordinationGroup(primitives);
     }
 
     public void applyEverywhere(Request request) {

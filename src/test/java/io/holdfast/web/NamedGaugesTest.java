@@ -18,7 +18,7 @@ class NamedGaugesTest {
     }
 
     @Test
-    void theFirstHundredHaveATagOfTheirOwnAndTheOthersShareOne() {
+    void firstHundredNamesGetTheirOwnTagAndTheRestShareOne() {
         gauges.sum("size", "Size", "bytes", Integer::doubleValue);
         var parts = new LinkedHashMap<String, List<Integer>>();
         parts.put("empty", List.of());
@@ -46,7 +46,7 @@ class NamedGaugesTest {
     }
 
     @Test
-    void aResourceThatHasGoneHasNoGauge() {
+    void deletedResourceHasNoGauge() {
         gauges.sum("size", "Size", "bytes", Integer::doubleValue);
         gauges.update(Map.of("jobs", List.of(1)));
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PageTest {
 
     @Test
-    void aCursorLeadsBackToItsRow() {
+    void cursorRoundTrips() {
         assertThat(Page.rowBefore(Page.cursorAfter("orders:42"))).isEqualTo("orders:42");
         assertThat(Page.cursorAfter(null)).isNull();
         assertThat(Page.rowBefore(null)).isNull();
@@ -19,7 +19,7 @@ class PageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"orders:42", "MQ", "Mm9yZGVycw", "%", "="})
-    void aCursorThatNoListReturnedIsRefused(String cursor) {
+    void invalidCursorIsRejected(String cursor) {
         assertThatThrownBy(() -> Page.rowBefore(cursor)).hasMessageContaining("leave it out to start again");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PreconditionTest {
 
     @Test
-    void headersSayWhatThereHasToBe() {
+    void headersDetermineTheRequiredVersion() {
         assertThat(Precondition.of(null, null)).isEqualTo(Command.ANY_VERSION);
         assertThat(Precondition.of(null, "*")).isEqualTo(Command.NO_VERSION);
         assertThat(Precondition.of(" * ", null)).isEqualTo(Command.SOME_VERSION);
@@ -22,19 +22,19 @@ class PreconditionTest {
 
     /** In commands, version 0 means that the resource must not exist. */
     @Test
-    void nothingHasVersionZero() {
+    void versionZeroMatchesNothing() {
         assertThat(Precondition.of("\"0\"", null)).isEqualTo(Long.MAX_VALUE);
     }
 
-    /** Even if its version matches: weak tags do not guarantee equal bytes (RFC 9110, 13.1.1). */
+    /** A compressing proxy turns a strong ETag into a weak one. */
     @Test
-    void aWeakTagMatchesNothing() {
-        assertThat(Precondition.of("W/\"13\"", null)).isEqualTo(Long.MAX_VALUE);
+    void weakEtagIsParsedAsItsVersion() {
+        assertThat(Precondition.of("W/\"13\"", null)).isEqualTo(13);
     }
 
     @ParameterizedTest
     @CsvSource({",\"13\"", "*,*", "\"a\",", "-1,", "'\"12\", \"13\"',"})
-    void whatCannotBeAskedForIsRefused(String ifMatch, String ifNoneMatch) {
+    void unsupportedPreconditionsAreRefused(String ifMatch, String ifNoneMatch) {
         assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> Precondition.of(ifMatch, ifNoneMatch));
     }
 }

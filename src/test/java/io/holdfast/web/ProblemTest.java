@@ -1,6 +1,6 @@
 package io.holdfast.web;
 
-import static io.holdfast.web.ReplicaConsensus.N2;
+import static io.holdfast.web.InMemoryCoordinationGroup.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.NotLeaderException;
@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** Errors outside of any operation. */
+/** Tests error responses that are not specific to an operation. */
 @EdgeTest
 class ProblemTest {
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    ProblemTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    ProblemTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -43,7 +43,7 @@ class ProblemTest {
     }
 
     @Test
-    void aMethodThatIsNotPossibleNamesThoseThatAre() {
+    void unsupportedMethodListsTheAllowedOnes() {
         var answer = http.delete("/api/v1/locks/demo");
 
         assertThat(answer.status()).isEqualTo(405);
@@ -53,7 +53,7 @@ class ProblemTest {
     }
 
     @Test
-    void answersAreJsonOnly() {
+    void responsesAreJsonOnly() {
         var answer = http.get("/api/v1/locks/demo", "Accept", "text/csv");
 
         assertThat(answer.status()).isEqualTo(406);
@@ -61,7 +61,7 @@ class ProblemTest {
     }
 
     @Test
-    void aKeyThatIsNoneIsRefused() {
+    void invalidIdempotencyKeyIsRefused() {
         var answer = http.post("/api/v1/sessions", "{}", "Idempotency-Key", "a b");
 
         assertThat(answer.status()).isEqualTo(400);
@@ -101,7 +101,7 @@ class ProblemTest {
     }
 
     @Test
-    void aDefectShowsNothingOfTheInside() {
+    void internalErrorLeaksNoDetails() {
         consensus.breakNext(new IllegalStateException("secret of the inside"));
 
         var answer = http.get("/api/v1/locks/demo");
@@ -125,14 +125,14 @@ class ProblemTest {
     }
 
     @Test
-    void leadershipThatComesBackIsUsed() {
+    void requestIsRetriedWhenLeadershipReturns() {
         consensus.failNext(() -> new NotLeaderException(N2));
 
         assertThat(http.post("/api/v1/sessions", "{}").status()).isEqualTo(201);
     }
 
     @Test
-    void anUnknownOutcomeIsLearnedFromTheNextLeader() {
+    void unknownOutcomeIsResolvedByTheNextLeader() {
         try (var n2 = new FakeLeader("n2")) {
             n2.then(201, "{\"session\":\"from n2\"}");
             consensus.failNext(() -> {
@@ -151,7 +151,7 @@ class ProblemTest {
     }
 
     @Test
-    void anUnknownOutcomeIsSaidToBeUnknown() {
+    void unknownOutcomeIsReported() {
         consensus.failNext(() -> {
             consensus.follow(null);
             return new OutcomeUnknownException("the lead was lost");
@@ -166,7 +166,7 @@ class ProblemTest {
     }
 
     @Test
-    void aForwardedRequestIsNeverPassedOnByALostLeader() {
+    void deposedLeaderDoesNotForwardAForwardedRequest() {
         try (var n2 = new FakeLeader("n2")) {
             consensus.failNext(() -> {
                 consensus.follow(n2.clusterNode());
@@ -181,7 +181,7 @@ class ProblemTest {
     }
 
     @Test
-    void theRootSaysWhereToGo() {
+    void rootReturnsLinks() {
         var json = http.get("/").json();
 
         assertThat(json.path("node").asString()).isEqualTo("n1");
@@ -193,7 +193,7 @@ class ProblemTest {
     }
 
     @Test
-    void aPingIsAnsweredWithNothing() {
+    void pingReturnsNoContent() {
         var answer = http.get("/ping");
 
         assertThat(answer.status()).isEqualTo(204);

@@ -35,12 +35,12 @@ public final class ReplicaDataGroups implements DataGroups {
 
     private final List<InMemory> groups;
 
-    /** @param primitives of any scope */
+    /** @param primitives the primitives to host; those that do not belong in data groups are ignored */
     public ReplicaDataGroups(int count, List<? extends Primitive<?, ?>> primitives) {
         this(count, primitives, List.of());
     }
 
-    /** @param desks responders at the leader */
+    /** @param desks the responders that run on the leader */
     public ReplicaDataGroups(int count, List<? extends Primitive<?, ?>> primitives, List<LeaderResponder> desks) {
         var data = primitives.stream()
                 .filter(primitive -> primitive.scope() == Scope.DATA)
@@ -98,13 +98,13 @@ public final class ReplicaDataGroups implements DataGroups {
             here = whether;
         }
 
-        /** Removes the replica of this node after so many queries. */
+        /** Removes this node's replica after the given number of queries. */
         public synchronized void leaveAfter(int questions) {
             questionsLeft = questions;
             afterwards = null;
         }
 
-        /** After so many queries, makes this node a follower with a new, empty replica. */
+        /** After the given number of queries, makes this node a follower with a new, empty replica. */
         public synchronized void beginAnewAfter(int questions) {
             questionsLeft = questions;
             afterwards = Replicas.of(primitives);
@@ -123,7 +123,7 @@ public final class ReplicaDataGroups implements DataGroups {
         }
 
         private void surprise() {
-            var surprise = ReplicaConsensus.isReconciler() ? null : surprises.poll();
+            var surprise = InMemoryCoordinationGroup.isReconciler() ? null : surprises.poll();
             if (surprise != null) {
                 surprise.run();
             }
@@ -175,7 +175,7 @@ public final class ReplicaDataGroups implements DataGroups {
 
         @Override
         public ClusterNode leader() {
-            return leads ? ReplicaConsensus.N1 : ReplicaConsensus.N2;
+            return leads ? InMemoryCoordinationGroup.N1 : InMemoryCoordinationGroup.N2;
         }
 
         @Override
@@ -239,7 +239,7 @@ public final class ReplicaDataGroups implements DataGroups {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // machines answer an inquiry as it says
+        @SuppressWarnings("unchecked") // the query determines the type of its result
         public synchronized <A extends RemoteQueryResult> A ask(RemoteQuery<A> remoteQuery) {
             surprise();
             passTime();
@@ -247,7 +247,7 @@ public final class ReplicaDataGroups implements DataGroups {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // machines answer an inquiry as it says
+        @SuppressWarnings("unchecked") // the query determines the type of its result
         public synchronized <A extends RemoteQueryResult> A askLocal(RemoteQuery<A> remoteQuery) {
             passTime();
             var copy = leads || afterwards == null ? replica : afterwards;
@@ -262,7 +262,7 @@ public final class ReplicaDataGroups implements DataGroups {
         @Override
         public synchronized long confirmTerm() {
             if (!leads) {
-                throw new NotLeaderException(ReplicaConsensus.N2);
+                throw new NotLeaderException(InMemoryCoordinationGroup.N2);
             }
             return term;
         }
@@ -272,8 +272,8 @@ public final class ReplicaDataGroups implements DataGroups {
             var waiter = pending.park(topic);
             return new Parked() {
                 @Override
-                public boolean await(Duration patience) throws InterruptedException {
-                    long end = System.nanoTime() + patience.toNanos();
+                public boolean await(Duration timeout) throws InterruptedException {
+                    long end = System.nanoTime() + timeout.toNanos();
                     while (System.nanoTime() < end) {
                         passTime();
                         if (waiter.await(

@@ -29,14 +29,16 @@ class RequestBodiesTest {
 
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final SwitchableFeatureLevel nodes;
     private final Http http;
     private final int port;
     private final String lock = "/api/v1/locks/sent-" + UUID.randomUUID();
 
     RequestBodiesTest(
-            @Autowired ReplicaConsensus consensus, @Autowired SwitchableFeatureLevel nodes, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired SwitchableFeatureLevel nodes,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.nodes = nodes;
         this.port = port;
@@ -46,7 +48,7 @@ class RequestBodiesTest {
     /** After a restart a node does not know at once whether all others have been upgraded. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRepetitionIsRecognisedWhateverIsKnownOfTheOtherNodes(boolean known) {
+    void retryIsRecognisedAtAnyFeatureLevel(boolean known) {
         var key = "k-" + UUID.randomUUID();
         var queue = "/api/v1/queues/repeated-" + UUID.randomUUID();
         http.put(queue, "{}");
@@ -83,10 +85,13 @@ class RequestBodiesTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** As {@code curl -d ''}, {@code axios.post(url)}, {@code wget --post-data ''} and {@code echo | curl -d @-} send it. */
+    /**
+     * These are the empty bodies sent by {@code curl -d ''}, {@code axios.post(url)}, {@code wget --post-data ''} and
+     * {@code echo | curl -d @-}.
+     */
     @ParameterizedTest
     @CsvSource({",''", FORM + ",''", "application/json,''", "text/plain,'\n'", "application/json,null", ",' {} '"})
-    void nothingIsAnObjectWithoutMembers(String type, String body) {
+    void emptyBodyIsAnEmptyObject(String type, String body) {
         var headers = type == null ? new String[0] : new String[] {"Content-Type", type};
 
         assertThat(send("PUT", "/api/v1/queues/nothing", utf8(body), headers).status())
@@ -106,7 +111,7 @@ class RequestBodiesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {FORM, "text/plain", "application/octet-stream", "application/json;charset=utf-8", "nonsense"})
-    void jsonIsTakenWhateverItsTypeSays(String type) {
+    void jsonIsAcceptedWithAnyContentType(String type) {
         var answer = send("POST", lock + "/acquire", utf8("{\"owner\":\"alice\"}"), "Content-Type", type);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -121,13 +126,13 @@ class RequestBodiesTest {
         "Origin, null",
         "Origin, http://127.0.0.1:1"
     })
-    void aPageOfAnotherSiteCannotPassForAProgram(String header, String value) {
+    void crossSiteRequestMustDeclareJson(String header, String value) {
         for (var type : new String[] {FORM, "text/plain"}) {
             var answer = send(
                     "POST", lock + "/acquire", utf8("{\"owner\":\"mallory\"}"), "Content-Type", type, header, value);
             assertThat(answer.status()).isEqualTo(415);
             assertThat(answer.code()).isEqualTo("unsupported-media-type");
-            assertThat(answer.detail()).contains("a page of another site", "Content-Type: application/json", type);
+            assertThat(answer.detail()).contains("a cross-site request", "Content-Type: application/json", type);
         }
         assertThat(send("POST", lock + "/acquire", new byte[0], header, value).status())
                 .isEqualTo(415);
@@ -140,7 +145,7 @@ class RequestBodiesTest {
     }
 
     @Test
-    void aPageOfTheNodeItselfIsNoOther() {
+    void sameOriginRequestIsNotCrossSite() {
         var own = "http://127.0.0.1:" + port;
 
         assertThat(send("POST", lock + "/acquire", utf8("{\"owner\":\"a\"}"), "Origin", own)
@@ -156,7 +161,7 @@ class RequestBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
-    void jsonIsReadInTheEncodingThatItSays(String charset) {
+    void jsonIsReadInItsDeclaredEncoding(String charset) {
         var body = "\ufeff{\"owner\":\"Müller 😀\"}".getBytes(Charset.forName(charset));
 
         var answer = send("POST", lock + "/acquire", body, "Content-Type", "application/json");
@@ -173,12 +178,12 @@ class RequestBodiesTest {
                 "{\"owner\":\"a\",}                      | the body is not JSON (line 1, column",
                 "{\"owner\":\"a\",\"mode\":1}            | \"mode\" must be one of S, X, U, not 1 (line 1, column",
                 "{\"owner\":\"a\",\"deadlockPriority\":1.5} | \"deadlockPriority\" must be a whole number of at most 32 bits, not 1.5",
-                "{\"owner\":\"a\",\"ttl\":30}            | \"ttl\" must be a string in quotes; a duration has a unit, such as \"30s\"",
+                "{\"owner\":\"a\",\"ttl\":30}            | \"ttl\" must be a string in quotes (How long the implicit session lives",
                 "{\"owner\":\"a\",\"ttl\":\"30\"}        | \"ttl\" needs a unit: write 30s for seconds",
                 "{\"owner\":NaN}                           | the body is not JSON (line 1, column 13): Non-standard token 'NaN'",
                 "owner=alice                             | the body is not JSON",
             })
-    void whatCannotBeReadIsExplained(String body, String detail) {
+    void malformedBodyIsRejectedWithAReason(String body, String detail) {
         var answer = send("POST", lock + "/acquire", body.getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(answer.status()).isEqualTo(400);
@@ -186,7 +191,7 @@ class RequestBodiesTest {
     }
 
     @Test
-    void theSameJsonIsTheSameRequest() {
+    void equivalentJsonBodiesHaveTheSameFingerprint() {
         var key = UUID.randomUUID().toString();
         var first = http.post(lock + "/acquire", "{\"owner\":\"alice\",\"ttl\":\"10m\"}", "Idempotency-Key", key);
         var other = http.post(
@@ -201,7 +206,7 @@ class RequestBodiesTest {
     }
 
     @Test
-    void noBodyIsTheSameRequestAsAnEmptyObject() {
+    void missingBodyAndEmptyObjectHaveTheSameFingerprint() {
         var key = UUID.randomUUID().toString();
         var first = send("POST", "/api/v1/sessions", utf8(""), "Idempotency-Key", key);
 
@@ -215,9 +220,9 @@ class RequestBodiesTest {
                 .isEqualTo("idempotency-key-reused");
     }
 
-    /** Released versions store the hash of the raw bytes; a repetition must still be recognised after an upgrade. */
+    /** Released versions store the hash of the raw bytes; a retry must still be recognised after an upgrade. */
     @Test
-    void whatAnOlderNodeAnsweredIsKnownByItsBytes() throws NoSuchAlgorithmException {
+    void requestStoredByAnOlderNodeIsMatchedByItsBytes() throws NoSuchAlgorithmException {
         var body = "{\"name\": \"before\"}";
         var key = UUID.randomUUID().toString();
         var hash = MessageDigest.getInstance("SHA-256").digest(utf8("POST\n/api/v1/sessions\n" + body));
@@ -236,7 +241,7 @@ class RequestBodiesTest {
     }
 
     @Test
-    void aPathThatIsNotUtf8IsNoName() {
+    void nonUtf8PathIsRefused() {
         http.put("/api/v1/caches/paths", "{}");
         for (var path : new String[] {"/api/v1/caches/paths/entries/M%FCller", "/api/v1/locks/%ED%A0%BD"}) {
             var answer = http.get(path);
@@ -246,7 +251,7 @@ class RequestBodiesTest {
     }
 
     @Test
-    void theSamePatchIsTheSameRequest() {
+    void equivalentPatchesHaveTheSameFingerprint() {
         var entry = "/api/v1/caches/patches/entries/" + UUID.randomUUID();
         http.put("/api/v1/caches/patches", "{}");
         http.put(entry, "{\"a\":1}");
@@ -262,7 +267,7 @@ class RequestBodiesTest {
     }
 
     @Test
-    void theSameBatchIsTheSameRequestAndABodyIsItsBytes() {
+    void batchIsFingerprintedAsJsonAndAMessageBodyAsBytes() {
         http.put("/api/v1/queues/same", "{}");
         var key = UUID.randomUUID().toString();
         var first = http.post(

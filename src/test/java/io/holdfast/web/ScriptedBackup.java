@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A backup of as many bytes as a test has set, which may break off. */
+/** A fake backup of configurable size that can fail midway. */
 public final class ScriptedBackup implements ClusterBackup {
 
     private final AtomicInteger open = new AtomicInteger();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Nodes that reply what a test has set; the others do not answer. */
+/** A fake survey: configured nodes return their statistics, and the others do not respond. */
 public final class SettableSurvey implements NodeSurvey {
 
     private final Map<String, Reply> replies = new ConcurrentHashMap<>();

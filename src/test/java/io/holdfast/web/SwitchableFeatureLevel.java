@@ -1,8 +1,9 @@
 package io.holdfast.web;
 
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.core.FeatureBound;
 
-/** Whether all nodes have been upgraded, as a test wants it. */
+/** A feature level that a test can switch. */
 public final class SwitchableFeatureLevel implements FeatureLevel {
 
     private volatile boolean current = true;
@@ -12,7 +13,7 @@ public final class SwitchableFeatureLevel implements FeatureLevel {
     }
 
     @Override
-    public boolean isCurrent() {
-        return current;
+    public int agreed() {
+        return current ? FeatureBound.CURRENT : FeatureBound.FIRST;
     }
 }

@@ -34,7 +34,7 @@ class TomcatErrorsTest {
                 "GET /api/v1/../../etc/passwd HTTP/1.1   | 404 | not-found",
                 "GET / HTTP/3.7                          | 505 | not-supported"
             })
-    void whatTheServerRefusesIsAProblemToo(String line, int status, String code) throws IOException {
+    void tomcatErrorsAreReturnedAsProblems(String line, int status, String code) throws IOException {
         var answer = send(line);
 
         var body = JsonMapper.shared().readTree(answer.substring(answer.indexOf('{'), answer.lastIndexOf('}') + 1));

@@ -20,9 +20,10 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult;
 import io.holdfast.replica.LogEntry;
-import io.holdfast.testing.counter.CounterAnswer;
-import io.holdfast.testing.counter.CounterInquiry;
+import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.counter.CounterPrimitive;
+import io.holdfast.testing.counter.CounterQuery;
+import io.holdfast.testing.counter.CounterQueryResult;
 import io.holdfast.wire.WireTypes.Frozen;
 import io.holdfast.wire.WireTypes.OneCommand;
 import io.holdfast.wire.WireTypes.OneResult;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CodecTest {
 
     private static final long SEED = Long.getLong("seed", 20_260_711);
-    private static final int DRAWS = Boolean.getBoolean("holdfast.soak") ? 20_000 : 100;
+    private static final int DRAWS = SeededRandom.repetitions(100, 20_000);
 
     private static final SessionId ALICE = new SessionId(0x0123456789abcdefL, -2);
     private static final LockName PRINTER = new LockName("printer");
@@ -63,7 +64,7 @@ class CodecTest {
 
     @ParameterizedTest
     @MethodSource("frozen")
-    void recordsAreReadBackEqual(Frozen frozen) {
+    void recordsRoundTrip(Frozen frozen) {
         var random = new RandomRecords(SEED);
 
         for (int i = 0; i < DRAWS; i++) {
@@ -76,14 +77,14 @@ class CodecTest {
     }
 
     @Test
-    void anEntryIsReadBackEqual() {
+    void entryRoundTrips() {
         assertThat(codec.decode(codec.encode(ENTRY))).isEqualTo(ENTRY);
         assertThat(codec.decode(ByteBuffer.wrap(codec.encode(ENTRY)).asReadOnlyBuffer()))
                 .isEqualTo(ENTRY);
     }
 
     @Test
-    void randomEntriesAreReadBackEqual() {
+    void randomEntriesRoundTrip() {
         var random = new RandomRecords(SEED);
 
         for (int i = 0; i < DRAWS; i++) {
@@ -94,14 +95,14 @@ class CodecTest {
     }
 
     @Test
-    void anEntryWithoutRequestsIsReadBackEqual() {
+    void emptyEntryRoundTrips() {
         var tick = new LogEntry(5, List.of());
 
         assertThat(codec.decode(codec.encode(tick))).isEqualTo(tick);
     }
 
     @Test
-    void anEntryOfEncodedRequestsIsTheEntryOfTheRequests() {
+    void preEncodedRequestsProduceTheSameEntry() {
         var encoded = ENTRY.requests().stream().map(codec::encodeRequest).toList();
 
         assertThat(codec.entryOf(ENTRY.millis(), encoded)).isEqualTo(codec.encode(ENTRY));
@@ -116,7 +117,7 @@ class CodecTest {
     }
 
     @Test
-    void textOfAnyScriptIsReadBackEqual() {
+    void unicodeTextRoundTrips() {
         for (var name : List.of("Grüße", "列", "🔒", "a\u0000b", "x".repeat(255), "é".repeat(200))) {
             var owner = new Owner(ALICE, name);
 
@@ -126,7 +127,7 @@ class CodecTest {
     }
 
     @Test
-    void longTextIsReadBackEqual() {
+    void longTextRoundTrips() {
         record Message(String text) {}
 
         for (int length : List.of(3_995, 4_000, 100_000)) {
@@ -140,14 +141,14 @@ class CodecTest {
     }
 
     @Test
-    void halfASurrogatePairIsNotEncoded() {
+    void unpairedSurrogateIsRejected() {
         for (var name : List.of("\ud800", "a\udc00b", "\ud83d\ud83d")) {
             assertThatIllegalArgumentException().isThrownBy(() -> codec.encodeRecord(new Owner(ALICE, name)));
         }
     }
 
     @Test
-    void bytesThatEndEarlyAreUnreadable() {
+    void truncatedInputIsRejected() {
         var bytes = codec.encode(ENTRY);
 
         for (int length = 0; length < bytes.length; length++) {
@@ -157,7 +158,7 @@ class CodecTest {
 
     @ParameterizedTest
     @MethodSource("frozen")
-    void aRecordThatEndsEarlyIsUnreadable(Frozen frozen) {
+    void truncatedRecordIsRejected(Frozen frozen) {
         var bytes = codec.encodeRecord(frozen.wrap(new RandomRecords(SEED).next(frozen.type())));
 
         for (int length = 0; length < bytes.length; length++) {
@@ -168,7 +169,7 @@ class CodecTest {
     }
 
     @Test
-    void aFlippedBitGivesAnotherEntryOrNone() {
+    void flippedBitYieldsADifferentEntryOrADecodingError() {
         var random = new RandomRecords(SEED);
         var entries = Stream.concat(
                         Stream.of(ENTRY), IntStream.range(0, DRAWS / 4).mapToObj(_ -> random.next(LogEntry.class)))
@@ -196,7 +197,7 @@ class CodecTest {
     }
 
     @Test
-    void anotherFormatIsUnreadable() {
+    void unknownFormatIsRejected() {
         var bytes = codec.encode(ENTRY);
         bytes[0] = Codec.FORMAT + 1;
 
@@ -204,14 +205,14 @@ class CodecTest {
     }
 
     @Test
-    void surplusBytesAreUnreadable() {
+    void trailingBytesAreRejected() {
         var bytes = codec.encode(ENTRY);
 
         assertUnreadable(Arrays.copyOf(bytes, bytes.length + 1), "the end was expected");
     }
 
     @Test
-    void unknownTagsAreUnreadable() {
+    void unknownTagsAreRejected() {
         assertThat(commandOf("84" + "01" + "04" + "01" + "00")).contains("surplus components");
         assertThat(commandOf("85" + "17" + "04" + "01" + "00" + "820000")).contains("primitive 23");
         assertThat(commandOf("85" + "01" + "17" + "01" + "00" + "820000")).contains("number 23");
@@ -223,9 +224,9 @@ class CodecTest {
     }
 
     @Test
-    void otherCborIsUnreadable() {
+    void unsupportedCborIsRejected() {
         assertThat(commandOf("9f" + "01" + "04" + "01" + "00" + "820000" + "ff"))
-                .contains("without a length");
+                .contains("length is missing");
         assertThat(commandOf("85" + "01" + "04" + "01" + "c100" + "820000")).contains("tags");
         assertThat(commandOf("85" + "01" + "04" + "01" + "fb3ff0000000000000" + "820000"))
                 .contains("a number");
@@ -245,10 +246,10 @@ class CodecTest {
     }
 
     @Test
-    void aRecordWithInvalidValuesIsUnreadable() {
+    void recordWithInvalidValuesIsRejected() {
         var bytes = codec.encodeRecord(new OneCommand(ACQUIRE));
         int waitMillis = HexFormat.of().formatHex(bytes).indexOf("197530") / 2;
-        bytes[waitMillis] = 0x39; // the same number, negative
+        bytes[waitMillis] = 0x39; // negate the number
 
         assertThatThrownBy(() -> codec.decodeRecord(OneCommand.class, bytes))
                 .isInstanceOf(UnreadableEntryException.class)
@@ -256,7 +257,7 @@ class CodecTest {
     }
 
     @Test
-    void anUnknownEnumConstantIsUnreadable() {
+    void unknownEnumConstantIsRejected() {
         record Held(LockMode mode) {}
 
         assertThat(codec.decodeRecord(Held.class, new byte[] {1})).isEqualTo(new Held(LockMode.X));
@@ -266,7 +267,7 @@ class CodecTest {
     }
 
     @Test
-    void aMapWithUnorderedKeysIsUnreadable() {
+    void mapWithUnorderedKeysIsRejected() {
         record Labels(Map<String, String> labels) {}
         var labels = new Labels(Map.of("b", "2", "a", "1"));
 
@@ -280,7 +281,7 @@ class CodecTest {
     }
 
     @Test
-    void bytesAndFlagsAreReadBackEqual() {
+    void bytesAndBooleansRoundTrip() {
         record Body(byte[] bytes, boolean last) {}
 
         var body = codec.decodeRecord(Body.class, codec.encodeRecord(new Body(new byte[] {1, 2, 3}, true)));
@@ -293,15 +294,15 @@ class CodecTest {
     record Asked(RemoteQuery<?> inquiry, @Nullable RemoteQueryResult answer) {}
 
     @Test
-    void remoteQueriesAndTheirResultsAreReadBackEqual() {
+    void remoteQueriesAndResultsRoundTrip() {
         var counters = new Codec(List.of(CounterPrimitive.COUNTERS));
         var notes = new ArrayList<@Nullable Payload>();
         notes.add(new Payload(new byte[] {1, 2}));
         notes.add(null);
 
         for (var remoteQueryResult :
-                new RemoteQueryResult[] {new CounterAnswer.Value(3), new CounterAnswer.Notes(notes), null}) {
-            var asked = new Asked(new CounterInquiry.ValueOf("sheep"), remoteQueryResult);
+                new RemoteQueryResult[] {new CounterQueryResult.Value(3), new CounterQueryResult.Notes(notes), null}) {
+            var asked = new Asked(new CounterQuery.ValueOf("sheep"), remoteQueryResult);
 
             assertThat(counters.decodeRecord(Asked.class, counters.encodeRecord(asked)))
                     .isEqualTo(asked);
@@ -309,7 +310,7 @@ class CodecTest {
     }
 
     @Test
-    void aSingleRequestIsReadBackEqual() {
+    void singleRequestRoundTrips() {
         var request = new RandomRecords(7).next(Request.class);
 
         assertThat(codec.decodeRequest(codec.encodeRequest(request))).isEqualTo(request);
@@ -353,7 +354,7 @@ class CodecTest {
     }
 
     @Test
-    void rowsThatEndEarlyOrAreOfAnotherTypeAreUnreadable() {
+    void truncatedRowsAndRowsOfAnotherTypeAreRejected() {
         var out = new ByteArrayOutputStream();
         codec.rowSink(out).put(PRINTER);
         var bytes = out.toByteArray();
@@ -368,14 +369,14 @@ class CodecTest {
     }
 
     @Test
-    void aResultIsReadOnlyWhereItsFamilyIsDeclared() {
+    void resultIsDecodedOnlyIfItsTypeFamilyIsDeclared() {
         var result = new RandomRecords(SEED).next(WireTypes.results().getFirst().type());
         var bytes = codec.encodeRecord(new OneResult((Result) result));
         record LockResultOnly(LockResult result) {}
 
         assertThatThrownBy(() -> codec.decodeRecord(LockResultOnly.class, bytes))
                 .isInstanceOf(UnreadableEntryException.class)
-                .hasMessageContaining("does not belong here");
+                .hasMessageContaining("is not valid at this position");
     }
 
     private void assertUnreadable(byte[] bytes, String message) {

@@ -22,16 +22,20 @@ import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
+import io.holdfast.semaphore.SemaphoreCommand;
+import io.holdfast.semaphore.SemaphoreName;
+import io.holdfast.session.SessionCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Values at which a node of the first version would halt are not written until no such node is left. */
+/** Values that would halt a node of the first release are not written until all such nodes have been upgraded. */
 class FeatureLevelTest {
 
     private static final SessionId SESSION = new SessionId(1, 2);
 
     private boolean upgraded;
-    private final Codec codec = new Codec(WireTypes.PRIMITIVES, () -> upgraded);
+    private final Codec codec =
+            new Codec(WireTypes.PRIMITIVES, () -> upgraded ? FeatureBound.NAMES : FeatureBound.FIRST);
 
     private static Request acquire(String lock, Guard guard) {
         var command =
@@ -47,7 +51,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void aNewKindOfNameWaitsInEveryField() {
+    void extendedNamesNeedTheFeatureLevelInEveryField() {
         waits(acquire("orders/42", null));
         waits(acquire("orders", new Guard("M\u00fcller", 1)));
         var access = new Access(AccessRole.WRITER, List.of(new AccessRule("lock", "team a/", AccessRole.WRITER)));
@@ -56,7 +60,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void anExtensionWithAMinimumHoldWaits() {
+    void extensionWithAMinimumHoldNeedsTheFeatureLevel() {
         var extend = new LockCommand.Extend(new LockName("orders"), SESSION, null, new FencingToken(3), 1_000);
         assertThatCode(() -> codec.encodeRequest(new Request(null, 0, null, null, extend)))
                 .doesNotThrowAnyException();
@@ -65,16 +69,37 @@ class FeatureLevelTest {
     }
 
     @Test
-    void anOldNameDoesNotWaitWhateverTheOwnerIsCalled() {
+    void recordNeedsOnlyItsOwnFeatureLevel() {
+        upgraded = true;
+        var verify = new Request(null, 0, null, new SessionCommand.VerifyReplicas(false));
+
+        assertThatCode(() -> codec.encodeRequest(acquire("orders/42", null))).doesNotThrowAnyException();
+        assertThatExceptionOfType(FeatureMissingException.class).isThrownBy(() -> codec.encodeRequest(verify));
+    }
+
+    @Test
+    void legacyNameNeedsNoFeatureLevelForAnyOwner() {
         assertThatCode(() -> codec.encodeRequest(acquire("aZ09._-:", null))).doesNotThrowAnyException();
     }
 
     @Test
-    void allCharactersOfTheFirstVersionAreKnown() {
+    void onlyLegacyNameCharactersAreValidAtTheFirstFeatureLevel() {
         for (char c = 0x21; c < 0x7f; c++) {
             boolean isOld = Character.isLetterOrDigit(c) || "._-:".indexOf(c) >= 0;
             assertThat(NameSyntax.featureLevel(String.valueOf(c)))
                     .isEqualTo(isOld ? FeatureBound.FIRST : FeatureBound.NAMES);
         }
+    }
+
+    @Test
+    void appendedComponentNeedsTheFeatureLevelUnlessDefault() {
+        var name = new SemaphoreName("db");
+        var conditional = new Request(null, 0, null, new SemaphoreCommand.Define(name, 2, true));
+        var current = new Codec(WireTypes.PRIMITIVES);
+
+        assertThatCode(() -> codec.encodeRequest(new Request(null, 0, null, new SemaphoreCommand.Define(name, 2))))
+                .doesNotThrowAnyException();
+        assertThatExceptionOfType(FeatureMissingException.class).isThrownBy(() -> codec.encodeRequest(conditional));
+        assertThat(current.decodeRequest(current.encodeRequest(conditional))).isEqualTo(conditional);
     }
 }

@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Released bytes never change: each command, result and row has a file with a value, as text and as bytes. Run with
- * {@code -Dholdfast.update=true} to add files that are missing; a file that is there is never written again.
+ * The released wire format must never change: each command, result and row has a golden file with a sample value as
+ * text and as bytes. Run with {@code -Dholdfast.update=true} to add missing files; existing files are never
+ * overwritten.
  */
 class GoldenBytesTest {
 
@@ -46,7 +47,7 @@ class GoldenBytesTest {
 
         var value = codec.decodeRecord(frozen.wrapper(), golden.bytes());
 
-        assertThat(textOf(value)).isEqualTo(golden.text());
+        assertThat(asReleased(textOf(value))).isEqualTo(golden.text());
         assertThat(codec.encodeRecord(value)).isEqualTo(golden.bytes());
     }
 
@@ -61,7 +62,7 @@ class GoldenBytesTest {
 
         var entry = codec.decode(golden.bytes());
 
-        assertThat(entry).hasToString(golden.text());
+        assertThat(asReleased(entry.toString())).isEqualTo(golden.text());
         assertThat(codec.encode(entry)).isEqualTo(golden.bytes());
     }
 
@@ -96,6 +97,13 @@ class GoldenBytesTest {
                 : Arrays.stream(type.getPermittedSubclasses())
                         .flatMap(member -> family(member).stream())
                         .toList();
+    }
+
+    /** Leaves out the components that were appended after the release, provided that they have their default values. */
+    private static String asReleased(String text) {
+        return text.replaceAll(
+                ", (revised|onlyIfAbsent|restartsStale)=false|, (sharedBy|deadExpired)=0|, lastRedrive=null|, deduplicationMode=WINDOW|, newTags=\\[]",
+                "");
     }
 
     private static String textOf(Record value) {

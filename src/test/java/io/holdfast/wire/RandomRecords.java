@@ -42,7 +42,7 @@ final class RandomRecords {
             try {
                 return make(type);
             } catch (IllegalArgumentException refused) {
-                // drawn outside the limits of the record
+                // the random values violate the record's limits; try again
             }
         }
         throw new IllegalStateException("no valid " + type + " was drawn");
@@ -72,10 +72,10 @@ final class RandomRecords {
 
     /** Types that are hardly ever valid when their components are drawn independently. */
     private @Nullable Object drawnByHand(Class<?> type) {
-        if (type == QueueCommand.Turn.class) {
+        if (type == QueueCommand.SettleAndReceive.class) {
             var receive = next(QueueCommand.Receive.class);
             var settlements = next(QueueCommand.Settle.class).settlements();
-            return new QueueCommand.Turn(new QueueCommand.Settle(receive.shard(), settlements), receive);
+            return new QueueCommand.SettleAndReceive(new QueueCommand.Settle(receive.shard(), settlements), receive);
         }
         if (type == Freshness.class) {
             return new Freshness(
@@ -110,7 +110,8 @@ final class RandomRecords {
                 random.nextLong(1, QueueLimits.BYTES_MAX),
                 random.nextInt(1, QueueLimits.IN_FLIGHT_MAX),
                 draw(List.of(QueueSettings.OnFailure.values())),
-                random.nextLong(QueueLimits.TTL_MILLIS_MAX));
+                random.nextLong(QueueLimits.TTL_MILLIS_MAX),
+                draw(List.of(QueueSettings.DeduplicationMode.values())));
     }
 
     private @Nullable Object value(RecordComponent component) {

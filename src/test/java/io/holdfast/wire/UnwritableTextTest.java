@@ -40,7 +40,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Half a surrogate pair cannot be written to the log. It is rejected before that, with the name of the field. */
+/**
+ * An unpaired surrogate cannot be written to the log, so it is rejected earlier, with an error that names the field.
+ */
 class UnwritableTextTest {
 
     private static final String BROKEN = "a\ud83d";
@@ -59,7 +61,7 @@ class UnwritableTextTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> itIsRefusedWithTheNameOfTheField() {
+    Stream<DynamicTest> unencodableTextIsRefusedWithTheFieldName() {
         return Stream.of(
                 refused("a lock's name", () -> new LockName(BROKEN)),
                 refused("a member's name", () -> new MemberName(BROKEN)),
@@ -69,7 +71,7 @@ class UnwritableTextTest {
                 refused("a principal", () -> new IdempotencyKey(BROKEN, "k")),
                 refused("a session's name", () -> new ImplicitSession(SESSION, BROKEN, 10_000)),
                 refused("metadata", () -> new OpenSession(SESSION, "s", 10_000, Map.of("k", BROKEN))),
-                refused("a key of metadata", () -> new OpenSession(SESSION, "s", 10_000, Map.of(BROKEN, "v"))),
+                refused("a metadata key", () -> new OpenSession(SESSION, "s", 10_000, Map.of(BROKEN, "v"))),
                 refused("an owner's name", () -> new Owner(SESSION, BROKEN)),
                 refused("an owner's name", () -> new Release(LOCK, SESSION, BROKEN, TOKEN, 1)),
                 refused("an owner's name", () -> new io.holdfast.core.Owner(SESSION, BROKEN)),

@@ -4,6 +4,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
+import io.holdfast.core.Since;
 import io.holdfast.replica.Replica;
 import io.holdfast.session.IdempotencyTable;
 import io.holdfast.wire.WireTypes.Frozen;
@@ -21,39 +22,31 @@ import org.jspecify.annotations.Nullable;
 final class WireDocument {
 
     private static final String HEAD = """
-            # Bytes of log entries and snapshots
+            # Wire format
 
-            Generated from the tags of the primitives and the components of their records; `WireDocumentTest` fails when it is
-            out of date, and `./mvnw test -Dtest=WireDocumentTest -Dholdfast.update=true` writes it again.
+            The encoding of log entries and snapshots, generated from the records by
+            `./mvnw test -Dtest=WireDocumentTest -Dholdfast.update=true`.
 
-            Everything is CBOR (RFC 8949) without tags, floats and maps, and every array says its length. A record is an array of
-            its components in order; a record of one component is that component alone. `?` marks what may be null, `int` is a
-            number of 32 bits, `long` of 64, a constant of an enumeration is its position, a text map is an array of keys and
-            values by turns, in order of key. Text of more than some 4,000 characters is written in chunks.
+            All data is CBOR (RFC 8949) without tags, floats, maps or indefinite-length arrays. A record is an array of its
+            components; a record with one component is that component alone. An enum constant is its ordinal. Text longer than
+            about 4,000 characters is written in chunks.
 
-            A released (number, version) is frozen, in shape and in meaning. Components are only added at the end, under a
-            new version; constants are only added at the end.
+            Below, `int` has 32 bits and `long` 64, `T?` is nullable, and `T[]` is a list. A `map` is an array of alternating text
+            keys and values, sorted by key. Commands and results are listed as `TAG/VERSION`, and encoded as an array of primitive
+            number, tag, version and components. Each snapshot row has a four-byte length prefix.
 
-            ## Entry
+            A released tag and version never changes its shape or meaning. Constants and components may only be appended.
+            A component marked `@N` is omitted if it and all later ones are zero, false, null, empty or the first constant.
+            A record that includes it is written only when all nodes support feature level N.
 
-            Format %d: one after another, without an array around them: `format: int`, `millis: long`, the number of requests,
-            and the requests. At most %,d bytes. Anything unknown, missing or left over stops the node.
+            ## Log entry
 
-            | record | components |
-            |---|---|
-            | Request | %s |
-
-            A command stands as an array of `primitive`, `tag`, `version` and its own components, and so does a result in the
-            idempotency table.
+            Format %d is a sequence without an enclosing array: `format:int`, `millis:long`, the number of requests, and each
+            `%s`.
+            An entry has at most %,d bytes. Unknown, missing or trailing data stops the node.
             """;
 
-    private static final String ROWS = """
-
-            Rows of snapshot section %d, version %d, each behind its length in four bytes:
-
-            | row | components |
-            |---|---|
-            """;
+    private static final String ROWS = "Snapshot section %d, version %d:";
 
     private final Map<String, Class<?>> named = new TreeMap<>();
 
@@ -62,71 +55,62 @@ final class WireDocument {
     }
 
     private String write() {
-        var text = new StringBuilder(HEAD.formatted(Codec.FORMAT, Codec.ENTRY_BYTES_MAX, components(Request.class)));
+        var text = new StringBuilder(HEAD.formatted(Codec.FORMAT, signature(Request.class), Codec.ENTRY_BYTES_MAX));
         for (var primitive : WireTypes.ALL) {
-            describe(primitive, text);
+            text.append("\n## Primitive %d: %s\n".formatted(primitive.number(), primitive.name()))
+                    .append(block("Commands:", lines(primitive, "command")))
+                    .append(block("Results:", lines(primitive, "result")));
+            var section = ROWS.formatted(primitive.number(), primitive.snapshotVersion());
+            text.append(block(section, lines(primitive, "row")));
         }
-        text.append("\n## Idempotency table\n").append(ROWS.formatted(Replica.IDEMPOTENCY_SECTION, 1));
-        row(IdempotencyTable.Answered.class, text);
-        text.append("\n## Records within records\n\n| record | components |\n|---|---|\n");
+        var rows = List.of(signature(IdempotencyTable.Answered.class));
+        text.append("\n## Idempotency table\n").append(block(ROWS.formatted(Replica.IDEMPOTENCY_SECTION, 1), rows));
         var done = new TreeMap<String, String>();
         while (!done.keySet().containsAll(named.keySet())) {
             List.copyOf(named.entrySet())
-                    .forEach(each -> done.computeIfAbsent(each.getKey(), _ -> parts(each.getValue())));
+                    .forEach(each -> done.computeIfAbsent(each.getKey(), _ -> signature(each.getValue())));
         }
-        done.forEach((name, parts) -> text.append("| %s | %s |\n".formatted(name, parts)));
-        return text.toString();
+        return text + block("## Nested types", List.copyOf(done.values()));
     }
 
-    private void describe(Primitive<?, ?> primitive, StringBuilder text) {
-        text.append("\n## Primitive %d: %s\n".formatted(primitive.number(), primitive.name()));
-        text.append("\n| kind | tag | version | record | components |\n|---|---|---|---|---|\n");
-        var all = WireTypes.frozen().stream()
+    private static String block(String title, List<String> lines) {
+        return lines.isEmpty() ? "" : "\n%s\n\n```text\n%s\n```\n".formatted(title, String.join("\n", lines));
+    }
+
+    private List<String> lines(Primitive<?, ?> primitive, String kind) {
+        return WireTypes.frozen().stream()
                 .filter(each -> each.folder().equals(primitive.name()))
-                .collect(Collectors.partitioningBy(each -> each.kind().equals("row")));
-        for (var each : all.get(false)) {
-            text.append("| %s | %d | %d | %s | %s |\n"
-                    .formatted(
-                            each.kind(),
-                            each.number(),
-                            each.version(),
-                            each.type().getSimpleName(),
-                            components(each.type())));
+                .filter(each -> each.kind().equals(kind))
+                .map(this::line)
+                .toList();
+    }
+
+    private String line(Frozen frozen) {
+        var tag = frozen.kind().equals("row") ? "" : frozen.number() + "/" + frozen.version() + " ";
+        return tag + signature(frozen.type());
+    }
+
+    private String signature(Class<?> type) {
+        if (type.isEnum()) {
+            return Arrays.stream(type.getEnumConstants())
+                    .map(Object::toString)
+                    .collect(Collectors.joining(", ", type.getSimpleName() + " {", "}"));
         }
-        describeRows(primitive, all.get(true), text);
-    }
-
-    private void describeRows(Primitive<?, ?> primitive, List<Frozen> rows, StringBuilder text) {
-        text.append(ROWS.formatted(primitive.number(), primitive.snapshotVersion()));
-        rows.forEach(row -> row(row.type(), text));
-    }
-
-    private void row(Class<?> type, StringBuilder text) {
-        text.append("| %s | %s |\n".formatted(type.getSimpleName(), components(type)));
-    }
-
-    private String parts(Class<?> type) {
-        return type.isEnum()
-                ? Arrays.stream(type.getEnumConstants()).map(Object::toString).collect(Collectors.joining(", "))
-                : components(type);
-    }
-
-    private String components(Class<?> record) {
-        return Arrays.stream(record.getRecordComponents())
+        return Arrays.stream(type.getRecordComponents())
                 .map(this::component)
-                .collect(Collectors.joining(", ", "`", "`"));
+                .collect(Collectors.joining(", ", type.getSimpleName() + "(", ")"));
     }
 
     private String component(RecordComponent component) {
         boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        return component.getName() + ": " + name(component.getGenericType()) + (nullable ? "?" : "");
+        var since = component.getAnnotation(Since.class);
+        return component.getName() + ":" + name(component.getGenericType()) + (nullable ? "?" : "")
+                + (since == null ? "" : "@" + since.value());
     }
 
     private String name(Type type) {
         if (type instanceof ParameterizedType generic) {
-            return generic.getRawType() == List.class
-                    ? "list of " + name(generic.getActualTypeArguments()[0])
-                    : "text map";
+            return generic.getRawType() == List.class ? name(generic.getActualTypeArguments()[0]) + "[]" : "map";
         }
         var plain = (Class<?>) type;
         if (plain == String.class) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class WireDocumentTest {
 
-    private static final Path DOCUMENT = Path.of("docs/wire.md");
+    private static final Path DOCUMENT = Path.of("docs/internals/wire.md");
 
     @Test
     void theDocumentMatchesTheWireFormat() throws IOException {
@@ -19,7 +19,7 @@ class WireDocumentTest {
         }
 
         assertThat(DOCUMENT)
-                .as("run this test with -Dholdfast.update=true to write it again")
+                .as("run this test with -Dholdfast.update=true to regenerate it")
                 .hasContent(text);
     }
 }

@@ -26,19 +26,19 @@ import java.util.Map;
 /** All types with a wire format, for tests that apply to each of them. */
 final class WireTypes {
 
-    /** The primitives besides sessions, which every group has. */
+    /** All primitives except sessions, which every group includes implicitly. */
     static final List<Primitive<?, ?>> PRIMITIVES = List.of(
             LockPrimitive.LOCKS,
             SemaphorePrimitive.SEMAPHORES,
             ElectionPrimitive.ELECTIONS,
             MemberGroupPrimitive.GROUPS,
-            QueueCatalogPrimitive.CATALOGUE,
+            QueueCatalogPrimitive.CATALOG,
             QueuePrimitive.QUEUES,
             CacheCatalogPrimitive.CACHES,
             CachePrimitive.CACHE,
             FencePrimitive.FENCES,
             ApiKeyPrimitive.KEYS,
-            NodePrimitive.ROSTER);
+            NodePrimitive.NODES);
 
     static final List<Primitive<?, ?>> ALL = List.of(
             SessionPrimitive.SESSIONS,
@@ -46,13 +46,13 @@ final class WireTypes {
             SemaphorePrimitive.SEMAPHORES,
             ElectionPrimitive.ELECTIONS,
             MemberGroupPrimitive.GROUPS,
-            QueueCatalogPrimitive.CATALOGUE,
+            QueueCatalogPrimitive.CATALOG,
             QueuePrimitive.QUEUES,
             CacheCatalogPrimitive.CACHES,
             CachePrimitive.CACHE,
             FencePrimitive.FENCES,
             ApiKeyPrimitive.KEYS,
-            NodePrimitive.ROSTER);
+            NodePrimitive.NODES);
 
     private static final String MEMO = "memo";
 
@@ -66,7 +66,7 @@ final class WireTypes {
                             "io.holdfast.lock.LockWaiter",
                             "io.holdfast.lock.LockTicketTable$Unclaimed",
                             "io.holdfast.lock.EndedLockTicket",
-                            "io.holdfast.lock.VictimHistory$Defeat",
+                            "io.holdfast.lock.VictimHistory$VictimRecord",
                             "io.holdfast.lock.Deadlock",
                             "io.holdfast.lock.ForcedRelease")),
             Map.entry(
@@ -142,7 +142,7 @@ final class WireTypes {
             return folder + "/" + (kind.equals("row") ? "row-" : "") + name + "-v" + version + ".hex";
         }
 
-        /** Wraps the value in the record that declares its family; a row needs no wrapper. */
+        /** Wraps a command or result in a record that declares its base type; a row needs no wrapper. */
         Record wrap(Record value) {
             return switch (kind) {
                 case "command" -> new OneCommand((Command) value);

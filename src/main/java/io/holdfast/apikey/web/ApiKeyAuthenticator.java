@@ -72,7 +72,7 @@ final class ApiKeyAuthenticator implements TokenAuthenticator {
         return key;
     }
 
-    /** Ignores an expired key, which a copy that lags behind may still have. */
+    /** Ignores expired keys, which a lagging replica may still contain. */
     private static @Nullable ApiKeyView alive(@Nullable ApiKeyView key, long nowMillis) {
         boolean over = key != null && key.expiresMillis() != 0 && key.expiresMillis() <= nowMillis;
         return over ? null : key;

@@ -52,7 +52,7 @@ class ApiKeyController {
 
     @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "createKey", summary = "Create a key", description = """
-            For administrators. The response contains the token. It is shown only once, because only its hash is stored. A \
+            Requires the `admin` role. The response contains the token. It is shown only once, because only its hash is stored. A \
             principal can have two keys, so that a new one can be distributed before the old one is revoked.""")
     ResponseEntity<Object> create(@RequestBody CreateApiKeyRequest body, CoordinationMutation mutation) {
         var token = apiKeyGenerator.generate();
@@ -64,30 +64,30 @@ class ApiKeyController {
                         .body(NewKeyView.of(key.toString(), command, key.equals(token.key()) ? token.token() : null));
             case Refused(var reason) ->
                 mutation.refuse(ApiKeyProblems.refused(reason, token.key().toString(), command.principal()));
-            case ApiKeyResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case ApiKeyResult other -> throw new IllegalStateException("unexpected command result: " + other);
         };
     }
 
     @DeleteMapping("/{key}")
     @Operation(operationId = "revokeKey", summary = "Revoke a key", description = """
-            For administrators. Every node that is connected to the cluster rejects the key after about a second; requests \
+            Requires the `admin` role. Every node that is connected to the cluster rejects the key after about a second; requests \
             in flight are completed. The last admin key without rules cannot be revoked.""")
     ResponseEntity<Object> revoke(
-            @Parameter(description = "The key's id, which is no secret", example = EXAMPLE) @PathVariable String key,
+            @Parameter(description = "The key's id, which is not secret", example = EXAMPLE) @PathVariable String key,
             CoordinationMutation mutation) {
         var id = RequestInput.valid(() -> ApiKeyId.parse(key));
         return switch (mutation.submit(new Revoke(id), ApiKeyResult.class)) {
             case Revoked revoked ->
                 ResponseEntity.ok(new RevokedView(revoked.key().toString(), "REVOKED"));
             case Refused(var reason) -> mutation.refuse(ApiKeyProblems.refused(reason, key, ""));
-            case ApiKeyResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case ApiKeyResult other -> throw new IllegalStateException("unexpected command result: " + other);
         };
     }
 
     @GetMapping
     @Operation(operationId = "listKeys", summary = "List keys", description = """
-            For administrators. Shows the principal and the access of each key, in order of id, page by page: pass the \
-            `cursor` of one page to get the next. `prefix` selects principals that begin with it.""")
+            Requires the `admin` role. Lists each key's principal and permissions, ordered by id. Pass the \
+            `cursor` of one page to get the next. `prefix` filters by principal name.""")
     PageView list(@ParameterObject ListQuery query) {
         var prefix = query.start();
         var after = query.after(ApiKeyId::parse);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Converts events of keys to their JSON form. */
+/** Converts API key events to JSON. */
 @Component
 final class ApiKeyEventMapping implements EventMapping {
 

@@ -20,10 +20,7 @@ final class ApiKeyProblems {
             case UNKNOWN ->
                 Problem.of(KEY_UNKNOWN, "there is no key " + key + ": it was revoked, has expired, or never existed");
             case TAKEN ->
-                Problem.of(
-                        KEY_TAKEN,
-                        "the node generated an id that another key has; repeat the request under a new idempotency"
-                                + " key");
+                Problem.of(KEY_TAKEN, "the generated key id is already in use; retry with a new idempotency key");
             case LIVE_MAX ->
                 Problem.of(
                                 KEY_LIMIT,
@@ -36,7 +33,7 @@ final class ApiKeyProblems {
             case LAST_ADMIN ->
                 Problem.of(
                         LAST_ADMIN,
-                        "it is the last admin key without rules, and without it nobody could create keys; create"
+                        "cannot revoke the last admin key without rules, which is needed to create keys; create"
                                 + " another one first");
         };
     }

@@ -24,7 +24,7 @@ final class ApiKeyResponses {
 
             @Schema(
                     description = "The bearer token for the Authorization header. It is returned only once and not"
-                            + " stored. A repeated request does not get it again: then revoke the key and create"
+                            + " stored. A retried request does not return it: if it was lost, revoke the key and create"
                             + " another one")
             @Nullable
             String token) {
@@ -45,7 +45,7 @@ final class ApiKeyResponses {
             List<String> rules,
             long ageMillis,
 
-            @Schema(description = "The remaining time of the key; missing if it never expires") @Nullable
+            @Schema(description = "The remaining lifetime of the key; absent if it never expires") @Nullable
             Long remainingMillis) {
 
         static KeyStateView of(ApiKeyView key, long nowMillis) {
@@ -64,7 +64,7 @@ final class ApiKeyResponses {
     record PageView(
             List<KeyStateView> keys,
 
-            @Schema(description = "Where the next page starts; null after the last") @JsonInclude @Nullable
+            @Schema(description = "The cursor for the next page; null on the last page") @JsonInclude @Nullable
             String cursor) {}
 
     /** A revoked key. */

@@ -42,7 +42,7 @@ record BearerKey(ApiKeyId key, String secret) {
         return START + key + '_' + secret;
     }
 
-    /** Leaves out the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return START + key;

@@ -7,8 +7,10 @@ import io.holdfast.apikey.ApiKeyMachine;
 import io.holdfast.apikey.ApiKeyResult;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.core.Request;
 import io.holdfast.web.AccessProperties;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,15 +27,14 @@ final class BootstrapKey implements SmartLifecycle {
 
     static final String PRINCIPAL = "admin";
 
-    private static final long TICK_MILLIS = 250;
+    private static final Duration TICK = Duration.ofMillis(250);
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapKey.class);
 
     private final CoordinationGroup coordinationGroup;
     private final ApiKeyGenerator apiKeyGenerator;
     private final @Nullable BearerKey configured;
     private final boolean required;
-    private @Nullable Thread thread;
-    private volatile boolean running;
+    private final PeriodicTask task = new PeriodicTask("first-key", TICK, this::tick);
 
     BootstrapKey(CoordinationGroup coordinationGroup, ApiKeyGenerator apiKeyGenerator, AccessProperties access) {
         this.coordinationGroup = coordinationGroup;
@@ -43,25 +44,25 @@ final class BootstrapKey implements SmartLifecycle {
         this.configured = text == null ? null : BearerKey.parse(text);
         if (text != null && configured == null) {
             throw new IllegalArgumentException(
-                    "holdfast.security.admin-key is not a key; ./holdfast keys mint prints one that is");
+                    "holdfast.security.admin-key is not a valid key; generate one with ./holdfast keys mint");
         }
     }
 
     @Override
     public void start() {
-        running = true;
         if (required) {
-            thread = Thread.ofVirtual().name("first-key").start(this::tick);
+            task.startVirtual();
         }
     }
 
     private void tick() {
         try {
-            while (running && !ensureKey()) {
-                Thread.sleep(TICK_MILLIS);
+            if (ensureKey()) {
+                task.finish();
             }
-        } catch (InterruptedException _) {
-            // the node stops
+        } catch (RuntimeException e) {
+            LOG.error("cannot create the first admin key; restart this node to retry", e);
+            task.finish();
         }
     }
 
@@ -94,14 +95,11 @@ final class BootstrapKey implements SmartLifecycle {
 
     @Override
     public void stop() {
-        running = false;
-        if (thread != null) {
-            thread.interrupt();
-        }
+        task.stop();
     }
 
     @Override
     public boolean isRunning() {
-        return running;
+        return task.isRunning();
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells callers who they are and what they may do. Answers from local knowledge, so it works without a majority too. */
+/** Returns the caller's identity and permissions. Uses only local state, so it works without a majority. */
 @RestController
 @RequestMapping(path = Api.V1 + "/me", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Keys")
@@ -23,19 +23,19 @@ class CallerController {
     /** The caller of a request, and the server's version. */
     @Schema(name = "Caller")
     record CallerView(
-            @Schema(description = "Null if the cluster does not authenticate requests") @Nullable
+            @Schema(description = "The authenticated principal; null if authentication is disabled") @Nullable
             String principal,
 
             @Schema(allowableValues = {"reader", "writer", "operator", "admin"})
             String role,
 
-            @Schema(description = "The rules that restrict the role to certain resources; empty if none does")
+            @Schema(description = "The rules that restrict the role to certain resources; empty if unrestricted")
             List<String> rules,
 
             @Schema(description = "Whether requests need a key or a token")
             boolean authenticationRequired,
 
-            @Schema(description = "The version of the answering node; null if its build does not say") @Nullable
+            @Schema(description = "The version of the responding node; null if unknown") @Nullable
             String version) {}
 
     private final AccessProperties access;
@@ -47,9 +47,9 @@ class CallerController {
     }
 
     @GetMapping
-    @Operation(operationId = "getCaller", summary = "Show who you are and what you may do", description = """
-            The principal of the key or token that the request has, its role, and the rules that restrict it. Needs no \
-            particular role. If `authenticationRequired` is false, everybody may do everything.""")
+    @Operation(operationId = "getCaller", summary = "Show the caller's identity and permissions", description = """
+            Returns the principal, role and access rules of the request's key or token. Requires no \
+            particular role. If `authenticationRequired` is false, every caller has full access.""")
     CallerView caller() {
         var caller = Caller.current();
         return new CallerView(

@@ -6,6 +6,7 @@ import io.holdfast.apikey.ApiKeyCommand.Create;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.AccessRule;
+import io.holdfast.core.NearestName;
 import io.holdfast.web.Durations;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -24,16 +25,17 @@ record CreateApiKeyRequest(
         String principal,
 
         @Schema(
-                description = "The highest role of the key: reader, writer, operator or admin, each including those"
-                        + " before it",
+                description = "The key's maximum role: reader, writer, operator or admin. Each role includes the"
+                        + " preceding ones",
                 requiredMode = REQUIRED)
         @Nullable
         String role,
 
         @Schema(
-                description = "The resources it has access to: KIND:PREFIX or ROLE@KIND:PREFIX, such as lock:team-a."
-                        + " or reader@*:. Kinds are lock, semaphore, election, group, queue, cache, session and"
-                        + " event. Without rules, all resources")
+                description =
+                        "The resources that the key can access: KIND:PREFIX or ROLE@KIND:PREFIX, such as lock:team-a."
+                                + " or reader@*:. Kinds are lock, semaphore, election, group, queue, cache, session,"
+                                + " event, cluster, key and metrics. A key without rules can access all resources")
         @Nullable
         List<String> rules,
 
@@ -42,6 +44,20 @@ record CreateApiKeyRequest(
                         + " which the cluster is down does not count")
         @Nullable
         String ttl) {
+
+    private static final List<String> KINDS = List.of(
+            "lock",
+            "semaphore",
+            "election",
+            "group",
+            "queue",
+            "cache",
+            "session",
+            "event",
+            "metrics",
+            "cluster",
+            "key",
+            AccessRule.ANY);
 
     Create parse(BearerKey token) {
         var name = RequestInput.required("principal", principal);
@@ -57,7 +73,17 @@ record CreateApiKeyRequest(
         return rules == null
                 ? List.of()
                 : RequestInput.elements("rules", rules).stream()
-                        .map(text -> AccessRule.parse(RequestInput.normal(text), highest))
+                        .map(text -> known(AccessRule.parse(RequestInput.normal(text), highest)))
                         .toList();
+    }
+
+    /** Rejects unknown resource kinds, because such a rule would grant nothing. */
+    private static AccessRule known(AccessRule rule) {
+        if (!KINDS.contains(rule.primitive())) {
+            throw new IllegalArgumentException(
+                    "unknown resource kind \"" + rule.primitive() + "\"; a rule must name one of "
+                            + String.join(", ", KINDS) + NearestName.suggestion(rule.primitive(), KINDS));
+        }
+        return rule;
     }
 }

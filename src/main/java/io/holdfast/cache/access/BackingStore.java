@@ -13,7 +13,8 @@ public interface BackingStore {
     /**
      * Selects the data of a cache partition in the store.
      *
-     * @param mark how far the store must have been written; otherwise it has lost data, and nothing in it is valid
+     * @param mark the watermark that the store must have reached; otherwise it has lost data, and nothing in it is
+     *     valid
      */
     record Location(String group, long birth, BackingStoreWatermark mark) {}
 

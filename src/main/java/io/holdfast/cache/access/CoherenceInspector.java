@@ -26,7 +26,7 @@ public interface CoherenceInspector {
      *
      * @param holders nodes that may have a copy
      * @param owner the node that has the only copy; null if there is none
-     * @param awaited nodes that were told to drop their copy and have not acknowledged it
+     * @param awaited nodes with an unacknowledged invalidation
      * @param changes number of changes of the entry in flight
      * @param sweeping whether a purge or clear of its cache is in flight
      */
@@ -62,13 +62,13 @@ public interface CoherenceInspector {
      * @param leaseMillis remaining time of the node's lease by its own clock; zero or negative if it has none
      * @param shared the number of shared copies
      */
-    record Stock(String group, long leaseMillis, long shared, long exclusive, long modified) {}
+    record CopyCounts(String group, long leaseMillis, long shared, long exclusive, long modified) {}
 
     /**
      * Queries these nodes in parallel, and waits for a short time. Nodes that do not answer are missing from the
      * result.
      */
-    Map<String, List<Stock>> stocks(Set<String> nodes);
+    Map<String, List<CopyCounts>> copyCountsByNode(Set<String> nodes);
 
     /** How often a lease of this node expired while it had copies under it, since the node started. */
     long leaseLapses();
@@ -77,18 +77,18 @@ public interface CoherenceInspector {
     Map<String, Long> lines(CacheName cache);
 
     /** Counters of the invalidations that this node has sent as the home of entries of the cache, since it started. */
-    CallBacks callBacks(CacheName cache);
+    InvalidationCounts invalidationCounts(CacheName cache);
 
     /**
      * Counters of invalidations.
      *
-     * @param sent orders to drop copies, including repetitions
-     * @param meanMillis average time until a node acknowledged a batch of orders
+     * @param sent invalidations, including retries
+     * @param meanMillis average time until a node acknowledged a batch of invalidations
      * @param leaseWaits how often changes had to wait until a node's lease expired
      */
-    record CallBacks(long sent, long acknowledged, double meanMillis, long leaseWaits) {
+    record InvalidationCounts(long sent, long acknowledged, double meanMillis, long leaseWaits) {
 
-        public static final CallBacks NONE = new CallBacks(0, 0, 0, 0);
+        public static final InvalidationCounts NONE = new InvalidationCounts(0, 0, 0, 0);
     }
 
     /** Counters of this node's refresh requests for entries of the cache, since it started. */
@@ -97,8 +97,8 @@ public interface CoherenceInspector {
     /**
      * Counters of refresh requests: a node sends one when a copy that it has read is invalidated.
      *
-     * @param kept the node received and kept the new value
-     * @param vain the node did not
+     * @param kept requests whose new value was cached
+     * @param vain requests whose new value was not received or not cached
      */
     record RefreshCounts(long kept, long vain) {
 
@@ -114,7 +114,7 @@ public interface CoherenceInspector {
         }
 
         @Override
-        public Map<String, List<Stock>> stocks(Set<String> nodes) {
+        public Map<String, List<CopyCounts>> copyCountsByNode(Set<String> nodes) {
             return Map.of();
         }
 
@@ -129,8 +129,8 @@ public interface CoherenceInspector {
         }
 
         @Override
-        public CallBacks callBacks(CacheName cache) {
-            return CallBacks.NONE;
+        public InvalidationCounts invalidationCounts(CacheName cache) {
+            return InvalidationCounts.NONE;
         }
 
         @Override

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters of this node by cache, since it started. Counters of deleted caches are kept. Therefore the number of caches
- * with counters is limited, and so, to a lower number, is that of caches with a metric tag of their own.
+ * This node's counters by cache, since startup. Counters of deleted caches are kept, so the number of counted caches
+ * is limited. A lower limit applies to caches with their own metric tag.
  *
  * @param <R> the counters of one cache
  */
@@ -35,7 +35,7 @@ public final class CountersByCache<R> {
     }
 
     /**
-     * The metric tag of a cache: its name, or a common one.
+     * The metric tag of a cache: its name, or a shared tag if too many caches have their own.
      *
      * @param named how many caches have a tag of their own already
      */

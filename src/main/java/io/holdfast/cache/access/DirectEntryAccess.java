@@ -43,7 +43,7 @@ public final class DirectEntryAccess implements EntryAccess {
         }
     }
 
-    /** Reads the entry. If it is over by the clock, waits until the log has recorded that. */
+    /** Reads the entry. If it has expired according to the clock, waits until the log has recorded the expiry. */
     private EntryLookup ask(CacheKey key) {
         var group = entryRouter.group(entryRouter.of(key));
         long end = System.nanoTime() + TIMEOUT.toNanos();
@@ -86,7 +86,7 @@ public final class DirectEntryAccess implements EntryAccess {
     private static ReadResult readResult(EntryLookup entryLookup, ReadResult.Source source) {
         var state = switch (entryLookup.kind()) {
             case PRESENT -> ReadResult.State.PRESENT;
-            // The log may have stopped, so that it will not record soon that the entry has expired.
+            // The log may be stalled, in which case the expiry will not be recorded soon.
             case STALE_IF_ERROR, DUE -> ReadResult.State.STALE_IF_ERROR;
             case NEGATIVE -> ReadResult.State.NEGATIVE;
             case MISSING, NO_CACHE -> ReadResult.State.MISSING;

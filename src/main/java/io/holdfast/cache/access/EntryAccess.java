@@ -19,8 +19,8 @@ public interface EntryAccess {
     ReadResult read(CacheKey key, ReadConsistency readConsistency);
 
     /**
-     * Makes sure that the cache itself can tell whether the entry exists, without its backing store. Changes that
-     * depend on that can be applied afterwards.
+     * Determines whether the entry exists, consulting the backing store if necessary. Conditional changes can be
+     * applied afterwards.
      *
      * @return false if only the backing store can tell, and it cannot be reached
      */

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Grants fill leases at the leader of a data group, which prevents cache stampedes: of all clients that miss an entry,
- * one loads it, and the others wait or go away. Leases are soft state. Correctness does not depend on them, because the
- * replicated state refuses a fill if the key has changed since the lease's basis. If a leader forgets a lease, or two
- * leaders grant one at the same time, the cost is a second load and never a wrong value.
+ * one loads it, and the others wait or give up. Leases are soft state. Correctness does not depend on them, because
+ * the replicated state refuses a fill if the key has changed since the lease's basis. If a leader forgets a lease, or
+ * two leaders grant one at the same time, the cost is a second load and never a wrong value.
  *
  * <p>A fill is accepted only under the lease that was granted last, in the current term. After the lease expires,
  * another client can get one; until that happens, its holder may still fill the entry, but no other principal may.
@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 public final class FillLeases implements LeaderResponder {
 
     /**
-     * Leases that are remembered. Beyond this number they are forgotten, and further clients may load the same entries.
+     * Maximum number of tracked leases. Beyond it, leases are discarded, so several clients may load the same entry.
      */
     static final int LEASES_MAX = 100_000;
 
-    private record Given(FillLease lease, String holder, long endNanos) {
+    private record IssuedLease(FillLease lease, String holder, long endNanos) {
 
         private boolean isOf(String principal) {
             return holder.isEmpty() || holder.equals(principal);
@@ -48,7 +48,7 @@ public final class FillLeases implements LeaderResponder {
     /** Counters of the lease requests and fills at this node. */
     public record Count(long granted, long pending, long refused) {}
 
-    private final Map<CacheKey, Given> given = new ConcurrentHashMap<>();
+    private final Map<CacheKey, IssuedLease> given = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong pending = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
@@ -87,12 +87,12 @@ public final class FillLeases implements LeaderResponder {
         };
     }
 
-    /** Ends the lease as if its time was over. If the command gets lost, it can be repeated. */
+    /** Ends the lease as if it had expired. If the command is lost, it can be retried. */
     private void expire(ReturnFill returned) {
         given.computeIfPresent(
                 returned.key(),
                 (_, last) -> last.lease().equals(returned.fill())
-                        ? new Given(last.lease(), last.holder(), nanos.getAsLong())
+                        ? new IssuedLease(last.lease(), last.holder(), nanos.getAsLong())
                         : last);
     }
 
@@ -116,12 +116,12 @@ public final class FillLeases implements LeaderResponder {
             }
             var lease = new FillLease(term, numbers.incrementAndGet(), entryLookup.basis());
             answer[0] = new FillGranted(lease, command.millis());
-            return new Given(lease, command.holder(), now + command.millis() * 1_000_000);
+            return new IssuedLease(lease, command.holder(), now + command.millis() * 1_000_000);
         });
         return answer[0];
     }
 
-    private static boolean isLive(Given last, long term, EntryLookup entryLookup, long now) {
+    private static boolean isLive(IssuedLease last, long term, EntryLookup entryLookup, long now) {
         return now < last.endNanos()
                 && last.lease().term() == term
                 && entryLookup.changed() <= last.lease().basis();

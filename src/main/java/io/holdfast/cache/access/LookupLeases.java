@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LookupLeases implements LeaderResponder {
 
-    /** Keys that are remembered. Beyond this number they are forgotten, and the store is asked again. */
+    /** Maximum number of tracked keys. Beyond it, keys are discarded and must be looked up in the store again. */
     static final int KEYS_MAX = 100_000;
 
     private static final FillPending READ_AGAIN = new FillPending(1);
 
     /** @param isOver whether the store was asked and does not have the entry */
-    private record Given(FillLease lookup, long endNanos, boolean isOver) {}
+    private record IssuedLease(FillLease lookup, long endNanos, boolean isOver) {}
 
-    private final Map<CacheKey, Given> given = new ConcurrentHashMap<>();
+    private final Map<CacheKey, IssuedLease> given = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final LongSupplier nanos;
 
@@ -63,13 +63,13 @@ public final class LookupLeases implements LeaderResponder {
 
     private CacheResult grant(LeaderContext leaderContext, GrantLookup command) {
         var entryLookup = (EntryLookup) leaderContext.ask(new OfEntry(command.key()));
-        // Read after the entry: the store's state must not be older than it.
+        // Read the store's state after the entry, so that it is at least as recent.
         var part = (PartView) leaderContext.ask(new OfPart(command.key().cache()));
         var store = part.store();
         if (entryLookup.kind() == Kind.NO_CACHE || !part.known()) {
             return new Refused(Reason.NO_CACHE, 0);
         }
-        // A leader that knows less than the caller may have been deposed, and must not report that there is no entry.
+        // A leader that lags behind the caller may have been deposed, and must not report that there is no entry.
         if (entryLookup.kind() == Kind.DUE || entryLookup.version() != 0 || entryLookup.changed() < command.changed()) {
             return READ_AGAIN;
         }
@@ -95,7 +95,7 @@ public final class LookupLeases implements LeaderResponder {
             }
             var lookup = new FillLease(term, numbers.incrementAndGet(), entryLookup.basis());
             answer[0] = new LookupGranted(lookup, command.millis(), part.birth(), store);
-            return new Given(lookup, now + command.millis() * 1_000_000, false);
+            return new IssuedLease(lookup, now + command.millis() * 1_000_000, false);
         });
         return answer[0];
     }
@@ -105,7 +105,7 @@ public final class LookupLeases implements LeaderResponder {
             if (!last.lookup().equals(command.lookup())) {
                 return last;
             }
-            return command.found() ? null : new Given(last.lookup(), last.endNanos(), true);
+            return command.found() ? null : new IssuedLease(last.lookup(), last.endNanos(), true);
         });
         return new NotStored();
     }

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a read.
  *
- * @param version of the entry; 0 if there is none
+ * @param version the version of the entry; 0 if there is none
  * @param content null if there is no entry or it is negative
  * @param windows the lifetimes with which the entry was written
  * @param ageMillis time since the entry was written
- * @param remainingMillis remaining time for which it is fresh; zero or negative if it is stale, {@link #FOR_EVER} if it
- *     never expires
+ * @param remainingMillis remaining time for which it is fresh; zero or negative if it is stale, {@link #NEVER_EXPIRES}
+ *     if it never expires
  * @param mayBeInStore if there is no entry: whether the backing store may have it
  * @param changed the last step that is known to have changed the key
  * @param source where the result comes from
@@ -33,7 +33,7 @@ public record ReadResult(
         Source source,
         char copyState) {
 
-    public static final long FOR_EVER = Long.MAX_VALUE;
+    public static final long NEVER_EXPIRES = Long.MAX_VALUE;
 
     /** Whether the entry exists. */
     public enum State {
@@ -41,11 +41,11 @@ public record ReadResult(
         PRESENT,
         /** Past its stale window, but still kept for clients that accept stale content. */
         STALE_IF_ERROR,
-        /** A negative entry: a client has written that there is none. */
+        /** A negative entry: a client has recorded that the key does not exist. */
         NEGATIVE,
         /** There is no entry. */
         MISSING,
-        /** This node has no valid copy, and the read was limited to that. */
+        /** This node has no valid copy, and the read was restricted to local copies. */
         UNKNOWN,
         /** The cluster does not have the entry, and its backing store, which may have it, cannot be reached. */
         UNREACHED
@@ -67,7 +67,8 @@ public record ReadResult(
 
     /** The result if this node has no valid copy and must not ask the home. */
     public static ReadResult unknown() {
-        return new ReadResult(State.UNKNOWN, 0, null, Freshness.FOR_EVER, List.of(), 0, 0, false, 0, Source.LOCAL, 'I');
+        return new ReadResult(
+                State.UNKNOWN, 0, null, Freshness.NEVER_EXPIRES, List.of(), 0, 0, false, 0, Source.LOCAL, 'I');
     }
 
     /** The same result with another state. */

@@ -44,7 +44,7 @@ public final class ReadThrough implements EntryAccess {
     private static final ReadConsistency FROM_HOME = new ReadConsistency(true, false, Duration.ZERO, Duration.ZERO);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(25);
-    /** Keys for which this node remembers that the store does not have them. */
+    /** Maximum number of backing store misses that this node caches. */
     private static final int MISSING_MAX = 100_000;
 
     private final EntryAccess entryAccess;
@@ -53,7 +53,7 @@ public final class ReadThrough implements EntryAccess {
     /** Lookups in flight: for each key, only one reader of this node asks the home. */
     private final Map<CacheKey, CompletableFuture<@Nullable ReadResult>> lookups = new ConcurrentHashMap<>();
     /**
-     * Keys that the store does not have, with the last step at which that was known. It holds until the key changes.
+     * Cached backing store misses, each with the log sequence at which it was confirmed. Valid until the key changes.
      */
     private final Map<CacheKey, Long> missing = new ConcurrentHashMap<>();
 
@@ -133,8 +133,8 @@ public final class ReadThrough implements EntryAccess {
             return found;
         } finally {
             lookups.remove(key);
-            // A result may be older than the reads of callers that joined, so they read again; that the store is
-            // unreachable holds for all.
+            // The result may predate the reads that joined the lookup, so those are retried. Only "store unreachable"
+            // is shared.
             mine.complete(found != null && found.state() == ReadResult.State.UNREACHED ? found : null);
         }
     }
@@ -194,8 +194,8 @@ public final class ReadThrough implements EntryAccess {
     }
 
     /**
-     * Loads an entry from the store into the cache. If the cache is full, the entry is returned all the same: it was
-     * the newest value when the cache refused it.
+     * Loads an entry from the store into the cache. If the cache is full, the entry is still returned: it was the
+     * newest value when the cache refused it.
      */
     private @Nullable ReadResult load(Reload reload) {
         var key = reload.key();
@@ -220,7 +220,7 @@ public final class ReadThrough implements EntryAccess {
         try {
             submit(home, command);
         } catch (ClusterException _) {
-            // Other readers wait a little longer.
+            // Ignored: other readers only have to wait until the lookup lease expires.
         }
     }
 

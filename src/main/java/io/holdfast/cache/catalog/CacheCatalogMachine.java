@@ -17,12 +17,12 @@ import io.holdfast.core.Stamp;
  * The state machine of the cache catalog: the name and settings of every cache. The entries are in the data groups,
  * which create and drop their partitions according to this catalog.
  *
- * <p>Invariants, checked by the model under these numbers:
+ * <p>Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 the version of a cache grows whenever its settings change, and a cache's birth is its first version;
- *   <li>INV-2 the kind of backing store of a cache never changes;
- *   <li>INV-3 {@link #changed} is the sequence of the last step that changed anything.
+ * <li>INV-1 the version of a cache grows whenever its settings change, and a cache's birth is its first version;
+ * <li>INV-2 the kind of backing store of a cache never changes;
+ * <li>INV-3 {@link #changed} is the sequence of the last step that changed anything.
  * </ul>
  */
 public final class CacheCatalogMachine extends CatalogMachine<CacheCatalogCommand, CacheName, CacheDefinition> {

@@ -22,7 +22,7 @@ public sealed interface CacheCatalogResult extends Result {
     /** Why a command changed nothing. */
     enum Reason {
         NO_CACHE,
-        /** The cache has another version than required, or exists although it should not. */
+        /** The cache's version does not match, or the cache exists although it must not. */
         VERSION_DIFFERS,
         /** The kind of backing store of a cache cannot be changed. */
         BACKING_FIXED,

@@ -15,8 +15,8 @@ record CachedValue(EntryLookup lookup, long askedMillis) {
     private static final int OVERHEAD_BYTES = 256;
 
     /**
-     * How long a node may keep what the home has returned: until the entry changes its state by itself. Zero or
-     * negative if it must not be kept.
+     * How long a node may cache the home's reply: until the entry's next timed state change. Zero or negative if it
+     * must not be cached.
      */
     static long lives(EntryLookup entryLookup) {
         if (entryLookup.kind() == Kind.NO_CACHE || entryLookup.kind() == Kind.STALE_IF_ERROR) {
@@ -29,7 +29,7 @@ record CachedValue(EntryLookup lookup, long askedMillis) {
     }
 
     /** This value with the grant and lifetime that the home has returned. */
-    CacheAgent.Answer<CachedValue> under(CoherenceMessage.Shown shown) {
+    CacheAgent.Answer<CachedValue> under(CoherenceMessage.ReadReply shown) {
         return new CacheAgent.Answer<>(shown.grant(), this, lookup.dirty(), shown.livesMillis());
     }
 

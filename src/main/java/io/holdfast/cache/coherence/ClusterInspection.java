@@ -71,8 +71,8 @@ final class ClusterInspection implements CoherenceInspector {
     }
 
     @Override
-    public CallBacks callBacks(CacheName cache) {
-        return groups.callBacks(cache);
+    public InvalidationCounts invalidationCounts(CacheName cache) {
+        return groups.invalidationCounts(cache);
     }
 
     @Override
@@ -81,18 +81,18 @@ final class ClusterInspection implements CoherenceInspector {
     }
 
     @Override
-    public Map<String, List<Stock>> stocks(Set<String> nodes) {
+    public Map<String, List<CopyCounts>> copyCountsByNode(Set<String> nodes) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         var asked = new TreeMap<String, CompletableFuture<Payload>>();
         nodes.forEach(node -> asked.put(node, groups.survey(node, TIMEOUT)));
-        var stocks = new TreeMap<String, List<Stock>>();
+        var copyCountsByNode = new TreeMap<String, List<CopyCounts>>();
         asked.forEach((node, answer) -> {
             var said = await(answer, end, CoherenceMessage.Surveyed.class);
             if (said != null) {
-                stocks.put(node, said.stocks());
+                copyCountsByNode.put(node, said.copyCountsByNode());
             }
         });
-        return stocks;
+        return copyCountsByNode;
     }
 
     @Override

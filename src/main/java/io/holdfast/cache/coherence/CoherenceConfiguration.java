@@ -80,7 +80,7 @@ class CoherenceConfiguration {
         return made;
     }
 
-    /** Replaces the access that asks the home on every read. */
+    /** Replaces the direct entry access, which queries the home on every read. */
     @Bean
     @Primary
     EntryAccess entryAccess(
@@ -106,9 +106,7 @@ class CoherenceConfiguration {
         return new LifecycleStep(-1, groups::start, groups::close);
     }
 
-    /**
-     * Gives up this node's leases first when the process stops, while the groups still have leaders to receive that.
-     */
+    /** Releases this node's leases early in shutdown, while the groups still have leaders. */
     @Bean
     LifecycleStep leaseRelease(CoherentGroups groups) {
         return new LifecycleStep(ShutdownPhases.LEASES, () -> {}, () -> groups.giveUpLeases(LEASE_RELEASE_TIMEOUT));

@@ -20,9 +20,9 @@ sealed interface CoherenceMessage {
     /**
      * Asks the home for an entry.
      *
-     * @param incarnation of the asking node's lease; 0 if it will not keep the value
-     * @param asker what the node reports as a member of the group, which helps the home to confirm its term; null if it
-     *     is no member
+     * @param incarnation the incarnation of the asking node's lease; 0 if it will not keep the value
+     * @param asker what the node reports as a member of the group, which helps the home to confirm its term; null if
+     *     it is no member
      */
     record Read(
             String group,
@@ -37,18 +37,18 @@ sealed interface CoherenceMessage {
      * @param grant null if the node must not keep the value
      * @param livesMillis how long the value may be read, counted from when it was requested
      */
-    record Shown(@Nullable CopyGrant grant, EntryLookup lookup, long livesMillis) implements CoherenceMessage {}
+    record ReadReply(@Nullable CopyGrant grant, EntryLookup lookup, long livesMillis) implements CoherenceMessage {}
 
     /**
      * Sent with a change: identifies the node that writes.
      *
-     * @param incarnation of the writing node's lease; 0 if it will not keep the new value
+     * @param incarnation the incarnation of the writing node's lease; 0 if it will not keep the new value
      * @param dropped the copies that it has dropped for the write
      */
     record Writer(String node, long incarnation, List<InvalidationScope.Dropped> dropped) implements CoherenceMessage {}
 
     /** The answer of a node that does not lead the group, or cannot confirm that it does. */
-    record Elsewhere(String reason) implements CoherenceMessage {}
+    record NotHome(String reason) implements CoherenceMessage {}
 
     /**
      * The answer to a node's refresh request.
@@ -56,13 +56,13 @@ sealed interface CoherenceMessage {
      * @param shown null if the request is rejected
      */
     record Offer(
-            CacheKey key, long refreshRequest, @Nullable Shown shown) {}
+            CacheKey key, long refreshRequest, @Nullable ReadReply shown) {}
 
     /**
-     * A batch from a home to a node: answers to refresh requests, and orders. Sorted by kind; within each kind, in the
-     * order in which they were created.
+     * A batch from a home to a node: refreshes, invalidations and downgrades. Grouped by kind, and in order of
+     * creation within each kind.
      */
-    record Orders(
+    record HomeBatch(
             String group,
             List<Offer> offers,
             List<MessageToNode.Invalidate> lines,
@@ -80,7 +80,7 @@ sealed interface CoherenceMessage {
     record Noted() implements CoherenceMessage {}
 
     /** Asks a node for the state of an entry. */
-    record Look(String group, CacheKey key) implements CoherenceMessage {}
+    record InspectEntry(String group, CacheKey key) implements CoherenceMessage {}
 
     /**
      * The state of an entry on a node.
@@ -95,17 +95,17 @@ sealed interface CoherenceMessage {
     record Survey() implements CoherenceMessage {}
 
     /** The number of copies on a node, by data group. */
-    record Surveyed(List<CoherenceInspector.Stock> stocks) implements CoherenceMessage {}
+    record Surveyed(List<CoherenceInspector.CopyCounts> copyCountsByNode) implements CoherenceMessage {}
 
     List<Class<? extends Record>> TYPES = List.of(
             Read.class,
-            Shown.class,
-            Elsewhere.class,
-            Orders.class,
+            ReadReply.class,
+            NotHome.class,
+            HomeBatch.class,
             Done.class,
             Hints.class,
             Noted.class,
-            Look.class,
+            InspectEntry.class,
             EntryStatus.class,
             Writer.class,
             Survey.class,

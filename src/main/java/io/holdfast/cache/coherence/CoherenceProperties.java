@@ -11,13 +11,13 @@ import org.springframework.util.unit.DataSize;
  * Configuration of the copies that nodes keep.
  *
  * @param nearBytes memory for copies on this node, shared by all data groups; with 0, this node keeps none
- * @param lease how long this node relies on its copies after it renewed its lease
+ * @param lease how long this node may serve its copies after renewing its lease
  * @param idle a node that has read nothing of a data group for this long lets its lease for that group expire
- * @param directoryLines maximum number of entries in a data group's directory of copies; 0 derives it from an eighth of
- *     the heap, shared by all data groups
+ * @param directoryLines maximum number of entries in a data group's directory of copies; 0 derives it from an eighth
+ *     of the heap, shared by all data groups
  * @param uselessCopies after this many consecutive rounds of copies that were never read, no copies of an entry are
  *     granted
- * @param unshared for this long
+ * @param unshared how long grants are suspended once {@code uselessCopies} is reached
  */
 @ConfigurationProperties("holdfast.cache")
 record CoherenceProperties(
@@ -37,18 +37,18 @@ record CoherenceProperties(
     private static final int PART_FOR_LINES = 8;
     private static final int LINES_MIN = 1_000;
 
-    /** Assumed limit for how much the clocks of two nodes differ in speed. */
+    /** The assumed maximum clock drift between two nodes. */
     private static final long DRIFT_PERCENT = 1;
 
     CoherenceProperties {
         if (lease.toMillis() < 500 || lease.toMillis() > CacheLimits.LEASE_MILLIS_MAX) {
             throw new IllegalArgumentException(
-                    "holdfast.cache.lease is " + lease + "; write 500ms to 60s, for example 3s");
+                    "holdfast.cache.lease is " + lease + "; it must be between 500ms and 60s, for example 3s");
         }
         if (nearBytes.isNegative() || directoryLines < 0 || uselessCopies < 1) {
             throw new IllegalArgumentException(
-                    "holdfast.cache.near-bytes and holdfast.cache.directory-lines are at least 0, and"
-                            + " holdfast.cache.useless-copies is at least 1");
+                    "holdfast.cache.near-bytes and holdfast.cache.directory-lines must be at least 0, and"
+                            + " holdfast.cache.useless-copies must be at least 1");
         }
     }
 
@@ -72,16 +72,13 @@ record CoherenceProperties(
     }
 
     /**
-     * How long a home relies on a lease of this duration: longer than the node itself, whichever of their clocks runs
-     * faster.
+     * How long a home treats a lease of this duration as valid: longer than the node does, to allow for clock drift.
      */
     static long lengthened(long leaseMillis) {
         return leaseMillis + leaseMillis * 2 * DRIFT_PERCENT / 100 + SLACK_MILLIS;
     }
 
-    /**
-     * The remaining lifetime of an entry as a node may count it, shortened by the possible difference in clock speed.
-     */
+    /** The remaining lifetime of an entry, reduced to allow for clock drift between nodes. */
     static long shortened(long millis) {
         return millis == Long.MAX_VALUE ? millis : millis - millis * 2 * DRIFT_PERCENT / 100 - 1;
     }

@@ -21,9 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The queue of outgoing messages to each node. One batch per node is in flight; messages that arrive meanwhile share
- * the next one. Only refreshes are sent without waiting for the answer, so that they do not delay orders to drop
- * copies, for which changes wait. Lost messages are not repeated here; a home does that as long as it needs an
- * acknowledgement.
+ * the next one. Only refreshes are sent without waiting for the answer, so that they do not delay invalidations, for
+ * which changes wait. Lost messages are not resent here; the home resends them as long as it needs an acknowledgement.
  */
 final class CoherenceSendQueue implements AutoCloseable {
 
@@ -42,7 +41,7 @@ final class CoherenceSendQueue implements AutoCloseable {
         /** Answers a message as another node would. */
         CoherenceMessage reply(CoherenceMessage question);
 
-        void done(String node, CoherenceMessage.Orders orders, CoherenceMessage.Done done, long nanos);
+        void done(String node, CoherenceMessage.HomeBatch orders, CoherenceMessage.Done done, long nanos);
     }
 
     private sealed interface Item {
@@ -151,7 +150,7 @@ final class CoherenceSendQueue implements AutoCloseable {
         }
     }
 
-    private static CoherenceMessage.Orders orders(String group, List<Item> items) {
+    private static CoherenceMessage.HomeBatch orders(String group, List<Item> items) {
         var offers = new ArrayList<CoherenceMessage.Offer>();
         var lines = new ArrayList<MessageToNode.Invalidate>();
         var tags = new ArrayList<MessageToNode.InvalidateTags>();
@@ -167,11 +166,11 @@ final class CoherenceSendQueue implements AutoCloseable {
                 }
             }
         }
-        return new CoherenceMessage.Orders(group, offers, lines, tags, downgrades);
+        return new CoherenceMessage.HomeBatch(group, offers, lines, tags, downgrades);
     }
 
     /** Sends refreshes without waiting for the answer. */
-    private void sendRefreshes(NodeQueue queue, CoherenceMessage.Orders offers) throws InterruptedException {
+    private void sendRefreshes(NodeQueue queue, CoherenceMessage.HomeBatch offers) throws InterruptedException {
         if (queue.node().equals(nodeMessenger.self())) {
             var unused = listener.reply(offers);
             return;
@@ -192,7 +191,7 @@ final class CoherenceSendQueue implements AutoCloseable {
         try {
             var answer =
                     node.equals(nodeMessenger.self()) ? listener.reply(coherenceMessage) : ask(node, coherenceMessage);
-            if (coherenceMessage instanceof CoherenceMessage.Orders orders
+            if (coherenceMessage instanceof CoherenceMessage.HomeBatch orders
                     && answer instanceof CoherenceMessage.Done done) {
                 listener.done(node, orders, done, System.nanoTime() - asked);
             }

@@ -54,8 +54,8 @@ final class CoherentEntryAccess implements EntryAccess {
     }
 
     /**
-     * What this node still has of an entry whose home cannot be reached, if the caller accepts that: a copy, else the
-     * entry in this node's replica of the group.
+     * Returns possibly outdated local data when the home is unreachable, if the caller accepts it: a cached copy, or
+     * else the entry in this node's replica.
      */
     private @Nullable ReadResult fallback(LocalCopies localCopies, CacheKey key, ReadConsistency readConsistency) {
         var cachedCopy = readConsistency.staleIfError().isZero() ? null : localCopies.suspect(key);
@@ -79,7 +79,7 @@ final class CoherentEntryAccess implements EntryAccess {
                 entryLookup.windows(),
                 entryLookup.tags(),
                 entryLookup.ageMillis() + since,
-                fresh == CacheQueryResult.FOR_EVER ? ReadResult.FOR_EVER : fresh - since,
+                fresh == CacheQueryResult.NEVER_EXPIRES ? ReadResult.NEVER_EXPIRES : fresh - since,
                 entryLookup.mayBeInStore(),
                 entryLookup.changed(),
                 source,

@@ -10,6 +10,7 @@ import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NodeMessenger;
+import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
@@ -23,7 +24,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +34,10 @@ import org.slf4j.LoggerFactory;
 final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoherentGroups.class);
-    private static final long TICK_MILLIS = 50;
+    private static final Duration TICK = Duration.ofMillis(50);
 
-    /** While no node keeps copies. The first reads after that go to the home for up to this long. */
-    private static final long IDLE_TICK_MILLIS = 250;
+    /** The tick interval while no node keeps copies. When reads resume, they go to the home for up to this long. */
+    private static final Duration IDLE_TICK = Duration.ofMillis(250);
 
     /** The components for one data group. */
     record Part(LocalCopies node, HomeGate home, LeaseRenewal leaseRenewal) {}
@@ -50,7 +50,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CoherenceSendQueue coherenceSendQueue;
     private final List<Part> parts = new ArrayList<>();
-    private @Nullable Thread ticker;
+    private final PeriodicTask ticker = PeriodicTask.selfPaced("cache-leases", TICK, this::tickAll);
     private volatile boolean closed;
 
     /** The constructor's parameters. */
@@ -91,22 +91,18 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     }
 
     void start() {
-        // A virtual thread that sleeps wakes three others each time.
-        ticker = Thread.ofPlatform().daemon().name("cache-leases").start(() -> {
-            while (!closed) {
-                parts.forEach(CoherentGroups::tick);
-                try {
-                    Thread.sleep(isInUse() ? TICK_MILLIS : IDLE_TICK_MILLIS);
-                } catch (InterruptedException e) {
-                    return;
-                }
-            }
-        });
+        ticker.start();
+    }
+
+    /** Returns the delay before the next tick. */
+    private Duration tickAll() {
+        parts.forEach(CoherentGroups::tick);
+        return isInUse() ? TICK : IDLE_TICK;
     }
 
     /**
-     * Gives up this node's leases before it stops, so that changes need not wait until they expire. Returns when all
-     * groups know, or the timeout has passed.
+     * Releases this node's leases before it stops, so that changes need not wait for them to expire. Returns when all
+     * groups have recorded the release, or after the timeout.
      */
     void giveUpLeases(Duration timeout) {
         var returns = parts.stream()
@@ -115,7 +111,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         try {
             CompletableFuture.allOf(returns).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.info("not all leases could be given up; changes may have to wait until they expire: {}", e.toString());
+            LOG.info("not all leases could be released; changes may have to wait until they expire: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -137,7 +133,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             part.node().tick();
         } catch (RuntimeException e) {
             LOG.warn(
-                    "a periodic check of {} failed and will be repeated",
+                    "a periodic check of {} failed and will be retried",
                     part.node().group().name(),
                     e);
         }
@@ -165,7 +161,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                 return part;
             }
         }
-        throw new IllegalArgumentException("no data group is called " + group);
+        throw new IllegalArgumentException("unknown data group " + group);
     }
 
     private Payload answer(Payload question) {
@@ -176,15 +172,16 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     public CoherenceMessage reply(CoherenceMessage question) {
         return switch (question) {
             case CoherenceMessage.Read read -> answerRead(read);
-            case CoherenceMessage.Orders orders -> named(orders.group()).node().applyOrders(orders);
+            case CoherenceMessage.HomeBatch orders ->
+                named(orders.group()).node().applyBatch(orders);
             case CoherenceMessage.Hints hints -> {
                 named(hints.group()).home().hinted(hints.node(), hints.lines());
                 yield new CoherenceMessage.Noted();
             }
-            case CoherenceMessage.Look look -> seen(named(look.group()), look.key());
+            case CoherenceMessage.InspectEntry look -> seen(named(look.group()), look.key());
             case CoherenceMessage.Survey _ ->
                 new CoherenceMessage.Surveyed(
-                        parts.stream().map(part -> part.node().stock()).toList());
+                        parts.stream().map(part -> part.node().copyCounts()).toList());
             default -> throw new IllegalArgumentException("not a request");
         };
     }
@@ -209,7 +206,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return nodeMessenger.ask(
                 node,
                 messageCodec.write(
-                        new CoherenceMessage.Look(of(key).node().group().name(), key)),
+                        new CoherenceMessage.InspectEntry(of(key).node().group().name(), key)),
                 timeout);
     }
 
@@ -218,7 +215,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return nodeMessenger.ask(node, messageCodec.write(new CoherenceMessage.Survey()), timeout);
     }
 
-    CoherenceInspector.CallBacks callBacks(CacheName cache) {
+    CoherenceInspector.InvalidationCounts invalidationCounts(CacheName cache) {
         return meters.of(cache);
     }
 
@@ -234,12 +231,12 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         try {
             return named(read.group()).home().answerRead(read);
         } catch (ClusterException e) {
-            return new CoherenceMessage.Elsewhere(String.valueOf(e.getMessage()));
+            return new CoherenceMessage.NotHome(String.valueOf(e.getMessage()));
         }
     }
 
     @Override
-    public void done(String node, CoherenceMessage.Orders orders, CoherenceMessage.Done done, long nanos) {
+    public void done(String node, CoherenceMessage.HomeBatch orders, CoherenceMessage.Done done, long nanos) {
         named(orders.group()).home().done(node, done);
         meters.acknowledged(orders, nanos);
     }
@@ -272,7 +269,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             try {
                 var unused = group.submitOwn(new Request(null, 0, null, command));
             } catch (ClusterException e) {
-                LOG.debug("the end of a lease could not be proposed, and will be retried", e);
+                LOG.debug("could not propose the expiry of a lease; will retry", e);
             }
         });
     }
@@ -280,9 +277,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     @Override
     public void close() {
         closed = true;
-        if (ticker != null) {
-            ticker.interrupt();
-        }
+        ticker.stop();
         coherenceSendQueue.close();
         threads.shutdownNow();
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyRefresh {
 
-    /** Larger entries are not sent unasked: a full batch, with all tags, has to fit into one message between nodes. */
+    /** Larger entries are not pushed: a full batch, with all tags, must fit into one message between nodes. */
     static final int WEIGHT_MAX = 8 * 1_024 + 256;
 
     private final DataGroup group;
@@ -36,7 +36,7 @@ final class CopyRefresh {
         this.withheld = withheld;
     }
 
-    /** Called under the home's lock, so that no later order to drop the copy is sent before the grant. */
+    /** Called under the home's lock, so that no later invalidation of the copy is sent before the grant. */
     void answer(String node, CacheKey key, MessageToHome.RefreshRequest refreshRequest, @Nullable CopyGrant grant) {
         offers.accept(
                 node,
@@ -45,10 +45,10 @@ final class CopyRefresh {
     }
 
     /**
-     * Looks up the value to send under the grant; null if it must not be kept or is too large to be sent unasked. In
-     * that case the node has no copy, and the grant is returned so that the next change need not wait for the node.
+     * Looks up the value to send under the grant; null if it must not be kept or is too large to be pushed. In that
+     * case the node has no copy, and the grant is returned so that the next change need not wait for the node.
      */
-    CoherenceMessage.@Nullable Shown shown(String node, CacheKey key, CopyGrant grant) {
+    CoherenceMessage.@Nullable ReadReply shown(String node, CacheKey key, CopyGrant grant) {
         var shown = shown(key, grant);
         if (shown == null) {
             withheld.accept(node, new MessageToHome.Evicted(key, grant.term(), grant.number()));
@@ -56,13 +56,13 @@ final class CopyRefresh {
         return shown;
     }
 
-    private CoherenceMessage.@Nullable Shown shown(CacheKey key, CopyGrant grant) {
+    private CoherenceMessage.@Nullable ReadReply shown(CacheKey key, CopyGrant grant) {
         var entryLookup = group.askLocal(new CacheQuery.OfEntry(key));
         if (entryLookup == null || entryLookup.kind() == Kind.DUE) {
             return null;
         }
         long lives = CachedValue.lives(entryLookup);
         boolean fits = new CachedValue(entryLookup, 0).weight() <= WEIGHT_MAX;
-        return lives > 0 && fits ? new CoherenceMessage.Shown(grant, entryLookup, lives) : null;
+        return lives > 0 && fits ? new CoherenceMessage.ReadReply(grant, entryLookup, lives) : null;
     }
 }

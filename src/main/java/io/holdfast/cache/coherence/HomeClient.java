@@ -15,10 +15,10 @@ interface HomeClient {
      *
      * @param shown the new value for this node to keep; null if it must not keep it
      */
-    record Changed(DataGroupReply reply, CoherenceMessage.@Nullable Shown shown) {}
+    record Changed(DataGroupReply reply, CoherenceMessage.@Nullable ReadReply shown) {}
 
     /** Reads an entry. */
-    CoherenceMessage.Shown ask(CacheKey key, long incarnation, long deadlineNanos);
+    CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos);
 
     /**
      * Changes an entry; this node wants to keep the new value.

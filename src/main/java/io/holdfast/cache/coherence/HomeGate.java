@@ -67,7 +67,8 @@ final class HomeGate implements ProposalGate {
     }
 
     /**
-     * Not the {@link SuspendAwareClock}: a home must rely on a node's lease for too long rather than too short a time.
+     * Deliberately not the {@link SuspendAwareClock}: a home may overestimate a node's lease, but never underestimate
+     * it.
      */
     private static long now() {
         return System.nanoTime() / 1_000_000;
@@ -146,7 +147,7 @@ final class HomeGate implements ProposalGate {
         var next = new Leadership(term, group, settings, output, meters, (node, grant) -> hinted(node, List.of(grant)));
         var known = group.askLocal(new CacheQuery.Nodes());
         if (known == null) {
-            // Without the leases, this home would assume that no node has copies.
+            // Without the existing leases, this home would assume that no node has copies.
             throw new IllegalStateException("this node leads " + group.name() + " but has no replica of it");
         }
         lock.lock();
@@ -250,7 +251,7 @@ final class HomeGate implements ProposalGate {
         return pass;
     }
 
-    /** Refuses a lease to a node that does not acknowledge invalidations: this home could not make it drop a copy. */
+    /** Refuses a lease to a node that does not acknowledge invalidations: its copies could not be invalidated. */
     private void rejectUnresponsive(Command command) {
         var node = switch (command) {
             case CacheCommand.OpenNode open -> open.node();
@@ -280,7 +281,7 @@ final class HomeGate implements ProposalGate {
     }
 
     private void await(ChangePass pass, CompletableFuture<Boolean> waiter) {
-        var why = "interrupted while copies were invalidated";
+        var why = "interrupted while invalidating copies";
         try {
             if (!timeouts.await(waiter, timeout.toNanos())) {
                 why = "a node that may have a copy does not answer, and its lease has not expired yet";
@@ -304,18 +305,18 @@ final class HomeGate implements ProposalGate {
      *
      * @throws ClusterException if this node does not lead, or cannot confirm that it does
      */
-    CoherenceMessage.Shown answerRead(CoherenceMessage.Read read) {
+    CoherenceMessage.ReadReply answerRead(CoherenceMessage.Read read) {
         long term = group.confirmTerm(read.asker());
         var grant = grant(read, term);
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             var entryLookup = group.askLocal(new CacheQuery.OfEntry(read.key()));
             if (entryLookup == null || System.nanoTime() - deadline > 0) {
-                throw new NoLeaderException("the log makes no progress");
+                throw new NoLeaderException("the Raft log is not making progress");
             }
             if (entryLookup.kind() != Kind.DUE) {
                 long lives = CachedValue.lives(entryLookup);
-                return new CoherenceMessage.Shown(lives > 0 ? grant : null, entryLookup, lives);
+                return new CoherenceMessage.ReadReply(lives > 0 ? grant : null, entryLookup, lives);
             }
             LockSupport.parkNanos(RETRY_NANOS);
         }

@@ -43,7 +43,7 @@ final class HomeMeters {
             return Counter.builder("holdfast.cache.invalidations")
                     .tag("cache", cache)
                     .tag("event", event)
-                    .description("Orders to drop copies, and their acknowledgements")
+                    .description("Invalidations, and their acknowledgements")
                     .register(registry);
         }
     }
@@ -82,8 +82,8 @@ final class HomeMeters {
         }
     }
 
-    /** A node has acknowledged these orders after this time. */
-    void acknowledged(CoherenceMessage.Orders orders, long nanos) {
+    /** Records that a node acknowledged a batch, and how long it took. */
+    void acknowledged(CoherenceMessage.HomeBatch orders, long nanos) {
         var counts = new TreeMap<CacheName, Integer>();
         orders.lines().forEach(order -> counts.merge(order.key().cache(), 1, Integer::sum));
         orders.tags().forEach(order -> counts.merge(order.cache(), 1, Integer::sum));
@@ -121,13 +121,14 @@ final class HomeMeters {
     }
 
     /** The counters of the cache since this node started. */
-    CoherenceInspector.CallBacks of(CacheName cache) {
+    CoherenceInspector.InvalidationCounts of(CacheName cache) {
         var row = rows.find(cache);
         if (row == null) {
-            return CoherenceInspector.CallBacks.NONE;
+            return CoherenceInspector.InvalidationCounts.NONE;
         }
         long answers = row.answers.sum();
         double meanMillis = answers == 0 ? 0 : row.nanos.sum() / (1e6 * answers);
-        return new CoherenceInspector.CallBacks(row.sent.sum(), row.acknowledged.sum(), meanMillis, row.waits.sum());
+        return new CoherenceInspector.InvalidationCounts(
+                row.sent.sum(), row.acknowledged.sum(), meanMillis, row.waits.sum());
     }
 }

@@ -26,7 +26,7 @@ final class Leadership implements HomeEffects {
     final CopyRefresh copyRefresh;
     /** Changes that wait until they may be proposed, by number. */
     final Map<Long, CompletableFuture<Boolean>> waiting = new HashMap<>();
-    /** Numbers of changes that may be proposed before a thread waits for them. */
+    /** Numbers of changes that became ready to propose before their thread started waiting. */
     final LinkedHashSet<Long> cleared = new LinkedHashSet<>();
 
     /** For each node, the lease that last expired. */
@@ -78,7 +78,7 @@ final class Leadership implements HomeEffects {
 
     @Override
     public void expire(String node, long incarnation, long renewal) {
-        // The end of a lease is proposed until the log has it; that counts as one lapse.
+        // The expiry of a lease is proposed repeatedly until it is committed, but counted once.
         var lapse = new Lapse(incarnation, renewal);
         if (!lapse.equals(lapses.put(node, lapse))) {
             meters.lapsed();

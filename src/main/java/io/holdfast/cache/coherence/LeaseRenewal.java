@@ -18,7 +18,7 @@ final class LeaseRenewal {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseRenewal.class);
 
-    /** A renewal or two may be in flight when the lease is given up. */
+    /** Maximum attempts to release the lease, since one or two renewals may still be in flight. */
     private static final int END_ATTEMPTS_MAX = 3;
 
     private final String node;
@@ -35,6 +35,7 @@ final class LeaseRenewal {
     private volatile long lapsedMillis = Long.MIN_VALUE;
     private volatile boolean givenUp;
     private long incarnations;
+    private long divergences;
 
     LeaseRenewal(
             String node,
@@ -65,11 +66,12 @@ final class LeaseRenewal {
         return localCopies.lastReadMillis() != Long.MIN_VALUE && nowMillis - localCopies.lastReadMillis() < idleMillis;
     }
 
-    /** Starts what is due on another thread, one request at a time. */
+    /** Starts any due lease request on another thread, one at a time. */
     void tick() {
         if (givenUp || !keepsCopies) {
             return;
         }
+        dropCopiesAfterDivergence();
         long now = clock.millis();
         boolean isWanted = isWanted(now);
         boolean isOpen = localCopies.incarnation() != 0;
@@ -94,6 +96,15 @@ final class LeaseRenewal {
         }
     }
 
+    /** A replica that has diverged may have been the home, and its copies would outlive it under the lease. */
+    private void dropCopiesAfterDivergence() {
+        long known = localCopies.group().divergences();
+        if (known != divergences) {
+            divergences = known;
+            localCopies.lost();
+        }
+    }
+
     private void ask() {
         if (givenUp) {
             return;
@@ -108,7 +119,7 @@ final class LeaseRenewal {
         }
     }
 
-    /** Opens a lease. Its incarnation must be higher than all before, even if the wall clock was set back. */
+    /** Opens a lease. Its incarnation must be higher than all previous ones, even if the wall clock was set back. */
     private void open(long asked) {
         incarnations = Math.max(incarnations + 1, System.currentTimeMillis());
         var known = submitOpen();
@@ -122,8 +133,8 @@ final class LeaseRenewal {
     }
 
     /**
-     * If the node gives up its leases meanwhile, this one has to be ended here, whether it was opened or not: nothing
-     * else would end it.
+     * If the node has started releasing its leases meanwhile, end this lease here, even if opening it failed: no other
+     * code would end it.
      */
     private CacheResult.NodeKnown submitOpen() {
         try {
@@ -138,8 +149,7 @@ final class LeaseRenewal {
 
     private void renew(long incarnation, long asked) {
         long until = localCopies.leaseUntilMillis();
-        // A lease without copies is no loss when it expires; and renewing an expired lease may take several attempts,
-        // which count once.
+        // Only leases that expire with copies are counted, and only once, however many attempts the renewal takes.
         if (asked >= until && until != lapsedMillis && localCopies.hasCopies()) {
             lapsedMillis = until;
             lapses.incrementAndGet();
@@ -157,10 +167,9 @@ final class LeaseRenewal {
     }
 
     /**
-     * Gives up the lease for good, and stops reading the copies under it, so that no change has to wait until it
-     * expires.
+     * Releases the lease permanently and stops serving its copies, so that no change must wait for it to expire.
      *
-     * @throws ClusterException if the group could not be told; it will rely on this node until the lease expires
+     * @throws ClusterException if the release could not be committed; changes then wait until the lease expires
      */
     void giveUp() {
         givenUp = true;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalCopies {
 
-    /** The result of a read, and the state of the copy that it left. */
+    /** The result of a read, and the state of the local copy afterwards. */
     record LocalRead(CachedValue held, CopyState state) {}
 
     private final DataGroup group;
@@ -132,8 +132,8 @@ final class LocalCopies {
         return new LocalRead(new CachedValue(shown.lookup(), asked), CopyState.INVALID);
     }
 
-    /** Follows the orders of a home, and takes its answers to refresh requests. */
-    CoherenceMessage.Done applyOrders(CoherenceMessage.Orders orders) {
+    /** Applies a batch of invalidations, downgrades and refreshes from a home. */
+    CoherenceMessage.Done applyBatch(CoherenceMessage.HomeBatch orders) {
         var lines = new ArrayList<MessageToHome.Invalidated>(orders.lines().size());
         var tags = new ArrayList<MessageToHome.TagsInvalidated>(orders.tags().size());
         var answered = new LinkedHashMap<RemoteRead, @Nullable Outcome>();
@@ -230,9 +230,9 @@ final class LocalCopies {
     }
 
     /** The number of copies of the group's entries, and the remaining time of the lease. */
-    CoherenceInspector.Stock stock() {
+    CoherenceInspector.CopyCounts copyCounts() {
         var lines = lines();
-        return new CoherenceInspector.Stock(
+        return new CoherenceInspector.CopyCounts(
                 group.name(),
                 leaseMillis(clock.millis()),
                 lines.getOrDefault(CopyState.SHARED, 0),

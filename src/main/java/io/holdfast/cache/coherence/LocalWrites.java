@@ -121,7 +121,7 @@ final class LocalWrites {
     }
 
     private Outcome complete(
-            CacheAgent.Write write, CacheKey key, CoherenceMessage.Shown shown, CompletableFuture<?> awaited) {
+            CacheAgent.Write write, CacheKey key, CoherenceMessage.ReadReply shown, CompletableFuture<?> awaited) {
         var cachedValue = new CachedValue(shown.lookup(), write.sentMillis());
         lock.lock();
         try {

@@ -21,7 +21,7 @@ final class NearCache implements CopyStore<CachedValue> {
     private final Cache<CacheKey, CachedCopy<CachedValue>> cachedCopies;
 
     /**
-     * @param evicted receives copies that were evicted for lack of space, on another thread than the one that needed
+     * @param evicted receives copies that were evicted for lack of space, on a thread other than the one that needed
      *     the space
      */
     NearCache(long bytesMax, Executor threads, BiConsumer<CacheKey, CachedCopy<CachedValue>> evicted) {
@@ -85,7 +85,7 @@ final class NearCache implements CopyStore<CachedValue> {
         return cachedCopies.asMap().values();
     }
 
-    /** Passes on the copies of one cache's entries. */
+    /** Visits the copies of one cache's entries. */
     void each(CacheName cache, Consumer<CachedCopy<CachedValue>> each) {
         cachedCopies.asMap().forEach((key, cachedCopy) -> {
             if (key.cache().equals(cache)) {

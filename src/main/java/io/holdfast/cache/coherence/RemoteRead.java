@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A read request to the home, which other callers may join.
  *
- * @param number orders it among the arrivals of callers: higher than those of all callers that arrived before it was
+ * @param number a sequence number, higher than the arrival number of every caller that arrived before the request was
  *     sent
  */
 record RemoteRead(CacheAgent.Read read, long number, CompletableFuture<@Nullable Outcome> outcome) {

@@ -94,7 +94,7 @@ final class RemoteReads {
             return remoteRead.await(timeouts, isRefresh ? Math.min(left, REFRESH_TIMEOUT.toNanos()) : left);
         } catch (TimeoutException e) {
             if (!isRefresh) {
-                throw new NoLeaderException("the home of the entry has not answered in time");
+                throw new NoLeaderException("the entry's home node did not respond in time");
             }
             end(remoteRead);
             return null;
@@ -161,7 +161,7 @@ final class RemoteReads {
         }
     }
 
-    private Outcome complete(CacheAgent.Read read, CoherenceMessage.Shown shown) {
+    private Outcome complete(CacheAgent.Read read, CoherenceMessage.ReadReply shown) {
         lock.lock();
         try {
             return keep(read, shown);
@@ -170,14 +170,13 @@ final class RemoteReads {
         }
     }
 
-    private Outcome keep(CacheAgent.Read read, CoherenceMessage.Shown shown) {
+    private Outcome keep(CacheAgent.Read read, CoherenceMessage.ReadReply shown) {
         var cachedValue = new CachedValue(shown.lookup(), read.sentMillis());
         return Outcome.of(cachedValue, agent.filled(read, cachedValue.under(shown), clock.millis()));
     }
 
     /**
-     * Takes the answer to a refresh request. The caller holds the lock, and completes the read after it has released
-     * it.
+     * Handles a refresh response. The caller must hold the lock, and must complete the read after releasing the lock.
      */
     void take(CoherenceMessage.Offer offer, Map<RemoteRead, @Nullable Outcome> answered) {
         var read = agent.reading(offer.key(), offer.refreshRequest());

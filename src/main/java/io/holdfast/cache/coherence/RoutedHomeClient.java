@@ -33,7 +33,7 @@ final class RoutedHomeClient implements HomeClient {
 
     /** Retries until the deadline, which is safe because a read changes nothing. */
     @Override
-    public CoherenceMessage.Shown ask(CacheKey key, long incarnation, long deadlineNanos) {
+    public CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos) {
         while (true) {
             try {
                 return attempt(key, incarnation, deadlineNanos);
@@ -54,10 +54,10 @@ final class RoutedHomeClient implements HomeClient {
         var said = dataGroupReply.note();
         return new HomeClient.Changed(
                 dataGroupReply,
-                !said.isEmpty() && messageCodec.read(said) instanceof CoherenceMessage.Shown shown ? shown : null);
+                !said.isEmpty() && messageCodec.read(said) instanceof CoherenceMessage.ReadReply shown ? shown : null);
     }
 
-    private CoherenceMessage.Shown attempt(CacheKey key, long incarnation, long deadlineNanos) {
+    private CoherenceMessage.ReadReply attempt(CacheKey key, long incarnation, long deadlineNanos) {
         if (group.leads()) {
             return here.answerRead(
                     new CoherenceMessage.Read(group.name(), nodeMessenger.self(), key, incarnation, null));
@@ -76,9 +76,9 @@ final class RoutedHomeClient implements HomeClient {
                     .ask(leader.node(), messageCodec.write(read), timeout)
                     .get();
             return switch (messageCodec.read(answer)) {
-                case CoherenceMessage.Shown shown -> shown;
-                case CoherenceMessage.Elsewhere elsewhere -> throw new NoLeaderException(elsewhere.reason());
-                default -> throw new NoLeaderException("node " + leader.node() + " sent an unexpected answer");
+                case CoherenceMessage.ReadReply shown -> shown;
+                case CoherenceMessage.NotHome elsewhere -> throw new NoLeaderException(elsewhere.reason());
+                default -> throw new NoLeaderException("node " + leader.node() + " sent an unexpected response");
             };
         } catch (ExecutionException e) {
             throw new NoLeaderException("the home of the entry, node " + leader.node() + ", does not answer");

@@ -4,15 +4,13 @@ import java.util.function.LongSupplier;
 
 /**
  * A monotonic clock in milliseconds that also counts the time for which the machine was suspended. The system's
- * monotonic clock stands still during a suspend, but leases expire all the same. Therefore this clock jumps ahead when
- * the wall clock does. It never goes back and never stands still. A wall clock that is set back has no effect, and is
- * observed from there.
+ * monotonic clock stops during a suspend, but leases still expire. This clock therefore jumps ahead when the wall
+ * clock does. It never goes back or stops. Setting the wall clock back only resets the baseline for detecting jumps.
  */
 final class SuspendAwareClock {
 
     /**
-     * Between two readings, the wall clock is adjusted by less than this. A shorter suspend does not make a lease
-     * expire.
+     * Wall clock jumps below this threshold count as normal adjustments. A suspend this short cannot expire a lease.
      */
     private static final long JUMP_MILLIS = 10;
 
@@ -24,8 +22,8 @@ final class SuspendAwareClock {
     /**
      * The relation of the two clocks at the last jump.
      *
-     * @param lead of the wall clock over the monotonic clock, since this object was created
-     * @param ahead of this clock over the monotonic clock: the sum of all jumps
+     * @param lead the offset of the wall clock from the monotonic clock, since this object was created
+     * @param ahead the offset of this clock from the monotonic clock: the sum of all jumps
      */
     private record Reading(long lead, long ahead) {}
 

@@ -36,31 +36,31 @@ import org.jspecify.annotations.Nullable;
  * <p>The version of an entry is the sequence of the step that wrote it. It only grows, even across deletes. A purge or
  * clear takes effect at once by invalidating all older versions. The invalid entries are removed later in small steps
  * ({@link RemovedEntrySweep}), and every command that touches one before that recognises it ({@link EntryExpiry}). An
- * entry that is over by the clock expires only when a step of the log says so. Until then it is neither returned nor
- * reported as missing.
+ * entry past its deadline expires only when the log records the expiry. Until then it is neither returned nor reported
+ * as missing.
  *
  * <p>A write never evicts other entries, because the entries that a command may change have to be known before it is
- * proposed: their copies on the nodes are dropped first. Instead, the result of a write says that the cache exceeds its
- * limit. The caller then queries which entries to evict, and evicts them by name.
+ * proposed: their copies on the nodes are dropped first. Instead, the result of a write says that the cache exceeds
+ * its limit. The caller then queries which entries to evict, and evicts them by name.
  *
- * <p>Invariants, checked by the model under these numbers:
+ * <p>Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 versions of a key only grow;
- *   <li>INV-2 no entry is returned that was written before a hard purge of one of its tags, or before a clear;
- *   <li>INV-3 a fill is refused if anything happened to the key, or to one of the tags, after its basis;
- *   <li>INV-4 in a cache with a backing store, every change that the store lacks, deletions included, is dirty until
- *       that very version is marked as clean, and dirty again if the store loses data;
- *   <li>INV-5 counts and bytes are those of the rows;
- *   <li>INV-6 memory and the key-value store agree: a machine that is loaded from a snapshot behaves like the original;
- *   <li>INV-7 the work of one step is bounded, however many entries a purge, a clear or a deadline has ended.
+ * <li>INV-1 versions of a key only grow;
+ * <li>INV-2 no entry is returned that was written before a hard purge of one of its tags, or before a clear;
+ * <li>INV-3 a fill is refused if anything happened to the key, or to one of the tags, after its basis;
+ * <li>INV-4 in a cache with a backing store, every change that the store lacks, deletions included, is dirty until
+ * that very version is marked as clean, and dirty again if the store loses data;
+ * <li>INV-5 the entry and byte counts match the rows;
+ * <li>INV-6 memory and the key-value store agree: a machine that is loaded from a snapshot behaves like the original;
+ * <li>INV-7 the work of one step is bounded, however many entries a purge, a clear or a deadline has ended.
  * </ul>
  */
 public final class CacheMachine implements Machine<CacheCommand>, QueryableMachine<CacheCommand> {
 
     private static final Comparator<CachePartition> BY_DUE = Comparator.comparingLong(
-                    (CachePartition cachePartition) -> cachePartition.due)
-            .thenComparingLong(cachePartition -> cachePartition.id);
+                    (CachePartition partition) -> partition.due)
+            .thenComparingLong(partition -> partition.id);
 
     private final KeyValueStore keyValueStore;
     private final int stepMax;
@@ -80,25 +80,25 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
 
     @Override
     public CommandOutcome<CacheResult> apply(Stamp at, CacheCommand command) {
-        var cacheStepContext = CacheStepContext.of(at);
+        var step = CacheStepContext.of(at);
         var result = switch (command) {
-            case CacheCommand.Configure configure -> configure(cacheStepContext, configure);
-            case CacheCommand.Drop drop -> drop(cacheStepContext, drop);
-            case CacheCommand.OpenNode open -> nodes.open(cacheStepContext, open);
-            case CacheCommand.RenewNode renew -> nodes.renew(cacheStepContext, renew);
-            case CacheCommand.ExpireNode expire -> nodes.expire(cacheStepContext, expire);
-            default -> applyToPart(cacheStepContext, command);
+            case CacheCommand.Configure configure -> configure(step, configure);
+            case CacheCommand.Drop drop -> drop(step, drop);
+            case CacheCommand.OpenNode open -> nodes.open(step, open);
+            case CacheCommand.RenewNode renew -> nodes.renew(step, renew);
+            case CacheCommand.ExpireNode expire -> nodes.expire(step, expire);
+            default -> applyToPart(step, command);
         };
-        return new CommandOutcome<>(result, cacheStepContext.events());
+        return new CommandOutcome<>(result, step.events());
     }
 
-    private CacheResult applyToPart(CacheStepContext cacheStepContext, CacheCommand command) {
-        var cachePartition = find(command.cache());
-        if (cachePartition == null) {
+    private CacheResult applyToPart(CacheStepContext step, CacheCommand command) {
+        var partition = find(command.cache());
+        if (partition == null) {
             return new Refused(Reason.NO_CACHE, 0);
         }
-        var writeCommands = new WriteCommands(cachePartition, cacheStepContext);
-        var removalCommands = new RemovalCommands(cachePartition, cacheStepContext);
+        var writeCommands = new WriteCommands(partition, step);
+        var removalCommands = new RemovalCommands(partition, step);
         var result = switch (command) {
             case CacheCommand.Write write -> writeCommands.write(write);
             case CacheCommand.Delete delete -> writeCommands.delete(delete);
@@ -108,16 +108,15 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheCommand.Purge purge -> removalCommands.purge(purge);
             case CacheCommand.Clear _ -> removalCommands.clear();
             case CacheCommand.Evict evict -> removalCommands.evict(evict);
-            case CacheCommand.Clean clean -> new WriteBackState(cachePartition, cacheStepContext).clean(clean);
-            case CacheCommand.MeetStore meet -> new WriteBackState(cachePartition, cacheStepContext).meet(meet);
-            case CacheCommand.NoteMissing note ->
-                new WriteBackState(cachePartition, cacheStepContext).noteMissing(note);
-            case CacheCommand.Reload reload -> new WriteBackState(cachePartition, cacheStepContext).reload(reload);
+            case CacheCommand.Clean clean -> new WriteBackState(partition, step).clean(clean);
+            case CacheCommand.AttachStore meet -> new WriteBackState(partition, step).meet(meet);
+            case CacheCommand.NoteMissing note -> new WriteBackState(partition, step).noteMissing(note);
+            case CacheCommand.Reload reload -> new WriteBackState(partition, step).reload(reload);
             case CacheCommand.ReturnFill returned -> {
-                cacheStepContext.emit(new CacheEvent.FillReturned(returned.key()));
+                step.emit(new CacheEvent.FillReturned(returned.key()));
                 yield new CacheResult.FillReturned(returned.key());
             }
-            // Answered by the leader from soft state. A leader that does not do so has granted no lease.
+            // The leader handles these from soft state. If one reaches the log, no lease was granted.
             case CacheCommand.GrantFill _, CacheCommand.GrantLookup _, CacheCommand.EndLookup _ ->
                 new Refused(Reason.FILL_VOID, 0);
             case CacheCommand.Configure _,
@@ -126,7 +125,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
                     CacheCommand.RenewNode _,
                     CacheCommand.ExpireNode _ -> throw new IllegalStateException("done elsewhere");
         };
-        reschedule(cachePartition, cacheStepContext);
+        reschedule(partition, step);
         return result;
     }
 
@@ -134,42 +133,44 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
         return cache == null ? null : cachePartitions.get(cache);
     }
 
-    private void reschedule(CachePartition cachePartition, CacheStepContext cacheStepContext) {
-        cachePartition.touched = cacheStepContext.sequence();
-        byDeadline.remove(cachePartition);
-        cachePartition.due = cachePartition.nextDue();
-        if (cachePartition.due != EntryRow.NEVER) {
-            byDeadline.add(cachePartition);
+    private void reschedule(CachePartition partition, CacheStepContext step) {
+        partition.touched = step.sequence();
+        byDeadline.remove(partition);
+        partition.due = partition.nextDue();
+        if (partition.due != EntryRow.NEVER) {
+            byDeadline.add(partition);
         }
     }
 
-    private CacheResult configure(CacheStepContext cacheStepContext, CacheCommand.Configure command) {
-        var cachePartition = cachePartitions.get(command.cache());
-        if (cachePartition != null && cachePartition.birth < command.birth()) {
-            return new Refused(Reason.EARLIER_CACHE, cachePartition.birth);
+    private CacheResult configure(CacheStepContext step, CacheCommand.Configure command) {
+        var partition = cachePartitions.get(command.cache());
+        if (partition != null && partition.birth < command.birth()) {
+            return new Refused(Reason.EARLIER_CACHE, partition.birth);
         }
-        if (cachePartition == null) {
-            cachePartition =
-                    new CachePartition(keyValueStore, command.cache(), cacheStepContext.sequence(), command.birth());
-            cachePartition.touched = cacheStepContext.sequence();
-            cachePartitions.put(command.cache(), cachePartition);
-            cacheStepContext.emit(new CacheEvent.PartMade(command.cache(), command.birth()));
+        if (partition == null) {
+            partition = new CachePartition(keyValueStore, command.cache(), step.sequence(), command.birth());
+            partition.touched = step.sequence();
+            if (command.revised()) {
+                partition.fillFloor = step.sequence();
+            }
+            cachePartitions.put(command.cache(), partition);
+            step.emit(new CacheEvent.PartMade(command.cache(), command.birth()));
         }
-        if (cachePartition.birth == command.birth() && command.version() > cachePartition.version) {
-            cachePartition.version = command.version();
-            cachePartition.settings = command.settings();
-            cachePartition.bytesMax = command.bytesMax();
+        if (partition.birth == command.birth() && command.version() > partition.version) {
+            partition.version = command.version();
+            partition.settings = command.settings();
+            partition.bytesMax = command.bytesMax();
         }
-        return new CacheResult.Configured(cachePartition.birth, cachePartition.version);
+        return new CacheResult.Configured(partition.birth, partition.version);
     }
 
-    private CacheResult drop(CacheStepContext cacheStepContext, CacheCommand.Drop command) {
-        var cachePartition = cachePartitions.get(command.cache());
-        if (cachePartition != null && cachePartition.birth <= command.birth()) {
+    private CacheResult drop(CacheStepContext step, CacheCommand.Drop command) {
+        var partition = cachePartitions.get(command.cache());
+        if (partition != null && partition.birth <= command.birth()) {
             cachePartitions.remove(command.cache());
-            byDeadline.remove(cachePartition);
-            cachePartition.storage.removeAll();
-            cacheStepContext.emit(new CacheEvent.PartDropped(command.cache(), cachePartition.birth));
+            byDeadline.remove(partition);
+            partition.storage.removeAll();
+            step.emit(new CacheEvent.PartDropped(command.cache(), partition.birth));
         }
         return new CacheResult.Dropped();
     }
@@ -177,19 +178,19 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
     /** Partitions with due work share the limit of one step, so that one with much work does not delay the others. */
     @Override
     public List<Event> timePassed(Stamp at) {
-        var cacheStepContext = CacheStepContext.of(at);
+        var step = CacheStepContext.of(at);
         var due = new ArrayList<CachePartition>();
-        for (var cachePartition : byDeadline) {
-            if (cachePartition.due > at.millis()) {
+        for (var partition : byDeadline) {
+            if (partition.due > at.millis()) {
                 break;
             }
-            due.add(cachePartition);
+            due.add(partition);
         }
-        for (var cachePartition : due) {
-            new RemovalCommands(cachePartition, cacheStepContext).pass(Math.max(1, stepMax / due.size()));
-            reschedule(cachePartition, cacheStepContext);
+        for (var partition : due) {
+            new RemovalCommands(partition, step).pass(Math.max(1, stepMax / due.size()));
+            reschedule(partition, step);
         }
-        return cacheStepContext.events();
+        return step.events();
     }
 
     @Override
@@ -203,24 +204,23 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheQuery.OfEntry entry ->
                 PartitionQueries.entry(find(entry.key().cache()), entry.key().key(), entry.late(), nowMillis);
             case CacheQuery.OfPart of -> PartitionQueries.part(find(of.cache()), nowMillis);
-            case CacheQuery.Crowd crowd -> PartitionQueries.crowd(find(crowd.cache()), crowd.limit());
+            case CacheQuery.SelectVictims crowd -> PartitionQueries.crowd(find(crowd.cache()), crowd.limit());
             case CacheQuery.Dirty dirty -> PartitionQueries.dirty(find(dirty.cache()), dirty, nowMillis);
             case CacheQuery.Keys keys -> PartitionQueries.keys(find(keys.cache()), keys);
-            case CacheQuery.Roll roll -> roll(roll);
+            case CacheQuery.ListPartitions roll -> roll(roll);
             case CacheQuery.Nodes _ -> new CacheQueryResult.NodeLeases(nodes.all());
         };
     }
 
-    private CacheQueryResult.Rolled roll(CacheQuery.Roll roll) {
+    private CacheQueryResult.PartitionPage roll(CacheQuery.ListPartitions roll) {
         var marks = new ArrayList<CacheQueryResult.PartMark>();
-        for (var cachePartition : cachePartitions.tailMap(roll.from(), true).values()) {
+        for (var partition : cachePartitions.tailMap(roll.from(), true).values()) {
             if (marks.size() == roll.limit()) {
-                return new CacheQueryResult.Rolled(marks, cachePartition.cache);
+                return new CacheQueryResult.PartitionPage(marks, partition.cache);
             }
-            marks.add(
-                    new CacheQueryResult.PartMark(cachePartition.cache, cachePartition.birth, cachePartition.version));
+            marks.add(new CacheQueryResult.PartMark(partition.cache, partition.birth, partition.version));
         }
-        return new CacheQueryResult.Rolled(marks, null);
+        return new CacheQueryResult.PartitionPage(marks, null);
     }
 
     /**
@@ -234,17 +234,17 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
                 || command instanceof CacheCommand.Drop) {
             return null;
         }
-        var cachePartition = find(command.cache());
-        if (cachePartition == null) {
+        var partition = find(command.cache());
+        if (partition == null) {
             return new Refused(Reason.NO_CACHE, 0);
         }
         return switch (command) {
             case CacheCommand.Write write ->
-                PartitionQueries.refusal(cachePartition, write.key(), write.ifVersion(), nowMillis);
+                PartitionQueries.refusal(partition, write.key(), write.ifVersion(), nowMillis);
             case CacheCommand.Delete delete ->
-                PartitionQueries.refusal(cachePartition, delete.key(), delete.ifVersion(), nowMillis);
+                PartitionQueries.refusal(partition, delete.key(), delete.ifVersion(), nowMillis);
             case CacheCommand.Increment more ->
-                PartitionQueries.refusal(cachePartition, more.key(), more.ifVersion(), nowMillis);
+                PartitionQueries.refusal(partition, more.key(), more.ifVersion(), nowMillis);
             default -> null;
         };
     }
@@ -257,7 +257,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
     /** The number of entries in all partitions. */
     public long entryCount() {
         return cachePartitions.values().stream()
-                .mapToLong(cachePartition -> cachePartition.byVersion.size())
+                .mapToLong(partition -> partition.byVersion.size())
                 .sum();
     }
 
@@ -275,11 +275,11 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
 
     @Override
     public void load(RowSource rows, int version) {
-        for (var cachePartition : PartitionSnapshot.load(rows, keyValueStore, nodes)) {
-            cachePartitions.put(cachePartition.cache, cachePartition);
-            cachePartition.due = cachePartition.nextDue();
-            if (cachePartition.due != EntryRow.NEVER) {
-                byDeadline.add(cachePartition);
+        for (var partition : PartitionSnapshot.load(rows, keyValueStore, nodes)) {
+            cachePartitions.put(partition.cache, partition);
+            partition.due = partition.nextDue();
+            if (partition.due != EntryRow.NEVER) {
+                byDeadline.add(partition);
             }
         }
     }

@@ -11,12 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The part of one cache in one data group: its rows, indexed by every order in which they are needed, and its purges.
- */
+/** The part of one cache in one data group: its rows, their indexes and its purge records. */
 final class CachePartition {
 
-    /** Approximate heap for a row in all indexes, without its texts; below, for a purge that is remembered. */
+    /**
+     * Approximate heap size of a row in all indexes, excluding its strings. The next constant is that of a purge
+     * record.
+     */
     private static final int ROW_HEAP_BYTES = 230;
 
     private static final int FLOOR_HEAP_BYTES = 300;
@@ -45,14 +46,17 @@ final class CachePartition {
 
     final TagPurges tagPurges = new TagPurges();
     final RemovedEntrySweep sweep = new RemovedEntrySweep(this);
-    final PartitionCounters partitionCounters = new PartitionCounters();
+    final PartitionCounters counters = new PartitionCounters();
     /** Entries that were written before this version have been cleared. */
     long clearFloor = EntryRow.NO_VERSION;
-    /** Fill leases with an earlier basis are void: the changes to check them against have been forgotten. */
+    /**
+     * Fill leases issued before this sequence are invalid, because the change history needed to validate them has been
+     * discarded.
+     */
     long fillFloor = EntryRow.NO_VERSION;
     /**
-     * An entry with tags that only the backing store has counts as purged if its version is earlier: the purges to
-     * check it against have been forgotten.
+     * A tagged entry that exists only in the backing store counts as purged if its version is lower than this, because
+     * the purge records needed to check it have been dropped.
      */
     long purgeFloor = EntryRow.NO_VERSION;
 
@@ -89,7 +93,7 @@ final class CachePartition {
         return isBacked() && (row == null || (row.isGone() && !row.dirty && !row.missing));
     }
 
-    /** Whether too much data waits to be written to the backing store. */
+    /** Whether the write-back backlog is too large. */
     boolean isBacklogFull() {
         return isBacked() && dirtyBytes > bytesMax / 2;
     }
@@ -164,10 +168,10 @@ final class CachePartition {
 
     /** Returns the row after applying purges and expiry to it; null if nothing is left. */
     @Nullable
-    EntryRow current(String key, CacheStepContext cacheStepContext) {
+    EntryRow current(String key, CacheStepContext step) {
         var row = rows.get(key);
         if (row != null) {
-            new EntryExpiry(this).update(row, cacheStepContext);
+            new EntryExpiry(this).update(row, step);
         }
         return rows.get(key);
     }

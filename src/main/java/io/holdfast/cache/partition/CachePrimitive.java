@@ -51,7 +51,7 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(13, 1, CacheCommand.RenewNode.class),
                 new TypeTag<>(14, 1, CacheCommand.ExpireNode.class),
                 new TypeTag<>(15, 1, CacheCommand.GrantFill.class),
-                new TypeTag<>(16, 1, CacheCommand.MeetStore.class),
+                new TypeTag<>(16, 1, CacheCommand.AttachStore.class),
                 new TypeTag<>(17, 1, CacheCommand.GrantLookup.class),
                 new TypeTag<>(18, 1, CacheCommand.EndLookup.class),
                 new TypeTag<>(19, 1, CacheCommand.Reload.class),
@@ -75,7 +75,7 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(11, 1, CacheResult.Refused.class),
                 new TypeTag<>(12, 1, CacheResult.FillGranted.class),
                 new TypeTag<>(13, 1, CacheResult.FillPending.class),
-                new TypeTag<>(14, 1, CacheResult.StoreMet.class),
+                new TypeTag<>(14, 1, CacheResult.StoreAttached.class),
                 new TypeTag<>(15, 1, CacheResult.LookupGranted.class),
                 new TypeTag<>(16, 1, CacheResult.NotStored.class),
                 new TypeTag<>(17, 1, CacheResult.FillReturned.class));
@@ -86,10 +86,10 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
         return List.of(
                 new TypeTag<>(1, 1, CacheQuery.OfEntry.class),
                 new TypeTag<>(2, 1, CacheQuery.OfPart.class),
-                new TypeTag<>(3, 1, CacheQuery.Crowd.class),
+                new TypeTag<>(3, 1, CacheQuery.SelectVictims.class),
                 new TypeTag<>(4, 1, CacheQuery.Dirty.class),
                 new TypeTag<>(5, 1, CacheQuery.Keys.class),
-                new TypeTag<>(6, 1, CacheQuery.Roll.class),
+                new TypeTag<>(6, 1, CacheQuery.ListPartitions.class),
                 new TypeTag<>(7, 1, CacheQuery.Nodes.class));
     }
 
@@ -101,7 +101,7 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(3, 1, CacheQueryResult.Victims.class),
                 new TypeTag<>(4, 1, CacheQueryResult.DirtyRows.class),
                 new TypeTag<>(5, 1, CacheQueryResult.KeyPage.class),
-                new TypeTag<>(6, 1, CacheQueryResult.Rolled.class),
+                new TypeTag<>(6, 1, CacheQueryResult.PartitionPage.class),
                 new TypeTag<>(7, 1, CacheQueryResult.NodeLeases.class));
     }
 

@@ -23,7 +23,7 @@ final class DecimalText {
         long value = 0;
         for (int i = first; i < bytes.length; i++) {
             int digit = bytes[i] - '0';
-            // Accumulates negative values, because there is one more of them than positive ones.
+            // Accumulates as a negative number, because the negative range is larger by one.
             if (digit < 0 || digit > 9 || value < (Long.MIN_VALUE + digit) / 10) {
                 return null;
             }

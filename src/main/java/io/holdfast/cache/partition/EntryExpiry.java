@@ -11,128 +11,127 @@ import java.util.List;
  */
 final class EntryExpiry {
 
-    private final CachePartition cachePartition;
+    private final CachePartition partition;
 
-    EntryExpiry(CachePartition cachePartition) {
-        this.cachePartition = cachePartition;
+    EntryExpiry(CachePartition partition) {
+        this.partition = partition;
     }
 
-    /** Applies everything that has happened to the row since it was last touched. */
-    void update(EntryRow row, CacheStepContext cacheStepContext) {
+    /** Applies any purges, clears and expiry that have occurred since the row was last accessed. */
+    void update(EntryRow row, CacheStepContext step) {
         if (!row.isGone()) {
-            applyPurges(row, cacheStepContext);
+            applyPurges(row, step);
         }
-        while (cachePartition.rows.get(row.key) == row && row.due <= cacheStepContext.millis()) {
-            pass(row, cacheStepContext);
+        while (partition.rows.get(row.key) == row && row.due <= step.millis()) {
+            pass(row, step);
         }
     }
 
     /** Applies the purges and clears since the row was written. */
-    private void applyPurges(EntryRow row, CacheStepContext cacheStepContext) {
-        if (row.version < cachePartition.clearFloor) {
-            cachePartition.partitionCounters.swept++;
+    private void applyPurges(EntryRow row, CacheStepContext step) {
+        if (row.version < partition.clearFloor) {
+            partition.counters.swept++;
             // A clear is remembered forever, so neither fill leases nor the backing store need a tombstone.
-            end(row, cacheStepContext, row.changed, 0, false);
+            end(row, step, row.changed, 0, false);
             return;
         }
-        var purge = cachePartition.tagPurges.ending(row.version, row.tags);
+        var purge = partition.tagPurges.ending(row.version, row.tags);
         if (purge != null) {
-            cachePartition.partitionCounters.swept++;
-            end(row, cacheStepContext, purge.version(), purge.millis());
+            partition.counters.swept++;
+            end(row, step, purge.version(), purge.millis());
             return;
         }
-        long since = cachePartition.tagPurges.staleSince(row.version, row.tags);
+        long since = partition.tagPurges.staleSince(row.version, row.tags);
         if (since == EntryRow.NEVER) {
             return;
         }
-        long changed = Math.max(row.changed, cachePartition.tagPurges.last(row.tags));
+        long changed = Math.max(row.changed, partition.tagPurges.last(row.tags));
         if (changed != row.changed || since < row.freshUntil) {
-            cachePartition.removeFromIndexes(row);
+            partition.removeFromIndexes(row);
             row.changed = changed;
             row.freshUntil = Math.min(row.freshUntil, since);
-            cachePartition.save(row);
+            partition.save(row);
         }
     }
 
     /** The deadline of the row has passed. */
-    private void pass(EntryRow row, CacheStepContext cacheStepContext) {
+    private void pass(EntryRow row, CacheStepContext step) {
         if (row.isGone()) {
             forget(row);
         } else if (row.kind == Kind.PRESENT && row.isKeptLonger()) {
-            cachePartition.removeFromIndexes(row);
+            partition.removeFromIndexes(row);
             row.kind = Kind.STALE_IF_ERROR;
-            cachePartition.save(row);
+            partition.save(row);
         } else {
-            cachePartition.partitionCounters.expired++;
-            end(row, cacheStepContext, row.changed, changedMillis(row, cacheStepContext));
+            partition.counters.expired++;
+            end(row, step, row.changed, changedMillis(row, step));
         }
     }
 
     /**
-     * The time of a soft purge after the write is not remembered. The purge may matter to fill leases for their full
-     * lifetime from now.
+     * Returns the time of the row's last change. The time of a soft purge is not stored, so the current time is used,
+     * which covers every fill lease that the purge could affect.
      */
-    static long changedMillis(EntryRow row, CacheStepContext cacheStepContext) {
-        return row.changed > row.version ? cacheStepContext.millis() : row.written;
+    static long changedMillis(EntryRow row, CacheStepContext step) {
+        return row.changed > row.version ? step.millis() : row.written;
     }
 
     /**
-     * Ends an entry. It leaves a tombstone if needed: to void fill leases from before its last change, or to write the
-     * deletion back.
+     * Ends an entry. It leaves a tombstone if needed: to invalidate fill leases from before its last change, or to
+     * write the deletion back.
      *
-     * @param changed the sequence of the last deliberate change of the key
+     * @param changed the sequence of the last explicit change to the key
      * @param changedMillis the time of that change
      */
-    void end(EntryRow row, CacheStepContext cacheStepContext, long changed, long changedMillis) {
-        end(row, cacheStepContext, changed, changedMillis, cachePartition.isBacked());
+    void end(EntryRow row, CacheStepContext step, long changed, long changedMillis) {
+        end(row, step, changed, changedMillis, partition.isBacked());
     }
 
     /** @param dirty whether the deletion has to be written to the backing store */
-    void end(EntryRow row, CacheStepContext cacheStepContext, long changed, long changedMillis, boolean dirty) {
-        cachePartition.removeFromIndexes(row);
+    void end(EntryRow row, CacheStepContext step, long changed, long changedMillis, boolean dirty) {
+        partition.removeFromIndexes(row);
         if (row.kind == Kind.PRESENT || row.kind == Kind.STALE_IF_ERROR) {
-            cachePartition.storage.removeContent(row.key);
+            partition.storage.removeContent(row.key);
         }
-        putTombstone(row, cacheStepContext, changed, changedMillis, dirty);
+        putTombstone(row, step, changed, changedMillis, dirty);
     }
 
     /** Turns a row that is in no index into a tombstone. */
-    void putTombstone(
-            EntryRow row, CacheStepContext cacheStepContext, long changed, long changedMillis, boolean dirty) {
+    void putTombstone(EntryRow row, CacheStepContext step, long changed, long changedMillis, boolean dirty) {
         row.kind = Kind.GONE;
         row.dirty = dirty;
-        row.version = dirty ? cacheStepContext.sequence() : changed;
+        row.version = dirty ? step.sequence() : changed;
         row.changed = changed;
-        // A dirty tombstone is kept anyway; its time shows how long it has been waiting.
-        row.written = dirty ? cacheStepContext.millis() : changedMillis;
+        // A dirty tombstone is retained until it is written back; its timestamp measures the write-back lag.
+        row.written = dirty ? step.millis() : changedMillis;
         row.freshUntil = EntryRow.NEVER;
-        row.freshness = Freshness.FOR_EVER;
+        row.freshness = Freshness.NEVER_EXPIRES;
         row.tags = List.of();
         row.size = 0;
-        if (!dirty && row.nextDue() <= cacheStepContext.millis()) {
-            cachePartition.fillFloor = Math.max(cachePartition.fillFloor, changed);
-            cachePartition.storage.removeHead(row.key);
+        if (!dirty && row.nextDue() <= step.millis()) {
+            partition.fillFloor = Math.max(partition.fillFloor, changed);
+            partition.storage.removeHead(row.key);
             return;
         }
-        cachePartition.save(row);
-        while (cachePartition.tombstones.size() > CacheLimits.TOMBSTONES_MAX) {
-            forget(cachePartition.tombstones.first());
+        partition.save(row);
+        while (partition.tombstones.size() > CacheLimits.TOMBSTONES_MAX) {
+            forget(partition.tombstones.first());
         }
     }
 
     private void forget(EntryRow tombstone) {
-        cachePartition.fillFloor = Math.max(cachePartition.fillFloor, tombstone.changed);
-        cachePartition.forget(tombstone);
+        partition.fillFloor = Math.max(partition.fillFloor, tombstone.changed);
+        partition.forget(tombstone);
     }
 
-    /** Deletes the key, and remembers that even if there was no entry. */
-    void delete(EntryRow row, CacheStepContext cacheStepContext) {
-        boolean dirty = cachePartition.isBacked();
+    /** Deletes the key, and records the deletion even if the entry did not exist. */
+    void delete(EntryRow row, CacheStepContext step) {
+        boolean dirty = partition.isBacked();
         row.missing = false;
-        if (cachePartition.rows.get(row.key) == row) {
-            end(row, cacheStepContext, cacheStepContext.sequence(), cacheStepContext.millis(), dirty);
+        if (partition.rows.get(row.key) == row) {
+            end(row, step, step.sequence(), step.millis(), dirty);
         } else {
-            putTombstone(row, cacheStepContext, cacheStepContext.sequence(), cacheStepContext.millis(), dirty);
+            putTombstone(row, step, step.sequence(), step.millis(), dirty);
         }
     }
 }

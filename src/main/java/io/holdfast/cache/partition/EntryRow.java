@@ -14,9 +14,9 @@ final class EntryRow {
         PRESENT,
         /** Past its stale window, but still kept for clients that accept stale content. */
         STALE_IF_ERROR,
-        /** A client has written that there is no entry. */
+        /** A negative entry: a client has recorded that the key does not exist. */
         NEGATIVE,
-        /** A tombstone. It voids older fill leases, or tells the backing store to remove the entry. */
+        /** A tombstone. It invalidates older fill leases, or tells the backing store to remove the entry. */
         GONE
     }
 
@@ -33,20 +33,20 @@ final class EntryRow {
     Kind kind = Kind.GONE;
     /** The version of the last write; for a deletion that has to be written back, the sequence of the deletion. */
     long version;
-    /** The sequence of the last deliberate change of the key: fill leases with an earlier basis are void. */
+    /** The sequence of the last explicit change to the key: fill leases with an earlier basis are invalid. */
     long changed;
     /** The time of that change; soft purges do not count. */
     long written;
 
     long freshUntil = NEVER;
-    Freshness freshness = Freshness.FOR_EVER;
+    Freshness freshness = Freshness.NEVER_EXPIRES;
     List<String> tags = List.of();
     int size;
     /** Whether the backing store lacks this version. */
     boolean dirty;
     /** For a tombstone: whether the backing store is known not to have the entry either. */
     boolean missing;
-    /** When the row next changes by itself; derived from the other fields. */
+    /** The time of the row's next timed state change; derived from the other fields. */
     long due = NEVER;
 
     EntryRow(String key) {
@@ -86,7 +86,7 @@ final class EntryRow {
         return isGone() ? 0 : weight();
     }
 
-    /** Size in bytes, for a deletion too as long as it waits to be written back. */
+    /** Size in bytes. A deletion counts too while it waits to be written back. */
     long weight() {
         return CacheLimits.ENTRY_OVERHEAD + Text.bytesOf(key) + size;
     }

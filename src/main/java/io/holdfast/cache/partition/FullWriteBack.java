@@ -9,14 +9,14 @@ final class FullWriteBack {
     /** The state of the write-back in a snapshot. */
     record ResupplyRow(long target, long atVersion, String atKey) {}
 
-    private final CachePartition cachePartition;
-    /** It ends at this version; {@link EntryRow#NO_VERSION} while it is idle. */
+    private final CachePartition partition;
+    /** The version at which the write-back ends; {@link EntryRow#NO_VERSION} while it is idle. */
     private long target = EntryRow.NO_VERSION;
 
     private EntryRow at = new EntryRow("");
 
-    FullWriteBack(CachePartition cachePartition) {
-        this.cachePartition = cachePartition;
+    FullWriteBack(CachePartition partition) {
+        this.partition = partition;
     }
 
     boolean isRunning() {
@@ -24,8 +24,8 @@ final class FullWriteBack {
     }
 
     /** Starts at the oldest row, even if another write-back is in progress. */
-    void begin(CacheStepContext cacheStepContext) {
-        target = cacheStepContext.sequence();
+    void begin(CacheStepContext step) {
+        target = step.sequence();
         at = new EntryRow("");
         at.version = EntryRow.NO_VERSION;
     }
@@ -35,7 +35,7 @@ final class FullWriteBack {
         return isRunning() && row.version < target && EntryRow.BY_VERSION.compare(row, at) > 0;
     }
 
-    /** Whether the position of the row has been reached: rows that are marked later come after it. */
+    /** Whether the scan has passed this row, so that all rows marked as dirty later sort after it. */
     boolean hasPassed(EntryRow row) {
         return !isRunning() || EntryRow.BY_VERSION.compare(row, at) <= 0;
     }
@@ -44,7 +44,7 @@ final class FullWriteBack {
     int pass(int most) {
         int looked = 0;
         while (isRunning() && looked < most) {
-            var row = cachePartition.byVersion.higher(at);
+            var row = partition.byVersion.higher(at);
             if (row == null || row.version >= target) {
                 target = EntryRow.NO_VERSION;
                 return looked;
@@ -53,9 +53,9 @@ final class FullWriteBack {
             at = new EntryRow(row.key);
             at.version = row.version;
             if (!row.dirty) {
-                cachePartition.removeFromIndexes(row);
+                partition.removeFromIndexes(row);
                 row.dirty = true;
-                cachePartition.save(row);
+                partition.save(row);
             }
         }
         return looked;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The leases under which nodes keep copies. The leader measures when a lease expires, and proposes that before it
+ * The leases under which nodes keep copies. The leader detects when a lease expires, and proposes the expiry before it
  * applies changes without waiting for the node. The proposal has no effect if a renewal was applied before it.
  */
 final class NodeLeaseTable {
@@ -20,7 +20,7 @@ final class NodeLeaseTable {
     private final TreeMap<String, NodeLease> nodes = new TreeMap<>();
 
     /** Opens a lease. A higher incarnation replaces a lower one; a request with a lower one is outdated. */
-    CacheResult open(CacheStepContext cacheStepContext, CacheCommand.OpenNode command) {
+    CacheResult open(CacheStepContext step, CacheCommand.OpenNode command) {
         var known = nodes.get(command.node());
         if (known == null && nodes.size() >= CacheLimits.NODES_MAX) {
             return new Refused(Reason.NODES_MAX, 0);
@@ -28,13 +28,12 @@ final class NodeLeaseTable {
         if (known == null || known.incarnation() < command.incarnation()) {
             known = new NodeLease(command.node(), command.incarnation(), 0, command.leaseMillis());
             nodes.put(command.node(), known);
-            cacheStepContext.emit(
-                    new NodeLeaseEvent.Opened(command.node(), command.incarnation(), command.leaseMillis()));
+            step.emit(new NodeLeaseEvent.Opened(command.node(), command.incarnation(), command.leaseMillis()));
         }
         return said(known.incarnation() == command.incarnation(), known);
     }
 
-    CacheResult renew(CacheStepContext cacheStepContext, CacheCommand.RenewNode command) {
+    CacheResult renew(CacheStepContext step, CacheCommand.RenewNode command) {
         var known = nodes.get(command.node());
         if (known == null || known.incarnation() != command.incarnation()) {
             return known == null ? new NodeKnown(false, 0, 0) : said(false, known);
@@ -42,12 +41,12 @@ final class NodeLeaseTable {
         if (command.renewal() > known.renewal()) {
             known = new NodeLease(command.node(), command.incarnation(), command.renewal(), known.leaseMillis());
             nodes.put(command.node(), known);
-            cacheStepContext.emit(new NodeLeaseEvent.Renewed(command.node(), command.incarnation(), command.renewal()));
+            step.emit(new NodeLeaseEvent.Renewed(command.node(), command.incarnation(), command.renewal()));
         }
         return said(true, known);
     }
 
-    CacheResult expire(CacheStepContext cacheStepContext, CacheCommand.ExpireNode command) {
+    CacheResult expire(CacheStepContext step, CacheCommand.ExpireNode command) {
         var known = nodes.get(command.node());
         if (known == null) {
             return new NodeKnown(true, 0, 0);
@@ -56,7 +55,7 @@ final class NodeLeaseTable {
             return said(known.incarnation() > command.incarnation(), known);
         }
         nodes.remove(command.node());
-        cacheStepContext.emit(new NodeLeaseEvent.Expired(command.node(), command.incarnation()));
+        step.emit(new NodeLeaseEvent.Expired(command.node(), command.incarnation()));
         return new NodeKnown(true, 0, 0);
     }
 

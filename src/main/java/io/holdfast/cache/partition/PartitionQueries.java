@@ -28,66 +28,62 @@ final class PartitionQueries {
 
     private PartitionQueries() {}
 
-    static EntryLookup entry(@Nullable CachePartition cachePartition, String key, boolean late, long now) {
-        if (cachePartition == null) {
+    static EntryLookup entry(@Nullable CachePartition partition, String key, boolean late, long now) {
+        if (partition == null) {
             return nothing(Kind.NO_CACHE, false, 0, 0);
         }
-        var row = cachePartition.rows.get(key);
-        if (row == null || row.isGone() || hasEnded(cachePartition, row)) {
-            return nothing(
-                    Kind.MISSING,
-                    cachePartition.mayBeInStore(row),
-                    lastChange(cachePartition, row),
-                    cachePartition.touched);
+        var row = partition.rows.get(key);
+        if (row == null || row.isGone() || hasEnded(partition, row)) {
+            return nothing(Kind.MISSING, partition.mayBeInStore(row), lastChange(partition, row), partition.touched);
         }
-        long freshUntil = freshUntil(cachePartition, row);
+        long freshUntil = freshUntil(partition, row);
         long dueMillis = dueMillis(row, freshUntil);
         var kind = dueMillis <= now ? Kind.DUE : kindOf(row);
         return new EntryLookup(
                 kind,
                 row.version,
-                hasContent(row) && (late || kind != Kind.DUE) ? cachePartition.storage.content(key) : null,
+                hasContent(row) && (late || kind != Kind.DUE) ? partition.storage.content(key) : null,
                 row.freshness,
                 row.tags,
                 Math.max(0, now - row.written),
                 left(freshUntil, now),
                 left(dueMillis, now),
-                cachePartition.isUnwritten(row),
+                partition.isUnwritten(row),
                 false,
-                Math.max(row.changed, cachePartition.tagPurges.last(row.tags)),
-                cachePartition.touched);
+                Math.max(row.changed, partition.tagPurges.last(row.tags)),
+                partition.touched);
     }
 
     /**
      * Returns the refusal of a change whose version condition certainly fails, even before the change is applied; else
      * null.
      */
-    static @Nullable Refused refusal(CachePartition cachePartition, CacheKey key, long ifVersion, long now) {
-        var row = cachePartition.rows.get(key.key());
+    static @Nullable Refused refusal(CachePartition partition, CacheKey key, long ifVersion, long now) {
+        var row = partition.rows.get(key.key());
         if (ifVersion == CacheCommand.ANY_VERSION) {
             return null;
         }
-        if (row == null || row.isGone() || hasEnded(cachePartition, row)) {
-            // Whether the backing store has the entry depends on purges until then.
-            boolean isCertain = ifVersion != CacheCommand.NO_VERSION && !cachePartition.isBacked();
+        if (row == null || row.isGone() || hasEnded(partition, row)) {
+            // With a backing store, the outcome is uncertain: it depends on purges applied before the command.
+            boolean isCertain = ifVersion != CacheCommand.NO_VERSION && !partition.isBacked();
             return isCertain ? new Refused(Reason.VERSION_DIFFERS, 0) : null;
         }
-        boolean isDue = dueMillis(row, freshUntil(cachePartition, row)) <= now;
+        boolean isDue = dueMillis(row, freshUntil(partition, row)) <= now;
         return isDue || WriteCommands.holds(row, ifVersion) ? null : new Refused(Reason.VERSION_DIFFERS, row.version);
     }
 
     /** A soft purge may end the freshness of an entry before its own lifetime does. */
-    private static long freshUntil(CachePartition cachePartition, EntryRow row) {
-        return Math.min(row.freshUntil, cachePartition.tagPurges.staleSince(row.version, row.tags));
+    private static long freshUntil(CachePartition partition, EntryRow row) {
+        return Math.min(row.freshUntil, partition.tagPurges.staleSince(row.version, row.tags));
     }
 
     private static long dueMillis(EntryRow row, long freshUntil) {
         return freshUntil == row.freshUntil ? row.due : dueOf(row, freshUntil);
     }
 
-    private static long lastChange(CachePartition cachePartition, @Nullable EntryRow row) {
-        long floor = Math.max(cachePartition.clearFloor, cachePartition.fillFloor);
-        return row == null ? floor : Math.max(floor, Math.max(row.changed, cachePartition.tagPurges.last(row.tags)));
+    private static long lastChange(CachePartition partition, @Nullable EntryRow row) {
+        long floor = Math.max(partition.clearFloor, partition.fillFloor);
+        return row == null ? floor : Math.max(floor, Math.max(row.changed, partition.tagPurges.last(row.tags)));
     }
 
     private static long dueOf(EntryRow row, long freshUntil) {
@@ -102,11 +98,11 @@ final class PartitionQueries {
                 kind,
                 0,
                 null,
-                Freshness.FOR_EVER,
+                Freshness.NEVER_EXPIRES,
                 List.of(),
                 0,
                 0,
-                CacheQueryResult.FOR_EVER,
+                CacheQueryResult.NEVER_EXPIRES,
                 false,
                 mayBeInStore,
                 changed,
@@ -127,49 +123,48 @@ final class PartitionQueries {
     }
 
     private static long left(long until, long now) {
-        return until == EntryRow.NEVER ? CacheQueryResult.FOR_EVER : until - now;
+        return until == EntryRow.NEVER ? CacheQueryResult.NEVER_EXPIRES : until - now;
     }
 
-    private static boolean hasEnded(CachePartition cachePartition, EntryRow row) {
-        return row.version < cachePartition.clearFloor
-                || cachePartition.tagPurges.ending(row.version, row.tags) != null;
+    private static boolean hasEnded(CachePartition partition, EntryRow row) {
+        return row.version < partition.clearFloor || partition.tagPurges.ending(row.version, row.tags) != null;
     }
 
-    static PartView part(@Nullable CachePartition cachePartition, long now) {
-        if (cachePartition == null) {
+    static PartView part(@Nullable CachePartition partition, long now) {
+        if (partition == null) {
             return new PartView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, new PartitionCounters().view(), null);
         }
         return new PartView(
                 true,
-                cachePartition.birth,
-                cachePartition.version,
-                cachePartition.kinds[EntryRow.Kind.PRESENT.ordinal()],
-                cachePartition.kinds[EntryRow.Kind.NEGATIVE.ordinal()],
-                cachePartition.kinds[EntryRow.Kind.STALE_IF_ERROR.ordinal()],
-                cachePartition.kinds[EntryRow.Kind.GONE.ordinal()],
-                cachePartition.bytes,
-                cachePartition.bytesMax,
-                cachePartition.dirty.size(),
-                cachePartition.dirtyBytes,
-                cachePartition.dirty.isEmpty() ? 0 : Math.max(0, now - cachePartition.dirty.first().written),
-                cachePartition.tagPurges.size(),
-                cachePartition.sweep.isRunning(),
-                cachePartition.partitionCounters.view(),
-                cachePartition.isBacked() ? cachePartition.store : null);
+                partition.birth,
+                partition.version,
+                partition.kinds[EntryRow.Kind.PRESENT.ordinal()],
+                partition.kinds[EntryRow.Kind.NEGATIVE.ordinal()],
+                partition.kinds[EntryRow.Kind.STALE_IF_ERROR.ordinal()],
+                partition.kinds[EntryRow.Kind.GONE.ordinal()],
+                partition.bytes,
+                partition.bytesMax,
+                partition.dirty.size(),
+                partition.dirtyBytes,
+                partition.dirty.isEmpty() ? 0 : Math.max(0, now - partition.dirty.first().written),
+                partition.tagPurges.size(),
+                partition.sweep.isRunning(),
+                partition.counters.view(),
+                partition.isBacked() ? partition.store : null);
     }
 
-    static Victims crowd(@Nullable CachePartition cachePartition, int limit) {
+    static Victims crowd(@Nullable CachePartition partition, int limit) {
         var victims = new ArrayList<CacheCommand.Victim>();
-        long over = cachePartition == null ? 0 : cachePartition.bytes - cachePartition.bytesMax;
-        if (cachePartition == null || over <= 0) {
+        long over = partition == null ? 0 : partition.bytes - partition.bytesMax;
+        if (partition == null || over <= 0) {
             return new Victims(victims);
         }
         int looked = 0;
-        for (var row : cachePartition.byVersion) {
+        for (var row : partition.byVersion) {
             if (over <= 0 || victims.size() == limit || looked++ == CacheLimits.STEP_MAX) {
                 break;
             }
-            if (!cachePartition.isUnwritten(row)) {
+            if (!partition.isUnwritten(row)) {
                 victims.add(new CacheCommand.Victim(row.key, row.version));
                 over -= row.bytes();
             }
@@ -183,57 +178,64 @@ final class PartitionQueries {
      * because earlier rows may still be added after that. So the first row stays first until it is clean or changed,
      * and a later attempt to write it includes everything that an earlier one did.
      */
-    static DirtyRows dirty(@Nullable CachePartition cachePartition, CacheQuery.Dirty asked, long now) {
+    static DirtyRows dirty(@Nullable CachePartition partition, CacheQuery.Dirty asked, long now) {
         var rows = new ArrayList<DirtyRow>();
-        if (cachePartition == null) {
+        if (partition == null) {
             return new DirtyRows(rows, 0);
         }
         var after = new EntryRow(asked.key());
         after.version = asked.version();
         long bytes = 0;
         int looked = 0;
-        for (var row : cachePartition.dirty.tailSet(after, false)) {
+        for (var row : partition.dirty.tailSet(after, false)) {
             if (looked++ == CacheLimits.STEP_MAX
                     || rows.size() == asked.limit()
-                    || !cachePartition.fullWriteBack.hasPassed(row)
+                    || !partition.fullWriteBack.hasPassed(row)
                     || bytes > CacheLimits.BATCH_BYTES_MAX - CacheLimits.VALUE_BYTES_MAX) {
                 break;
             }
-            if (row.isGone() || !hasEnded(cachePartition, row)) {
+            if (row.isGone() || !hasEnded(partition, row)) {
                 bytes += row.weight();
-                rows.add(dirty(cachePartition, row, now));
+                rows.add(dirty(partition, row, now));
             }
         }
-        return new DirtyRows(rows, cachePartition.touched);
+        return new DirtyRows(rows, partition.touched);
     }
 
-    private static DirtyRow dirty(CachePartition cachePartition, EntryRow row, long now) {
+    private static DirtyRow dirty(CachePartition partition, EntryRow row, long now) {
         long until = row.freshUntil == EntryRow.NEVER
                 ? EntryRow.NEVER
                 : EntryRow.later(row.freshUntil, Math.max(row.freshness.staleMillis(), row.freshness.errorMillis()));
         return new DirtyRow(
                 row.key,
                 row.version,
-                hasContent(row) ? cachePartition.storage.content(row.key) : null,
+                hasContent(row) ? partition.storage.content(row.key) : null,
                 row.isGone(),
                 row.freshness,
                 row.tags,
                 left(until, now));
     }
 
-    static KeyPage keys(@Nullable CachePartition cachePartition, CacheQuery.Keys asked) {
+    static KeyPage keys(@Nullable CachePartition partition, CacheQuery.Keys asked) {
         var keys = new ArrayList<KeyMark>();
-        if (cachePartition == null) {
+        if (partition == null) {
             return new KeyPage(keys, null);
         }
         int looked = 0;
         var last = asked.after();
-        for (var row : cachePartition.rows.tailMap(asked.after(), false).values()) {
+        var prefix = asked.prefix() == null ? "" : asked.prefix();
+        var rest = prefix.compareTo(asked.after()) > 0
+                ? partition.rows.tailMap(prefix, true)
+                : partition.rows.tailMap(asked.after(), false);
+        for (var row : rest.values()) {
+            if (!row.key.startsWith(prefix)) {
+                break;
+            }
             if (keys.size() == asked.limit() || looked++ == CacheLimits.STEP_MAX) {
                 return new KeyPage(keys, last);
             }
             last = row.key;
-            if (!row.isGone() && !hasEnded(cachePartition, row)) {
+            if (!row.isGone() && !hasEnded(partition, row)) {
                 keys.add(new KeyMark(row.key, row.version, kindOf(row), row.size));
             }
         }

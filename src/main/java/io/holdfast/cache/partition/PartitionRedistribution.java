@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * Moves each entry to the new partition of its key, with its version.
  *
  * <p>Purges and clears refer to versions of their own group, so they are applied to all entries first, and not moved.
- * Nor are deletions: fill leases of the old cluster are void, and a backing store gets all entries again, since the new
- * cluster has keys of its own there.
+ * Tombstones are not moved either: fill leases of the old cluster are invalid, and a backing store gets all entries
+ * again, since the new cluster has keys of its own there.
  */
 final class PartitionRedistribution implements Redistribution {
 
@@ -47,7 +47,7 @@ final class PartitionRedistribution implements Redistribution {
         }
     }
 
-    /** Whether no later cache of the same name is known: one may be made again while a backup is taken. */
+    /** Whether this is the latest cache of its name: a cache may be recreated while a backup is taken. */
     private boolean isCurrent(CachePartition source) {
         var known = moved.getFirst().get(source.cache);
         return known == null || known.birth <= source.birth;
@@ -78,7 +78,7 @@ final class PartitionRedistribution implements Redistribution {
             }
             targets.add(target);
         }
-        targets.getFirst().partitionCounters.add(source.partitionCounters.view());
+        targets.getFirst().counters.add(source.counters.view());
         return targets;
     }
 
@@ -107,7 +107,7 @@ final class PartitionRedistribution implements Redistribution {
         PartitionSnapshot.save(moved.get(group).values(), List.of(), rows);
     }
 
-    /** The results of batches and purges are those of one old group each. */
+    /** Stored batch and purge results are discarded, because each refers to a data group of the old cluster. */
     @Override
     public boolean isStillAnswer(Result result) {
         return !(result instanceof CacheResult.Batched || result instanceof CacheResult.Purged);

@@ -39,23 +39,23 @@ final class PartitionSnapshot {
 
     static void save(Collection<CachePartition> cachePartitions, List<CacheQueryResult.NodeLease> nodes, RowSink rows) {
         rows.put(new Head(cachePartitions.size(), nodes));
-        for (var cachePartition : cachePartitions) {
-            var floors = cachePartition.tagPurges.save();
+        for (var partition : cachePartitions) {
+            var floors = partition.tagPurges.save();
             rows.put(new PartRow(
-                    cachePartition.cache,
-                    cachePartition.id,
-                    cachePartition.birth,
-                    cachePartition.version,
-                    cachePartition.settings,
-                    cachePartition.bytesMax,
-                    cachePartition.clearFloor,
-                    cachePartition.fillFloor,
-                    cachePartition.purgeFloor,
-                    cachePartition.touched,
-                    cachePartition.sweep.save(),
-                    cachePartition.fullWriteBack.save(),
-                    cachePartition.store,
-                    cachePartition.partitionCounters.view(),
+                    partition.cache,
+                    partition.id,
+                    partition.birth,
+                    partition.version,
+                    partition.settings,
+                    partition.bytesMax,
+                    partition.clearFloor,
+                    partition.fillFloor,
+                    partition.purgeFloor,
+                    partition.touched,
+                    partition.sweep.save(),
+                    partition.fullWriteBack.save(),
+                    partition.store,
+                    partition.counters.view(),
                     floors.size()));
             floors.forEach(rows::put);
         }
@@ -66,29 +66,29 @@ final class PartitionSnapshot {
         head.nodes().forEach(nodes::load);
         var cachePartitions = new ArrayList<CachePartition>(head.parts());
         for (int left = head.parts(); left > 0; left--) {
-            cachePartitions.add(cachePartition(rows, keyValueStore));
+            cachePartitions.add(partition(rows, keyValueStore));
         }
         return cachePartitions;
     }
 
-    private static CachePartition cachePartition(RowSource rows, KeyValueStore keyValueStore) {
+    private static CachePartition partition(RowSource rows, KeyValueStore keyValueStore) {
         var row = rows.take(PartRow.class);
-        var cachePartition = new CachePartition(keyValueStore, row.cache(), row.id(), row.birth());
-        cachePartition.version = row.version();
-        cachePartition.settings = row.settings();
-        cachePartition.bytesMax = row.bytesMax();
-        cachePartition.clearFloor = row.clearFloor();
-        cachePartition.fillFloor = row.fillFloor();
-        cachePartition.purgeFloor = row.purgeFloor();
-        cachePartition.touched = row.touched();
-        cachePartition.sweep.load(row.sweep());
-        cachePartition.fullWriteBack.load(row.resupply());
-        cachePartition.store = row.store();
-        cachePartition.partitionCounters.add(row.tally());
+        var partition = new CachePartition(keyValueStore, row.cache(), row.id(), row.birth());
+        partition.version = row.version();
+        partition.settings = row.settings();
+        partition.bytesMax = row.bytesMax();
+        partition.clearFloor = row.clearFloor();
+        partition.fillFloor = row.fillFloor();
+        partition.purgeFloor = row.purgeFloor();
+        partition.touched = row.touched();
+        partition.sweep.load(row.sweep());
+        partition.fullWriteBack.load(row.resupply());
+        partition.store = row.store();
+        partition.counters.add(row.tally());
         for (int left = row.floors(); left > 0; left--) {
-            cachePartition.tagPurges.load(rows.take(TagPurges.FloorRow.class));
+            partition.tagPurges.load(rows.take(TagPurges.FloorRow.class));
         }
-        cachePartition.storage.scan(cachePartition::addToIndexes);
-        return cachePartition;
+        partition.storage.scan(partition::addToIndexes);
+        return partition;
     }
 }

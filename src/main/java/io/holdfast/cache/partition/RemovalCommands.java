@@ -11,79 +11,74 @@ import io.holdfast.cache.CacheResult.Refused;
  */
 final class RemovalCommands {
 
-    private final CachePartition cachePartition;
-    private final CacheStepContext cacheStepContext;
+    private final CachePartition partition;
+    private final CacheStepContext step;
 
-    RemovalCommands(CachePartition cachePartition, CacheStepContext cacheStepContext) {
-        this.cachePartition = cachePartition;
-        this.cacheStepContext = cacheStepContext;
+    RemovalCommands(CachePartition partition, CacheStepContext step) {
+        this.partition = partition;
+        this.step = step;
     }
 
     CacheResult purge(CacheCommand.Purge command) {
-        if (!cachePartition.sweep.hasRoom(command.tags().size())) {
+        if (!partition.sweep.hasRoom(command.tags().size())) {
             return new Refused(Reason.PURGES_MAX, 0);
         }
-        var mark = new TagPurges.Mark(cacheStepContext.sequence(), cacheStepContext.millis());
+        var mark = new TagPurges.Mark(step.sequence(), step.millis());
         for (var tag : command.tags()) {
-            cachePartition.tagPurges.purge(tag, mark, command.soft(), cachePartition.sweep.swept);
+            partition.tagPurges.purge(tag, mark, command.soft(), partition.sweep.swept);
         }
-        cachePartition.sweep.lastPurge = cacheStepContext.sequence();
-        cachePartition.partitionCounters.purges++;
-        cachePartition.sweep.begin(cacheStepContext);
-        cacheStepContext.emit(new CacheEvent.Purged(
-                cachePartition.cache, command.tags(), command.soft(), cacheStepContext.sequence()));
-        return new CacheResult.Purged(cacheStepContext.sequence());
+        partition.sweep.lastPurge = step.sequence();
+        partition.counters.purges++;
+        partition.sweep.begin(step);
+        step.emit(new CacheEvent.Purged(partition.cache, command.tags(), command.soft(), step.sequence()));
+        return new CacheResult.Purged(step.sequence());
     }
 
     CacheResult clear() {
-        cachePartition.clearFloor = cacheStepContext.sequence();
-        cachePartition.store = cachePartition.store.anew(cacheStepContext.sequence());
-        cachePartition.partitionCounters.clears++;
-        cachePartition.sweep.begin(cacheStepContext);
-        cacheStepContext.emit(new CacheEvent.Cleared(cachePartition.cache, cacheStepContext.sequence()));
-        return new CacheResult.Purged(cacheStepContext.sequence());
+        partition.clearFloor = step.sequence();
+        partition.store = partition.store.anew(step.sequence());
+        partition.counters.clears++;
+        partition.sweep.begin(step);
+        step.emit(new CacheEvent.Cleared(partition.cache, step.sequence()));
+        return new CacheResult.Purged(step.sequence());
     }
 
     /** Evicts the entries that have not changed. Entries that are waiting to be written back stay. */
     CacheResult evict(CacheCommand.Evict command) {
         int evicted = 0;
-        var entryExpiry = new EntryExpiry(cachePartition);
+        var entryExpiry = new EntryExpiry(partition);
         for (var victim : command.victims()) {
-            var row = cachePartition.current(victim.key(), cacheStepContext);
-            if (row == null || row.isGone() || row.version != victim.version() || cachePartition.isUnwritten(row)) {
+            var row = partition.current(victim.key(), step);
+            if (row == null || row.isGone() || row.version != victim.version() || partition.isUnwritten(row)) {
                 continue;
             }
             evicted++;
-            cachePartition.partitionCounters.evictedBytes += row.bytes();
-            entryExpiry.end(
-                    row, cacheStepContext, row.changed, EntryExpiry.changedMillis(row, cacheStepContext), false);
+            partition.counters.evictedBytes += row.bytes();
+            entryExpiry.end(row, step, row.changed, EntryExpiry.changedMillis(row, step), false);
         }
-        cachePartition.partitionCounters.evicted += evicted;
+        partition.counters.evicted += evicted;
         if (evicted > 0) {
-            cacheStepContext.emit(new CacheEvent.Evicted(cachePartition.cache, evicted));
+            step.emit(new CacheEvent.Evicted(partition.cache, evicted));
         }
         return new CacheResult.Evicted(evicted);
     }
 
     /** Performs due work on at most this many rows: expires entries first, then removes purged and cleared ones. */
     void pass(int most) {
-        long expired = cachePartition.partitionCounters.expired;
-        var entryExpiry = new EntryExpiry(cachePartition);
+        long expired = partition.counters.expired;
+        var entryExpiry = new EntryExpiry(partition);
         int left = most;
-        while (left > 0
-                && !cachePartition.byDue.isEmpty()
-                && cachePartition.byDue.first().due <= cacheStepContext.millis()) {
-            entryExpiry.update(cachePartition.byDue.first(), cacheStepContext);
+        while (left > 0 && !partition.byDue.isEmpty() && partition.byDue.first().due <= step.millis()) {
+            entryExpiry.update(partition.byDue.first(), step);
             left--;
         }
         if (left > 0) {
-            left -= cachePartition.sweep.pass(cacheStepContext, left);
-            cachePartition.sweep.forget(cacheStepContext);
-            cachePartition.fullWriteBack.pass(left);
+            left -= partition.sweep.pass(step, left);
+            partition.sweep.forget(step);
+            partition.fullWriteBack.pass(left);
         }
-        if (cachePartition.partitionCounters.expired > expired) {
-            cacheStepContext.emit(new CacheEvent.Expired(
-                    cachePartition.cache, (int) (cachePartition.partitionCounters.expired - expired)));
+        if (partition.counters.expired > expired) {
+            step.emit(new CacheEvent.Expired(partition.cache, (int) (partition.counters.expired - expired)));
         }
     }
 }

@@ -11,7 +11,7 @@ final class RemovedEntrySweep {
     /** The state of the sweep in a snapshot. */
     record SweepRow(long lastPurge, long swept, long target, long atVersion, String atKey, long due) {}
 
-    private final CachePartition cachePartition;
+    private final CachePartition partition;
     /** The sequence of the last purge of a tag. */
     long lastPurge = EntryRow.NO_VERSION;
     /** All entries older than this have been checked against the purges and clears up to it. */
@@ -22,8 +22,8 @@ final class RemovedEntrySweep {
     private EntryRow at = new EntryRow("");
     private long due = EntryRow.NEVER;
 
-    RemovedEntrySweep(CachePartition cachePartition) {
-        this.cachePartition = cachePartition;
+    RemovedEntrySweep(CachePartition partition) {
+        this.partition = partition;
     }
 
     boolean isRunning() {
@@ -31,32 +31,32 @@ final class RemovedEntrySweep {
     }
 
     /** Starts a sweep after a purge or clear. */
-    void begin(CacheStepContext cacheStepContext) {
+    void begin(CacheStepContext step) {
         if (!isRunning()) {
             restart();
-            due = cacheStepContext.millis();
+            due = step.millis();
         }
     }
 
     private void restart() {
-        target = cachePartition.lastFloor();
+        target = partition.lastFloor();
         at = new EntryRow("");
         at.version = EntryRow.NO_VERSION;
     }
 
     /** Visits at most this many rows; returns how many it has visited. */
-    int pass(CacheStepContext cacheStepContext, int most) {
+    int pass(CacheStepContext step, int most) {
         int looked = 0;
-        var entryExpiry = new EntryExpiry(cachePartition);
+        var entryExpiry = new EntryExpiry(partition);
         while (isRunning() && looked < most) {
-            var row = cachePartition.byVersion.higher(at);
+            var row = partition.byVersion.higher(at);
             if (row == null || row.version >= target) {
                 finish();
                 continue;
             }
             looked++;
             mark(row);
-            entryExpiry.update(row, cacheStepContext);
+            entryExpiry.update(row, step);
         }
         return looked;
     }
@@ -70,37 +70,36 @@ final class RemovedEntrySweep {
         swept = target;
         target = EntryRow.NO_VERSION;
         due = EntryRow.NEVER;
-        if (cachePartition.lastFloor() > swept) {
+        if (partition.lastFloor() > swept) {
             restart();
             due = 0;
         }
     }
 
     /** Removes purge records that nothing depends on any more. */
-    void forget(CacheStepContext cacheStepContext) {
-        while (cachePartition.tagPurges.eldest() <= swept && floorDue() <= cacheStepContext.millis()) {
+    void forget(CacheStepContext step) {
+        while (partition.tagPurges.eldest() <= swept && floorDue() <= step.millis()) {
             forgetEldest();
         }
     }
 
     /** If a backing store may have purged entries, purges are remembered as long as there is room. */
     private long floorDue() {
-        return cachePartition.isBacked() ? EntryRow.NEVER : cachePartition.tagPurges.nextDue();
+        return partition.isBacked() ? EntryRow.NEVER : partition.tagPurges.nextDue();
     }
 
     private void forgetEldest() {
-        cachePartition.fillFloor = Math.max(cachePartition.fillFloor, cachePartition.tagPurges.eldest());
-        cachePartition.purgeFloor = Math.max(cachePartition.purgeFloor, cachePartition.tagPurges.eldest());
-        cachePartition.tagPurges.forgetEldest();
+        partition.fillFloor = Math.max(partition.fillFloor, partition.tagPurges.eldest());
+        partition.purgeFloor = Math.max(partition.purgeFloor, partition.tagPurges.eldest());
+        partition.tagPurges.forgetEldest();
     }
 
     /** Makes room for this many purges; returns false if that is not possible. */
     boolean hasRoom(int more) {
-        while (cachePartition.tagPurges.size() + more > CacheLimits.FLOORS_MAX
-                && cachePartition.tagPurges.eldest() <= swept) {
+        while (partition.tagPurges.size() + more > CacheLimits.FLOORS_MAX && partition.tagPurges.eldest() <= swept) {
             forgetEldest();
         }
-        return cachePartition.tagPurges.size() + more <= CacheLimits.FLOORS_MAX;
+        return partition.tagPurges.size() + more <= CacheLimits.FLOORS_MAX;
     }
 
     long nextDue() {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which tags were purged, and when. Entries written before the latest hard purge of one of their tags are
- * invalid. The record of a tag is removed when no older entry is left, and no older fill lease can be.
+ * invalid. The record of a tag is removed when no older entry remains and all older fill leases have expired.
  */
 final class TagPurges {
 
@@ -17,7 +17,9 @@ final class TagPurges {
 
     /** The purges of one tag. */
     private static final class Floor {
-        /** In order of time, like the next field: an entry is ended by the first purge after it was written. */
+        /**
+         * Both lists are in chronological order: the first purge after an entry was written is the one that applies.
+         */
         private final List<Mark> hard = new ArrayList<>();
 
         private final List<Mark> soft = new ArrayList<>();
@@ -119,7 +121,7 @@ final class TagPurges {
         return last;
     }
 
-    /** When the oldest purge record may be dropped, as far as fill leases are concerned. */
+    /** The time after which no fill lease depends on the oldest purge record. */
     long nextDue() {
         return byTag.isEmpty()
                 ? EntryRow.NEVER

@@ -15,69 +15,67 @@ import org.jspecify.annotations.Nullable;
 /** Applies the commands that synchronise one partition with its backing store. */
 final class WriteBackState {
 
-    private final CachePartition cachePartition;
-    private final CacheStepContext cacheStepContext;
+    private final CachePartition partition;
+    private final CacheStepContext step;
 
-    WriteBackState(CachePartition cachePartition, CacheStepContext cacheStepContext) {
-        this.cachePartition = cachePartition;
-        this.cacheStepContext = cacheStepContext;
+    WriteBackState(CachePartition partition, CacheStepContext step) {
+        this.partition = partition;
+        this.step = step;
     }
 
-    CacheResult meet(CacheCommand.MeetStore command) {
-        boolean isKnown = cachePartition.birth != command.birth()
-                || cachePartition.store.life() != command.life()
-                || !cachePartition.isBacked();
+    CacheResult meet(CacheCommand.AttachStore command) {
+        boolean isKnown =
+                partition.birth != command.birth() || partition.store.life() != command.life() || !partition.isBacked();
         if (!isKnown) {
-            long epoch = cachePartition.store.epoch();
-            cachePartition.store =
-                    cachePartition.store.met(cacheStepContext.sequence(), command.run(), command.found());
-            if (cachePartition.store.epoch() != epoch) {
-                cachePartition.fullWriteBack.begin(cacheStepContext);
-                cacheStepContext.emit(new CacheEvent.StoreLost(cachePartition.cache, cachePartition.store.epoch()));
+            long epoch = partition.store.epoch();
+            partition.store = partition.store.met(step.sequence(), command.run(), command.found());
+            if (partition.store.epoch() != epoch) {
+                partition.fullWriteBack.begin(step);
+                step.emit(new CacheEvent.StoreLost(partition.cache, partition.store.epoch()));
             }
         }
-        return new CacheResult.StoreMet(cachePartition.store);
+        return new CacheResult.StoreAttached(partition.store);
     }
 
     CacheResult clean(CacheCommand.Clean command) {
-        if (cachePartition.store.life() != command.life()) {
+        if (partition.store.life() != command.life()) {
             return new CacheResult.Cleaned(0);
         }
-        cachePartition.store = cachePartition.store.written(command.mark());
+        partition.store = partition.store.written(command.mark());
         var cleaned = new ArrayList<Victim>();
         for (var written : command.rows()) {
-            var row = cachePartition.rows.get(written.key());
+            var row = partition.rows.get(written.key());
             if (row == null || !row.dirty || row.version != written.version()) {
                 continue;
             }
-            cachePartition.removeFromIndexes(row);
+            partition.removeFromIndexes(row);
             row.dirty = false;
             row.missing = row.isGone();
-            cachePartition.save(row);
+            partition.save(row);
             cleaned.add(written);
         }
-        cachePartition.partitionCounters.writtenBack += cleaned.size();
+        partition.counters.writtenBack += cleaned.size();
         if (!cleaned.isEmpty()) {
-            cacheStepContext.emit(new CacheEvent.Cleaned(cachePartition.cache, cleaned));
+            step.emit(new CacheEvent.Cleaned(partition.cache, cleaned));
         }
         return new CacheResult.Cleaned(cleaned.size());
     }
 
-    /** Remembers for a while that the store does not have the entry either. */
+    /** Temporarily records that the entry is also missing from the backing store. */
     CacheResult noteMissing(CacheCommand.NoteMissing command) {
         var key = command.key().key();
-        var row = cachePartition.current(key, cacheStepContext);
+        var row = partition.current(key, step);
         boolean isThere = row != null && (!row.isGone() || row.dirty);
-        if (isThere || !cachePartition.isBacked() || cachePartition.isVoid(row, command.lookup(), List.of())) {
+        if (isThere || !partition.isBacked() || partition.isVoid(row, command.lookup(), List.of())) {
             return new Refused(Reason.FILL_VOID, WriteCommands.versionOf(row));
         }
         var tombstone = row == null ? new EntryRow(key) : row;
         if (row != null) {
-            cachePartition.removeFromIndexes(row);
+            partition.removeFromIndexes(row);
         }
         tombstone.missing = true;
-        new EntryExpiry(cachePartition)
-                .putTombstone(tombstone, cacheStepContext, command.lookup().basis(), cacheStepContext.millis(), false);
+        new EntryExpiry(partition)
+                .putTombstone(tombstone, step, command.lookup().basis(), step.millis(), false);
         return new CacheResult.NotStored();
     }
 
@@ -86,53 +84,56 @@ final class WriteBackState {
      */
     CacheResult reload(CacheCommand.Reload command) {
         var key = command.key().key();
-        var row = cachePartition.current(key, cacheStepContext);
+        var row = partition.current(key, step);
         if (isOutdated(row, command)) {
-            cachePartition.partitionCounters.fillsVoid++;
+            partition.counters.fillsVoid++;
             return new Refused(Reason.FILL_VOID, WriteCommands.versionOf(row));
         }
         if (hasEnded(command)) {
             // The deletion has to be written back, or the entry would be looked up in the store forever.
-            new EntryExpiry(cachePartition).delete(row == null ? new EntryRow(key) : row, cacheStepContext);
-            return new CacheResult.Deleted(cacheStepContext.sequence(), false);
+            new EntryExpiry(partition).delete(row == null ? new EntryRow(key) : row, step);
+            return new CacheResult.Deleted(step.sequence(), false);
         }
-        var writeCommands = new WriteCommands(cachePartition, cacheStepContext);
+        var writeCommands = new WriteCommands(partition, step);
         var full = writeCommands.overflow(row, command.draft());
         if (full != null) {
-            cachePartition.partitionCounters.refused++;
+            partition.counters.refused++;
             return new Refused(full, 0);
         }
         put(writeCommands, row, command);
-        return new CacheResult.Written(cacheStepContext.sequence(), true, cachePartition.isCrowded());
+        return new CacheResult.Written(step.sequence(), true, partition.isCrowded());
     }
 
     /** Whether the key has changed since the lookup, or the store has lost data. */
     private boolean isOutdated(@Nullable EntryRow row, CacheCommand.Reload command) {
         boolean isThere = row != null && (!row.isGone() || row.dirty);
         return isThere
-                || !cachePartition.isBacked()
-                || cachePartition.store.epoch() != command.epoch()
-                || cachePartition.isVoid(row, command.lookup(), command.draft().tags());
+                || !partition.isBacked()
+                || partition.store.epoch() != command.epoch()
+                || partition.isVoid(row, command.lookup(), command.draft().tags());
     }
 
-    /** Whether the entry was purged. If older purges have been forgotten, they are assumed to concern its tags. */
+    /**
+     * Whether the entry was purged. If older purge records have been discarded, they are assumed to have matched its
+     * tags.
+     */
     private boolean hasEnded(CacheCommand.Reload command) {
         var tags = command.draft().tags();
-        return cachePartition.tagPurges.ending(command.version(), tags) != null
-                || (!tags.isEmpty() && command.version() < cachePartition.purgeFloor);
+        return partition.tagPurges.ending(command.version(), tags) != null
+                || (!tags.isEmpty() && command.version() < partition.purgeFloor);
     }
 
     private void put(WriteCommands writeCommands, @Nullable EntryRow old, CacheCommand.Reload command) {
         NewEntry newEntry = command.draft();
         var row = writeCommands.begin(command.key().key(), old, newEntry.content());
         long left = command.freshMillis();
-        long freshUntil = left == CacheQueryResult.FOR_EVER ? EntryRow.NEVER : cacheStepContext.millis() + left;
-        row.freshUntil = Math.min(freshUntil, cachePartition.tagPurges.staleSince(command.version(), newEntry.tags()));
+        long freshUntil = left == CacheQueryResult.NEVER_EXPIRES ? EntryRow.NEVER : step.millis() + left;
+        row.freshUntil = Math.min(freshUntil, partition.tagPurges.staleSince(command.version(), newEntry.tags()));
         row.freshness = newEntry.windows();
         row.tags = newEntry.tags();
         row.dirty = false;
-        cachePartition.partitionCounters.reloaded++;
-        cachePartition.save(row);
-        new EntryExpiry(cachePartition).update(row, cacheStepContext);
+        partition.counters.reloaded++;
+        partition.save(row);
+        new EntryExpiry(partition).update(row, step);
     }
 }

@@ -6,7 +6,7 @@ import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheResult;
-import io.holdfast.cache.CacheResult.Each;
+import io.holdfast.cache.CacheResult.ItemResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.EntryContent;
@@ -21,36 +21,36 @@ final class WriteCommands {
 
     private static final String NUMBER_TYPE = "text/plain";
 
-    private final CachePartition cachePartition;
-    private final CacheStepContext cacheStepContext;
+    private final CachePartition partition;
+    private final CacheStepContext step;
 
-    WriteCommands(CachePartition cachePartition, CacheStepContext cacheStepContext) {
-        this.cachePartition = cachePartition;
-        this.cacheStepContext = cacheStepContext;
+    WriteCommands(CachePartition partition, CacheStepContext step) {
+        this.partition = partition;
+        this.step = step;
     }
 
     CacheResult write(CacheCommand.Write command) {
-        var row = cachePartition.current(command.key().key(), cacheStepContext);
+        var row = partition.current(command.key().key(), step);
         var refused = refusal(row, command.ifVersion(), command.draft());
         if (refused == null
                 && command.fill() != null
-                && cachePartition.isVoid(row, command.fill(), command.draft().tags())) {
-            cachePartition.partitionCounters.fillsVoid++;
+                && partition.isVoid(row, command.fill(), command.draft().tags())) {
+            partition.counters.fillsVoid++;
             refused = Reason.FILL_VOID;
         }
         if (refused != null) {
             return refuse(refused, row);
         }
         if (command.fill() != null) {
-            cachePartition.partitionCounters.fills++;
+            partition.counters.fills++;
         }
         boolean created = !isShown(row);
         put(command.key().key(), row, command.draft());
-        return new CacheResult.Written(cacheStepContext.sequence(), created, cachePartition.isCrowded());
+        return new CacheResult.Written(step.sequence(), created, partition.isCrowded());
     }
 
     private Refused refuse(Reason reason, @Nullable EntryRow row) {
-        cachePartition.partitionCounters.refused++;
+        partition.counters.refused++;
         return new Refused(reason, versionOf(row));
     }
 
@@ -82,13 +82,13 @@ final class WriteCommands {
     /** Whether the condition depends on an entry's existence, which only the backing store can tell. */
     private boolean isUndecided(@Nullable EntryRow row, long ifVersion) {
         boolean matters = ifVersion == CacheCommand.SOME_VERSION || ifVersion == CacheCommand.NO_VERSION;
-        return matters && cachePartition.mayBeInStore(row);
+        return matters && partition.mayBeInStore(row);
     }
 
     /** Checks the size limits for replacing the row with an entry of this size. */
     private @Nullable Reason room(@Nullable EntryRow row, long weight) {
         var full = overflow(row, weight);
-        return full == null && cachePartition.isBacklogFull() ? Reason.BACKLOG : full;
+        return full == null && partition.isBacklogFull() ? Reason.BACKLOG : full;
     }
 
     /** Returns {@code FULL} if the cache has no room for the new entry in place of the row. */
@@ -99,8 +99,8 @@ final class WriteCommands {
 
     private @Nullable Reason overflow(@Nullable EntryRow row, long weight) {
         long more = weight - (row == null ? 0 : row.bytes());
-        long most = cachePartition.bytesMax + Math.max(cachePartition.bytesMax / 4, CacheLimits.ROOM_BYTES_MIN);
-        return more > 0 && cachePartition.bytes + more > most ? Reason.FULL : null;
+        long most = partition.bytesMax + Math.max(partition.bytesMax / 4, CacheLimits.ROOM_BYTES_MIN);
+        return more > 0 && partition.bytes + more > most ? Reason.FULL : null;
     }
 
     private static long weight(@Nullable EntryContent content) {
@@ -112,44 +112,43 @@ final class WriteCommands {
         row.freshness = newEntry.windows();
         row.freshUntil = newEntry.windows().freshMillis() == 0
                 ? EntryRow.NEVER
-                : EntryRow.later(cacheStepContext.millis(), newEntry.windows().freshMillis());
+                : EntryRow.later(step.millis(), newEntry.windows().freshMillis());
         row.tags = newEntry.tags();
-        cachePartition.save(row);
+        partition.save(row);
     }
 
     /** Gives the row its new content, and removes it from the indexes. Lifetimes and tags stay as they are. */
     EntryRow begin(String key, @Nullable EntryRow old, @Nullable EntryContent content) {
         var row = old == null ? new EntryRow(key) : old;
         if (old != null) {
-            cachePartition.removeFromIndexes(old);
+            partition.removeFromIndexes(old);
         }
         boolean had = row.kind == Kind.PRESENT || row.kind == Kind.STALE_IF_ERROR;
         row.kind = content == null ? Kind.NEGATIVE : Kind.PRESENT;
-        row.version = cacheStepContext.sequence();
-        row.changed = cacheStepContext.sequence();
-        row.written = cacheStepContext.millis();
+        row.version = step.sequence();
+        row.changed = step.sequence();
+        row.written = step.millis();
         row.size = content == null ? 0 : content.size();
-        row.dirty = cachePartition.isBacked();
+        row.dirty = partition.isBacked();
         row.missing = false;
         if (content != null) {
-            cachePartition.storage.putContent(key, content);
+            partition.storage.putContent(key, content);
         } else if (had) {
-            cachePartition.storage.removeContent(key);
+            partition.storage.removeContent(key);
         }
-        cachePartition.partitionCounters.written++;
-        cacheStepContext.emit(new CacheEvent.Written(
-                new CacheKey(cachePartition.cache, key), row.version, content == null ? -1 : content.size()));
+        partition.counters.written++;
+        step.emit(new CacheEvent.Written(
+                new CacheKey(partition.cache, key), row.version, content == null ? -1 : content.size()));
         return row;
     }
 
     CacheResult delete(CacheCommand.Delete command) {
-        var row = cachePartition.current(command.key().key(), cacheStepContext);
+        var row = partition.current(command.key().key(), step);
         var refused = refusal(row, command.ifVersion());
         if (refused != null) {
             return refuse(refused, row);
         }
-        return new CacheResult.Deleted(
-                cacheStepContext.sequence(), remove(command.key().key(), row));
+        return new CacheResult.Deleted(step.sequence(), remove(command.key().key(), row));
     }
 
     /** Deleting a missing entry still adds to the data that waits to be written back. */
@@ -161,22 +160,21 @@ final class WriteCommands {
             return Reason.VERSION_DIFFERS;
         }
         boolean adds = row == null || (row.isGone() && !row.dirty);
-        return adds && cachePartition.isBacklogFull() ? Reason.BACKLOG : null;
+        return adds && partition.isBacklogFull() ? Reason.BACKLOG : null;
     }
 
     private boolean remove(String key, @Nullable EntryRow row) {
         boolean existed = isShown(row);
-        new EntryExpiry(cachePartition).delete(row == null ? new EntryRow(key) : row, cacheStepContext);
-        cachePartition.partitionCounters.deleted++;
-        cacheStepContext.emit(
-                new CacheEvent.Deleted(new CacheKey(cachePartition.cache, key), cacheStepContext.sequence()));
+        new EntryExpiry(partition).delete(row == null ? new EntryRow(key) : row, step);
+        partition.counters.deleted++;
+        step.emit(new CacheEvent.Deleted(new CacheKey(partition.cache, key), step.sequence()));
         return existed;
     }
 
     CacheResult increment(CacheCommand.Increment command) {
         var key = command.key().key();
-        var row = cachePartition.current(key, cacheStepContext);
-        if (command.ifVersion() <= 0 && cachePartition.mayBeInStore(row)) {
+        var row = partition.current(key, step);
+        if (command.ifVersion() <= 0 && partition.mayBeInStore(row)) {
             return refuse(Reason.ELSEWHERE, row);
         }
         if (!holds(row, command.ifVersion())) {
@@ -184,8 +182,8 @@ final class WriteCommands {
         }
         var type = NUMBER_TYPE;
         long value = 0;
-        if (isShown(row)) {
-            var content = cachePartition.storage.content(key);
+        if (isContinued(command, row)) {
+            var content = partition.storage.content(key);
             var number = DecimalText.read(content);
             if (number == null) {
                 return refuse(Reason.NOT_A_NUMBER, row);
@@ -200,74 +198,79 @@ final class WriteCommands {
         return count(command, row, new EntryContent(type, false, new Payload(Utf8.encode(Long.toString(sum)))), sum);
     }
 
+    /** Whether the increment adds to the row, instead of starting a new entry at zero. */
+    private boolean isContinued(CacheCommand.Increment command, @Nullable EntryRow row) {
+        return row != null && isShown(row) && !(command.restartsStale() && row.freshUntil <= step.millis());
+    }
+
     private CacheResult count(CacheCommand.Increment command, @Nullable EntryRow row, EntryContent content, long sum) {
         var reason = room(row, weight(content));
         if (reason != null) {
             return refuse(reason, row);
         }
-        boolean created = !isShown(row);
+        boolean created = !isContinued(command, row);
         if (created) {
-            put(command.key().key(), row, new NewEntry(content, command.windows(), List.of()));
+            put(command.key().key(), row, new NewEntry(content, command.windows(), command.newTags()));
         } else {
-            cachePartition.save(begin(command.key().key(), row, content));
+            partition.save(begin(command.key().key(), row, content));
         }
-        return new CacheResult.Counted(cacheStepContext.sequence(), sum, created);
+        return new CacheResult.Counted(step.sequence(), sum, created);
     }
 
     CacheResult writeAll(CacheCommand.WriteAll command) {
-        var found = new ArrayList<Each>(command.items().size());
+        var found = new ArrayList<ItemResult>(command.items().size());
         boolean refused = false;
         long weight = 0;
         for (var item : command.items()) {
-            var row = cachePartition.current(item.key(), cacheStepContext);
+            var row = partition.current(item.key(), step);
             weight += weight(item.draft().content());
             var reason = refusal(row, item.ifVersion(), item.draft());
             if (reason == null && room(null, weight) == Reason.FULL) {
                 reason = Reason.FULL;
             }
             refused |= reason != null;
-            found.add(new Each(reason == null ? cacheStepContext.sequence() : versionOf(row), !isShown(row), reason));
+            found.add(new ItemResult(reason == null ? step.sequence() : versionOf(row), !isShown(row), reason));
         }
         if (refused && command.atomic()) {
-            cachePartition.partitionCounters.refused++;
+            partition.counters.refused++;
             return undone(found);
         }
         for (int i = 0; i < found.size(); i++) {
             var item = command.items().get(i);
             if (found.get(i).refused() == null) {
-                put(item.key(), cachePartition.rows.get(item.key()), item.draft());
+                put(item.key(), partition.rows.get(item.key()), item.draft());
             }
         }
-        return new CacheResult.Batched(found, true, cachePartition.isCrowded());
+        return new CacheResult.Batched(found, true, partition.isCrowded());
     }
 
     CacheResult deleteAll(CacheCommand.DeleteAll command) {
-        var found = new ArrayList<Each>(command.items().size());
+        var found = new ArrayList<ItemResult>(command.items().size());
         boolean refused = false;
         for (var item : command.items()) {
-            var row = cachePartition.current(item.key(), cacheStepContext);
+            var row = partition.current(item.key(), step);
             var reason = refusal(row, item.ifVersion());
             refused |= reason != null;
-            found.add(new Each(reason == null ? cacheStepContext.sequence() : versionOf(row), isShown(row), reason));
+            found.add(new ItemResult(reason == null ? step.sequence() : versionOf(row), isShown(row), reason));
         }
         if (refused && command.atomic()) {
-            cachePartition.partitionCounters.refused++;
+            partition.counters.refused++;
             return undone(found);
         }
         for (int i = 0; i < found.size(); i++) {
             var item = command.items().get(i);
             if (found.get(i).refused() == null) {
-                remove(item.key(), cachePartition.rows.get(item.key()));
+                remove(item.key(), partition.rows.get(item.key()));
             }
         }
-        return new CacheResult.Batched(found, true, cachePartition.isCrowded());
+        return new CacheResult.Batched(found, true, partition.isCrowded());
     }
 
     /** In a rejected atomic batch the other entries were not written either, so they are reported without a version. */
-    private static CacheResult undone(List<Each> found) {
+    private static CacheResult undone(List<ItemResult> found) {
         return new CacheResult.Batched(
                 found.stream()
-                        .map(each -> each.refused() == null ? new Each(0, false, null) : each)
+                        .map(each -> each.refused() == null ? new ItemResult(0, false, null) : each)
                         .toList(),
                 false,
                 false);

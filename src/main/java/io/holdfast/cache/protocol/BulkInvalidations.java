@@ -69,10 +69,7 @@ final class BulkInvalidations {
         return locked.containsKey(cache);
     }
 
-    /**
-     * A node has dropped the copies of this round. Returns the change if it need not wait for the round any longer,
-     * because this was the last node.
-     */
+    /** Records a node's acknowledgement. Returns the change if this completes the round. */
     @Nullable
     Change dropped(int index, long round) {
         var sweep = byRound.get(round);
@@ -84,10 +81,7 @@ final class BulkInvalidations {
         return sweep.awaited == 0 ? sweep.change : null;
     }
 
-    /**
-     * The node has no copies any more. Returns the changes that need not wait for a round any longer, one for each such
-     * round.
-     */
+    /** Removes a node that has no copies any more. Returns the change of each round that this completes. */
     List<Change> released(int index) {
         var freed = new ArrayList<Change>();
         for (var round : List.copyOf(byRound.keySet())) {
@@ -99,7 +93,7 @@ final class BulkInvalidations {
         return freed;
     }
 
-    /** Returns since when the node has owed an acknowledgement. */
+    /** Returns when the node's oldest unacknowledged invalidation was sent. */
     long owedSince(int index) {
         long since = EntryInvalidations.NEVER;
         for (var sweep : byRound.values()) {

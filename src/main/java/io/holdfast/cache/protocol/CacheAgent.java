@@ -40,7 +40,7 @@ public final class CacheAgent<V> {
      * A read in flight.
      *
      * @param id unique among the reads of this node
-     * @param incarnation of the lease under which it was started; 0 if there was none
+     * @param incarnation the incarnation of the lease under which it was started; 0 if there was none
      * @param isRefresh whether it is a refresh: not started by a caller, but requested with the acknowledgement that a
      *     copy was dropped
      */
@@ -49,7 +49,7 @@ public final class CacheAgent<V> {
     /**
      * A write in flight.
      *
-     * @param incarnation of the lease under which it was started; 0 if there was none
+     * @param incarnation the incarnation of the lease under which it was started; 0 if there was none
      * @param dropped the copies that were dropped here for it
      */
     public record Write(
@@ -125,7 +125,7 @@ public final class CacheAgent<V> {
         return lease.incarnation();
     }
 
-    /** Until when copies may be read, as far as the lease is concerned. */
+    /** The time at which the lease expires and copies become unreadable. */
     public long leaseUntilMillis() {
         return lease.untilMillis();
     }
@@ -165,7 +165,7 @@ public final class CacheAgent<V> {
         copyStore.clear();
     }
 
-    /** Ends the lease, but leaves its copies in memory, unread: the time to drop them grows with their number. */
+    /** Ends the lease. Its copies become unreadable but stay in memory, because removing them takes linear time. */
     public void stopped() {
         lease = Lease.NONE;
     }
@@ -246,7 +246,7 @@ public final class CacheAgent<V> {
         return mine.isInvalidated ? null : keep(key, answer, write.sentMillis(), nowMillis);
     }
 
-    /** Ends a write that is no longer awaited; nothing of it is kept. */
+    /** Abandons a write; its result will not be cached. */
     public void ended(Write write) {
         for (var key : write.keys()) {
             var under = pending.get(key);
@@ -269,7 +269,7 @@ public final class CacheAgent<V> {
     private @Nullable CachedCopy<V> keep(CacheKey key, Answer<V> answer, long sentMillis, long nowMillis) {
         var grant = answer.grant();
         long until = answer.livesMillis() == Long.MAX_VALUE ? Long.MAX_VALUE : sentMillis + answer.livesMillis();
-        // A copy that has expired on its way would look current to callers that joined the read.
+        // A copy that has expired in transit would look current to callers that joined the read.
         boolean mayKeep = grant != null
                 && nowMillis < until
                 && nowMillis < leaseUntilMillis()
@@ -285,8 +285,8 @@ public final class CacheAgent<V> {
     }
 
     /**
-     * Follows an order to drop a copy. If the copy had been read, a refresh starts: a read that the home answers after
-     * the change.
+     * Applies an invalidation. If the copy had been read, a refresh starts: a read that the home serves after the
+     * change.
      */
     public Invalidated invalidate(Invalidate order, long nowMillis) {
         noteTerm(order.term());
@@ -317,8 +317,8 @@ public final class CacheAgent<V> {
     }
 
     /**
-     * Follows an order to drop all copies with certain tags. Requests in flight for the cache are invalidated too,
-     * because the tags of their results are not known yet.
+     * Applies an invalidation by tag. Requests in flight for the cache are invalidated too, because the tags of their
+     * results are not known yet.
      */
     public TagsInvalidated invalidate(InvalidateTags order) {
         noteTerm(order.term());
@@ -346,7 +346,7 @@ public final class CacheAgent<V> {
         }
     }
 
-    /** The backing store has the value of the copy now. */
+    /** Marks the copy as clean after its value was written to the backing store. */
     public void cleaned(CacheKey key) {
         var cachedCopy = copyStore.get(key);
         if (cachedCopy != null && cachedCopy.state() == CopyState.MODIFIED) {

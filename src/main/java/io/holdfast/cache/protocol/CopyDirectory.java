@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyDirectory {
 
-    /** The grant of a node of which only the lease is known: it may have a copy. */
+    /** Placeholder grant for a node that has a lease and so may have a copy, although none is recorded. */
     static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final long NONE = 0;
@@ -26,15 +26,15 @@ final class CopyDirectory {
         final CacheKey key;
         final List<Change> changes = new ArrayList<>(1);
         private long[] grants = {};
-        /** By index, the refresh requests of nodes that have dropped a copy since invalidation began. */
+        /** The refresh requests, by node index, of nodes that have dropped a copy since invalidation began. */
         private @Nullable Map<Integer, MessageToHome.RefreshRequest> refreshRequests;
 
-        /** A bit for each node that was told to drop its copy and has not acknowledged it. */
+        /** A bit set with one bit per node with an unacknowledged invalidation. */
         long awaited;
 
         long round;
         long sentMillis;
-        /** When the round of invalidations began; {@code sentMillis} is when its orders were last sent. */
+        /** When the round of invalidations began; {@code sentMillis} is when its invalidations were last sent. */
         long calledMillis;
         /** The index of the node that had the only copy when it was granted; -1 if there is none. */
         int alone = -1;
@@ -110,7 +110,7 @@ final class CopyDirectory {
             }
         }
 
-        /** A bit for each node that may have a copy. */
+        /** A bit set with one bit per node that may have a copy. */
         long holders() {
             long holders = 0;
             for (int index = 0; index < grants.length; index++) {
@@ -130,7 +130,7 @@ final class CopyDirectory {
         /** The number of invalidations that it still waits for: entries with copies, and bulk invalidations. */
         int waits;
 
-        /** The latest number when the outcome of this change became unknown; 0 as long as it has not. */
+        /** The latest change number at the time this change's outcome became unknown; otherwise 0. */
         long lostAt;
 
         boolean isRecall;
@@ -144,14 +144,14 @@ final class CopyDirectory {
     }
 
     private final Map<CacheKey, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
-    /** A bit for each node whose lease is older than this home, so that its copies are not known. */
+    /** A bit set with one bit per node whose lease is older than this home, so that its copies are not known. */
     private long inherited;
 
     void inherit(int index) {
         inherited |= 1L << index;
     }
 
-    /** A bit for each node that may have a copy of entries that are not listed. */
+    /** A bit set with one bit per node that may have a copy of entries that are not listed. */
     long inherited() {
         return inherited;
     }
@@ -183,7 +183,7 @@ final class CopyDirectory {
         entries.remove(entry.key);
     }
 
-    /** The node has no copies any more. Passes on each entry that was waiting for its acknowledgement. */
+    /** The node has no copies any more. Visits each entry that was waiting for its acknowledgement. */
     void released(int index, Consumer<Entry> wasAwaited) {
         long bit = 1L << index;
         inherited &= ~bit;

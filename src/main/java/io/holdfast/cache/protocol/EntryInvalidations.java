@@ -11,7 +11,7 @@ import java.util.Collection;
  */
 final class EntryInvalidations {
 
-    /** Stands for "the node owes no acknowledgement". */
+    /** Sentinel: the node has no unacknowledged invalidation. */
     static final long NEVER = Long.MAX_VALUE;
 
     private final long term;
@@ -43,7 +43,7 @@ final class EntryInvalidations {
         }
     }
 
-    /** Repeats orders that have not been acknowledged for {@code resendMillis}. */
+    /** Resends invalidations that have not been acknowledged for {@code resendMillis}. */
     void tick(Collection<Change> changes, long resendMillis, long nowMillis) {
         for (var change : changes) {
             for (var entry : change.entries) {
@@ -54,7 +54,7 @@ final class EntryInvalidations {
         }
     }
 
-    /** Returns since when the node has owed an acknowledgement. */
+    /** Returns when the node's oldest unacknowledged invalidation was sent. */
     long owedSince(int index, Collection<Change> changes) {
         long since = NEVER;
         for (var change : changes) {

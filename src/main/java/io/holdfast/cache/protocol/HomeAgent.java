@@ -17,13 +17,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The home's side of the coherence protocol, for the entries of one data group. It exists on the group's leader, from
- * taking office until stepping down. A change is proposed to the log only after every copy that it invalidates is gone,
- * and no new copy is granted until the change is applied. Changes of the same entry do not wait for one another: the
- * log orders them.
+ * The home's side of the coherence protocol, for the entries of one data group. It exists on the group's leader, for
+ * as long as that node leads. A change is proposed to the log only after every copy that it invalidates is gone, and
+ * no new copy is granted until the change is applied. Changes of the same entry do not wait for one another: the log
+ * orders them.
  *
- * <p>Not thread-safe: callers serialise all calls, even those to different homes on one node. Times are milliseconds of
- * a monotonic clock that the caller provides.
+ * <p>Not thread-safe: callers serialise all calls, even those to different homes on one node. Times are milliseconds
+ * of a monotonic clock that the caller provides.
  */
 public final class HomeAgent {
 
@@ -68,7 +68,7 @@ public final class HomeAgent {
         directory.inherit(lease.index);
     }
 
-    /** The log has a new lease for the node, timed as in {@link #inherit}; copies from an earlier one are gone. */
+    /** Registers a newly committed lease, timed as in {@link #inherit}. The node has no copies from earlier leases. */
     public void opened(String node, long incarnation, long renewal, long leaseMillis, long nowMillis) {
         var before = leases.find(node);
         if (before != null && before.isLive()) {
@@ -96,8 +96,8 @@ public final class HomeAgent {
     }
 
     /**
-     * Whether the node has left invalidations unacknowledged for a whole lease. It may still be able to send, but gets no
-     * new lease: otherwise writes to the entries that it has copies of would wait for ever.
+     * Whether the node has left invalidations unacknowledged for a whole lease. It may still be able to send, but gets
+     * no new lease: otherwise writes to the entries that it has copies of would wait forever.
      */
     public boolean isUnresponsive(String node, long nowMillis) {
         var lease = leases.find(node);
@@ -144,7 +144,7 @@ public final class HomeAgent {
      * Registers a change and starts the invalidations it needs. It may be proposed when {@link HomeEffects#mayPropose}
      * is called, which may be before this method returns.
      *
-     * @return the number of the change, under which its outcome has to be reported; higher than all before
+     * @return the number of the change, under which its outcome has to be reported; higher than all previous numbers
      */
     public long change(InvalidationScope invalidationScope, long nowMillis) {
         long changeNumber = begin(invalidationScope, false, nowMillis).number;
@@ -313,8 +313,8 @@ public final class HomeAgent {
     }
 
     /**
-     * The outcome of the change is unknown. It counts as in flight until a change that was registered later is applied:
-     * the log has this one before that one, or not at all.
+     * The outcome of the change is unknown. It counts as in flight until a later change is applied: by then it has
+     * either been applied or been lost.
      */
     public void lost(long changeNumber) {
         var change = changes.get(changeNumber);
@@ -347,7 +347,7 @@ public final class HomeAgent {
         bulkInvalidations.end(change);
     }
 
-    /** Repeats unacknowledged orders and ends expired leases. Must be called many times per lease duration. */
+    /** Resends unacknowledged invalidations and ends expired leases. Must be called many times per lease duration. */
     public void tick(long nowMillis) {
         leases.tick(nowMillis);
         entryInvalidations.tick(changes.values(), settings.resendMillis(), nowMillis);
@@ -389,7 +389,7 @@ public final class HomeAgent {
         return directory.size();
     }
 
-    /** The nodes with a lease, and how long the home still relies on each. */
+    /** The nodes with a lease, and the remaining time of each lease at the home. */
     public List<HomeCopyView.Lease> leases(long nowMillis) {
         return leases.views(nowMillis);
     }

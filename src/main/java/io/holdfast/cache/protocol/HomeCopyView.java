@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holders nodes that may have a copy
  * @param owner the node that has the only copy; null if there is none
- * @param awaited nodes that were told to drop their copy and have not acknowledged it
+ * @param awaited nodes with an unacknowledged invalidation
  * @param changes number of changes of the entry in flight
  * @param sweeping whether a purge or clear of its cache is in flight
  */
@@ -22,7 +22,7 @@ public record HomeCopyView(
         awaited = List.copyOf(awaited);
     }
 
-    /** A node's lease, and how long the home still relies on it. */
+    /** A node's lease and its remaining time at the home. */
     public record Lease(String node, long incarnation, long renewal, long remainingMillis) {}
 
     /** @param inherited a bit for each node that may have a copy of entries that are not in the directory */

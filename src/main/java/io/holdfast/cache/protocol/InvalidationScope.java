@@ -31,7 +31,7 @@ public record InvalidationScope(
     /**
      * The writing node, and the copies that it has already dropped for the write.
      *
-     * @param incarnation of its lease
+     * @param incarnation the incarnation of its lease
      */
     public record Writer(String node, long incarnation, List<Dropped> dropped) {
 
@@ -40,6 +40,6 @@ public record InvalidationScope(
         }
     }
 
-    /** A copy that the node has dropped. Earlier grants of the same home for this entry are void too. */
+    /** A copy that the node has dropped. Earlier grants of the same home for this entry are invalid too. */
     public record Dropped(CacheKey key, long term, long grant) {}
 }

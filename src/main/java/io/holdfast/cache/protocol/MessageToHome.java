@@ -23,7 +23,7 @@ public sealed interface MessageToHome {
      * the home answers after the change.
      *
      * @param id unique among the reads of this node
-     * @param incarnation of the lease under which it was started
+     * @param incarnation the incarnation of the lease under which it was started
      */
     record RefreshRequest(long id, long incarnation) {}
 

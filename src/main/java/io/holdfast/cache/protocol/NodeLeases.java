@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The leases of nodes according to the log, and until when the home has to rely on each. */
+/** The committed node leases, with their expiry times on the home's clock. */
 final class NodeLeases {
 
-    /** A bit set of indexes has this many bits. */
+    /** The capacity of the bit sets that track nodes. */
     static final int NODES_MAX = 64;
 
     /**
@@ -34,7 +34,7 @@ final class NodeLeases {
         /** When the node last acknowledged an invalidation. */
         long heardMillis = Long.MIN_VALUE;
         /** The node gets no lease before this time. */
-        long deafUntilMillis = Long.MIN_VALUE;
+        long refusedUntilMillis = Long.MIN_VALUE;
 
         Lease(String node, int index) {
             this.node = node;
@@ -50,7 +50,7 @@ final class NodeLeases {
     private final Map<String, Lease> byNode = new TreeMap<>();
     private final List<Lease> byIndex = new ArrayList<>();
     private long lastTickMillis = Long.MIN_VALUE;
-    /** Since when this home has run without a pause in which it could not have received acknowledgements. */
+    /** The end of this home's last pause, during which it could not receive acknowledgements. */
     private long runningSinceMillis;
 
     /** @param usualMillis the usual duration of a lease */
@@ -58,7 +58,7 @@ final class NodeLeases {
         this.usualMillis = usualMillis;
     }
 
-    /** Records a lease that the log has; null if there are more nodes than indexes. */
+    /** Registers a committed lease; returns null if no node index is free. */
     @Nullable
     Lease opened(String node, long incarnation, long renewal, long lengthMillis, long nowMillis) {
         var lease = byNode.get(node);
@@ -118,8 +118,8 @@ final class NodeLeases {
     }
 
     /**
-     * Whether the node has owed an acknowledgement for the duration of a lease without sending any, now or a short
-     * while ago.
+     * Whether the node is or recently was unresponsive: it sent no acknowledgement for a full lease duration while one
+     * was outstanding.
      *
      * @param sinceMillis when the oldest outstanding invalidation was first sent
      */
@@ -127,15 +127,15 @@ final class NodeLeases {
         if (sinceMillis != EntryInvalidations.NEVER && isRunning(nowMillis)) {
             long silentSinceMillis = Math.max(Math.max(sinceMillis, lease.heardMillis), runningSinceMillis);
             if (nowMillis - silentSinceMillis >= usualMillis) {
-                lease.deafUntilMillis = nowMillis + REFUSED_LEASES * usualMillis;
+                lease.refusedUntilMillis = nowMillis + REFUSED_LEASES * usualMillis;
             }
         }
-        return nowMillis < lease.deafUntilMillis;
+        return nowMillis < lease.refusedUntilMillis;
     }
 
     /**
-     * Called on every tick, many times within a lease. After a pause of this process, the silence of nodes is not held
-     * against them.
+     * Called on every tick, many times per lease. A pause of this process does not count as unresponsiveness of the
+     * nodes.
      */
     void tick(long nowMillis) {
         if (!isRunning(nowMillis)) {
@@ -162,7 +162,7 @@ final class NodeLeases {
         return byIndex.get(index);
     }
 
-    /** The current leases, and how long the home still relies on each. */
+    /** The current leases and their remaining times at the home. */
     List<HomeCopyView.Lease> views(long nowMillis) {
         return byIndex.stream()
                 .filter(Lease::isLive)
@@ -171,7 +171,7 @@ final class NodeLeases {
                 .toList();
     }
 
-    /** A bit for each node with a lease. */
+    /** A bit set with one bit per node with a lease. */
     long live() {
         long live = 0;
         for (var lease : byIndex) {
@@ -182,7 +182,7 @@ final class NodeLeases {
         return live;
     }
 
-    /** Passes on the leases that have expired, each again after {@code againMillis} until the log records its end. */
+    /** Reports each expired lease, and again every {@code againMillis} until its expiry is committed. */
     void ended(long nowMillis, long againMillis, Consumer<Lease> each) {
         for (var lease : byIndex) {
             if (lease.isLive() && nowMillis >= lease.proposeEndMillis) {

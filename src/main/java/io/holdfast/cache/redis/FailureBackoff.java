@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the last failure of each partition, and pauses its write-back, longer after each failure, so that the
- * others have their turn. Only the write-back thread changes it; {@link #worst} may be called by any thread.
+ * Remembers the last failure of each partition, and backs off its write-back, so that it does not delay other
+ * partitions. Only the write-back thread changes it; {@link #worst} may be called by any thread.
  */
 final class FailureBackoff {
 
@@ -27,9 +27,9 @@ final class FailureBackoff {
     /** @param cache null stands for the cleanup of deleted caches */
     record Target(String group, @Nullable CacheName cache) {}
 
-    private record Setback(WriteBackFailure trouble, long sinceNanos, long pauseNanos) {}
+    private record LastFailure(WriteBackFailure trouble, long sinceNanos, long pauseNanos) {}
 
-    private final Map<Target, Setback> setbacks = new HashMap<>();
+    private final Map<Target, LastFailure> lastFailures = new HashMap<>();
     private volatile WriteBackFailure worst = WriteBackFailure.NONE;
 
     WriteBackFailure worst() {
@@ -37,17 +37,17 @@ final class FailureBackoff {
     }
 
     boolean holdUp(Target target) {
-        var setback = setbacks.get(target);
-        return setback != null && System.nanoTime() - setback.sinceNanos() < setback.pauseNanos();
+        var lastFailure = lastFailures.get(target);
+        return lastFailure != null && System.nanoTime() - lastFailure.sinceNanos() < lastFailure.pauseNanos();
     }
 
     void add(Target target, WriteBackFailure writeBackFailure) {
-        var last = setbacks.get(target);
+        var last = lastFailures.get(target);
         // If Redis is unreachable, the pause does not grow, so that all partitions are written soon after it is back.
         long pause = last == null || writeBackFailure.kind() == Kind.UNREACHABLE
                 ? FIRST_NANOS
                 : Math.min(2 * last.pauseNanos(), LAST_NANOS);
-        setbacks.put(target, new Setback(writeBackFailure, System.nanoTime(), pause));
+        lastFailures.put(target, new LastFailure(writeBackFailure, System.nanoTime(), pause));
         if (writeBackFailure.kind() == Kind.REFUSED
                 && (last == null || !last.trouble().equals(writeBackFailure))) {
             LOG.warn(
@@ -61,14 +61,14 @@ final class FailureBackoff {
 
     /** Removes failures that are resolved, or that this node is not responsible for any more. */
     void remove(Predicate<Target> over) {
-        if (setbacks.keySet().removeIf(over)) {
+        if (lastFailures.keySet().removeIf(over)) {
             weigh();
         }
     }
 
     private void weigh() {
-        var next = setbacks.values().stream()
-                .map(Setback::trouble)
+        var next = lastFailures.values().stream()
+                .map(LastFailure::trouble)
                 .max(Comparator.comparing(WriteBackFailure::kind))
                 .orElse(WriteBackFailure.NONE);
         if (next.kind() == Kind.NONE && worst.kind() != Kind.NONE) {

@@ -22,8 +22,8 @@ final class OrphanCleanup {
     }
 
     /**
-     * Lists the key spaces first: a cache that is missing from the catalog after that is gone for good, whichever node
-     * leads.
+     * Lists the key spaces first: a cache that is missing from the catalog after that is gone permanently, whichever
+     * node leads.
      */
     void remove(RedisCacheKeys keys, DataGroup group) {
         for (var name : store.spaces(keys, group.name())) {
@@ -35,7 +35,7 @@ final class OrphanCleanup {
         }
     }
 
-    /** A node that was deposed may not know the latest epoch, but never knows one that does not exist. */
+    /** A deposed leader may see an outdated epoch, but never one that is too new. */
     private boolean isOver(KeySpace space, DataGroup group) {
         var cache = coordinationGroup.read(CACHES, (caches, _) -> caches.find(space.cache()));
         if (cache == null || cache.birth() > space.birth()) {

@@ -2,15 +2,15 @@ package io.holdfast.cache.redis;
 
 import io.holdfast.cache.BackingStoreWatermark;
 import io.holdfast.cache.CacheCommand;
+import io.holdfast.cache.CacheCommand.AttachStore;
 import io.holdfast.cache.CacheCommand.Clean;
 import io.holdfast.cache.CacheCommand.Evict;
-import io.holdfast.cache.CacheCommand.MeetStore;
 import io.holdfast.cache.CacheCommand.Victim;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheQuery.Crowd;
 import io.holdfast.cache.CacheQuery.Dirty;
 import io.holdfast.cache.CacheQuery.OfPart;
+import io.holdfast.cache.CacheQuery.SelectVictims;
 import io.holdfast.cache.CacheQueryResult.DirtyRow;
 import io.holdfast.cache.CacheQueryResult.DirtyRows;
 import io.holdfast.cache.CacheQueryResult.PartView;
@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one partition back to Redis, on the leader of its group. The log determines what has to be written, where, and
- * how far Redis must have been written. This class only remembers how far this node has written itself.
+ * Writes one partition back to Redis, on the leader of its group. The log determines what has to be written, where,
+ * and which watermark Redis must have reached. This class tracks only this node's own progress.
  */
 final class PartitionWriteBack {
 
@@ -35,14 +35,14 @@ final class PartitionWriteBack {
     /** Number of pages of dirty rows for which older versions are removed at a time. */
     private static final int PAGES_MAX = 50;
     /** How often to check Redis while there is nothing to write: it may have lost data. */
-    private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long CHECK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final DataGroup group;
     private final CacheName cache;
     private final RedisStore store;
     private long life;
     private long mark;
-    private long lookedNanos = System.nanoTime() - LOOK_NANOS;
+    private long lookedNanos = System.nanoTime() - CHECK_INTERVAL_NANOS;
     long written;
     /** Dirty rows up to this position, in write order, have no older versions in Redis any more. */
     private long clearedVersion;
@@ -59,7 +59,7 @@ final class PartitionWriteBack {
      * Writes the first page of dirty rows.
      *
      * @param term in which this node leads the group
-     * @return whether there is more to do at once
+     * @return whether more work is pending
      */
     boolean round(RedisCacheKeys keys, long term) {
         var view = group.askLocal(new OfPart(cache));
@@ -93,7 +93,7 @@ final class PartitionWriteBack {
                 meet(view, known, changed);
                 yield true;
             }
-            case RedisStore.Outrun _ -> false;
+            case RedisStore.Superseded _ -> false;
         };
     }
 
@@ -111,7 +111,7 @@ final class PartitionWriteBack {
     }
 
     /**
-     * Removes the older versions of all dirty rows from Redis, even of rows that are far from being written. So
+     * Removes the older versions of all dirty rows from Redis, including rows at the back of the backlog. This way,
      * deleting entries frees memory in a full Redis, although it cannot store the deletions. Returns whether anything
      * was removed.
      */
@@ -138,7 +138,7 @@ final class PartitionWriteBack {
 
     private boolean isIdle(PartView view) {
         boolean isCrowded = view.bytes() > view.bytesMax();
-        return view.dirty() == 0 && !isCrowded && System.nanoTime() - lookedNanos < LOOK_NANOS;
+        return view.dirty() == 0 && !isCrowded && System.nanoTime() - lookedNanos < CHECK_INTERVAL_NANOS;
     }
 
     /** Marks the rows as clean. Rows that have changed meanwhile have another version and stay dirty. */
@@ -151,17 +151,14 @@ final class PartitionWriteBack {
 
     private void meet(PartView view, BackingStoreWatermark known, RedisStore.Changed changed) {
         if (changed.mark() < known.mark()) {
-            LOG.warn(
-                    "cache store: Redis has lost data; everything is written to it again cache={} group={}",
-                    cache,
-                    group.name());
+            LOG.warn("cache store: Redis has lost data; rewriting all entries cache={} group={}", cache, group.name());
         }
-        submit(new MeetStore(cache, view.birth(), known.life(), changed.run(), changed.mark()));
+        submit(new AttachStore(cache, view.birth(), known.life(), changed.run(), changed.mark()));
     }
 
     /** Evicts entries that had to stay until they were written back; returns whether there were any. */
     private boolean makeRoom() {
-        var crowd = group.askLocal(new Crowd(cache, CacheLimits.EVICTION_MAX));
+        var crowd = group.askLocal(new SelectVictims(cache, CacheLimits.EVICTION_MAX));
         if (crowd == null || crowd.victims().isEmpty()) {
             return false;
         }

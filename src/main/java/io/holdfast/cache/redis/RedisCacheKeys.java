@@ -11,17 +11,17 @@ final class RedisCacheKeys {
         this.prefix = prefix + ":cache:" + cluster;
     }
 
-    /** A set: the key spaces that a group has used. */
+    /** The key of the set that lists the key spaces a group has used. */
     byte[] spaces(String group) {
         return bytes(prefix + ':' + group);
     }
 
-    /** A hash: how far the key space was written, and in which term. */
+    /** The key of the hash that holds a key space's watermark and term. */
     byte[] meta(KeySpace space) {
         return bytes(base(space));
     }
 
-    /** A hash: an entry or its tombstone. */
+    /** The key of the hash that holds an entry or its tombstone. */
     byte[] entry(KeySpace space, String key) {
         return bytes(base(space) + ':' + key);
     }

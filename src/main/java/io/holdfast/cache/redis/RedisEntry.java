@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The representation of an entry in Redis: a hash that expires when nothing of the entry is kept any longer. */
+/** The representation of an entry in Redis: a hash that expires at the end of the entry's last stale window. */
 final class RedisEntry {
 
     static final String VERSION = "version";
@@ -55,7 +55,7 @@ final class RedisEntry {
                     NOTHING,
                     NOTHING);
         }
-        boolean isForEver = row.remainingMillis() == CacheQueryResult.FOR_EVER;
+        boolean isForEver = row.remainingMillis() == CacheQueryResult.NEVER_EXPIRES;
         return List.of(
                 version(row.version()),
                 bytes(content == null ? ABSENT : PRESENT),
@@ -95,13 +95,13 @@ final class RedisEntry {
         return new Stored(
                 Long.parseLong(textOf(fields, VERSION)),
                 newEntry,
-                leftMillis < 0 ? CacheQueryResult.FOR_EVER : leftMillis - after);
+                leftMillis < 0 ? CacheQueryResult.NEVER_EXPIRES : leftMillis - after);
     }
 
     private static Freshness freshness(String text) {
         var parts = text.split(" ");
         if (parts.length != 3) {
-            throw new IllegalArgumentException("not the lifetimes of an entry: " + text);
+            throw new IllegalArgumentException("invalid entry lifetimes: " + text);
         }
         return new Freshness(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
     }

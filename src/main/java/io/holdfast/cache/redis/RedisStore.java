@@ -10,6 +10,7 @@ import io.holdfast.cache.CacheQueryResult.DirtyRow;
 import io.holdfast.cache.CacheQueryResult.DirtyRows;
 import io.holdfast.cache.access.BackingStore.Stored;
 import io.holdfast.cache.access.BackingStore.Unreachable;
+import io.holdfast.redis.RedisCalls;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisLoadingException;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import org.springframework.data.redis.RedisSystemException;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.ReturnType;
-import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.ScanOptions;
 
 /**
@@ -32,9 +32,9 @@ import org.springframework.data.redis.core.ScanOptions;
  * RedisRefusedException}. Calls are not retried here, but callers may retry each of them.
  *
  * <p>Redis can lose data that it has acknowledged: when it restarts from an older file, fails over, or is flushed.
- * Therefore every script that writes also raises a mark. The log records the mark that anything depends on, and the run
- * id of Redis at that time. If the run id differs or the mark is lower, a script changes nothing and reports what it
- * has found.
+ * Therefore every script that writes also advances a watermark (the mark). The log records the mark that Redis must
+ * have reached, and the run id of Redis at that time. If the run id differs or the mark is lower, a script changes
+ * nothing and reports what it has found.
  *
  * <p>The mark is the sequence of the log step whose state was written. A simple counter could reach the same value
  * again after a loss, through delayed writes, and hide the loss. A write with the state of an earlier step than the
@@ -53,14 +53,14 @@ final class RedisStore {
     record Changed(String run, long mark) implements Attempt {}
 
     /** Another leader has written in a later term, or the state of a later step was written: nothing was written. */
-    record Outrun() implements Attempt {}
+    record Superseded() implements Attempt {}
 
     private static final String WRITTEN = "written";
     private static final String CHANGED = "changed";
-    private static final String OUTRUN = "outrun";
+    private static final String SUPERSEDED = "outrun";
     private static final String FOUND = "found";
 
-    private static final String LOOK = """
+    private static final String CHECK_WATERMARK = """
             local run = string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
             local mark = tonumber(redis.call('HGET', KEYS[1], 'mark') or '0')
             if run ~= ARGV[1] or mark < tonumber(ARGV[2]) then return {'changed', run, tostring(mark)} end
@@ -75,7 +75,8 @@ final class RedisStore {
      * needs memory. After a DEL it would accept all further writes. So the script updates the index of key spaces
      * first.
      */
-    private static final byte[] WRITE = bytes(LOOK + """
+    private static final byte[] WRITE =
+            bytes(CHECK_WATERMARK + """
             local term = tonumber(redis.call('HGET', KEYS[1], 'term') or '0')
             if term > tonumber(ARGV[3]) then return {'outrun'} end
             if #KEYS == 2 then return {'written', tostring(mark)} end
@@ -109,23 +110,20 @@ final class RedisStore {
             end
             return {tostring(removed)}""");
 
-    private static final byte[] READ = bytes(LOOK + """
+    private static final byte[] READ = bytes(CHECK_WATERMARK + """
             local row = redis.call('HGETALL', KEYS[2])
             local told = {'found', tostring(redis.call('PTTL', KEYS[2]))}
             for i = 1, #row do told[i + 2] = row[i] end
             return told""");
 
-    /** Part of the error with which a replica rejects writes, and scripts that write. */
-    private static final String READ_ONLY = "READONLY";
-
     private static final int SCAN_PAGE = 1_000;
 
-    private final RedisConnectionFactory factory;
+    private final RedisCalls calls;
     private final CircuitBreaker breaker;
     private final WriteBackProperties properties;
 
     RedisStore(RedisConnectionFactory factory, CircuitBreaker breaker, WriteBackProperties properties) {
-        this.factory = factory;
+        this.calls = new RedisCalls(factory);
         this.breaker = breaker;
         this.properties = properties;
     }
@@ -141,14 +139,13 @@ final class RedisStore {
     private <T extends @Nullable Object> T ask(Function<RedisConnection, T> question) {
         try {
             return breaker.<Supplier<T>>executeSupplier(() -> {
-                        try (var connection = factory.getConnection()) {
-                            var answer = question.apply(connection);
+                        try {
+                            var answer = calls.run(question);
                             return () -> answer;
                         } catch (RedisSystemException e) {
                             var redisRefusedException = redisRefusedException(e);
-                            leaveReplica(redisRefusedException);
-                            // Redis has answered, so this is no failure for the circuit breaker, which would block
-                            // other requests.
+
+                            // Redis did respond, so this must not trip the circuit breaker and block other requests.
                             return () -> {
                                 throw redisRefusedException;
                             };
@@ -157,14 +154,6 @@ final class RedisStore {
                     .get();
         } catch (CallNotPermittedException | DataAccessException e) {
             throw new Unreachable(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    /** A Redis server that becomes a replica keeps its connections. A new connection leads to the current primary. */
-    private void leaveReplica(RedisRefusedException redisRefusedException) {
-        if (String.valueOf(redisRefusedException.getMessage()).contains(READ_ONLY)
-                && factory instanceof LettuceConnectionFactory connections) {
-            connections.resetConnection();
         }
     }
 
@@ -205,7 +194,7 @@ final class RedisStore {
         return switch (text(reply.getFirst())) {
             case WRITTEN -> new Wrote(Long.parseLong(text(reply.getLast())));
             case CHANGED -> new Changed(text(reply.get(1)), Long.parseLong(text(reply.getLast())));
-            case OUTRUN -> new Outrun();
+            case SUPERSEDED -> new Superseded();
             default -> throw new IllegalStateException("unexpected result of a script: " + text(reply.getFirst()));
         };
     }

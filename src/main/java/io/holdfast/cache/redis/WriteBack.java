@@ -2,7 +2,7 @@ package io.holdfast.cache.redis;
 
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheQuery.Roll;
+import io.holdfast.cache.CacheQuery.ListPartitions;
 import io.holdfast.cache.access.BackingStore.Unreachable;
 import io.holdfast.cache.redis.FailureBackoff.Target;
 import io.holdfast.cache.redis.WriteBackFailure.Kind;
@@ -88,7 +88,7 @@ final class WriteBack {
     }
 
     /**
-     * Writes back once for every group that this node leads; returns whether there is more to do at once.
+     * Writes back once for every group that this node leads; returns whether more work is pending.
      *
      * @throws Unreachable if Redis cannot be reached; the other caches are not tried
      */
@@ -108,7 +108,7 @@ final class WriteBack {
             try {
                 unfinished |= write(keys, group);
             } catch (ClusterException e) {
-                LOG.debug("cache store: {} not written: {}", group.name(), e.getMessage());
+                LOG.debug("cache store: could not write {}: {}", group.name(), e.getMessage());
             }
         }
         return unfinished;
@@ -124,9 +124,9 @@ final class WriteBack {
         seen.add(new Target(group.name(), null));
         boolean unfinished = false;
         long term = 0;
-        @Nullable CacheName next = Roll.FIRST;
+        @Nullable CacheName next = ListPartitions.FIRST;
         while (next != null) {
-            var page = group.askLocal(new Roll(next, CacheLimits.PAGE_MAX));
+            var page = group.askLocal(new ListPartitions(next, CacheLimits.PAGE_MAX));
             if (page == null) {
                 return false;
             }

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * the same on all nodes.
  *
  * @param enabled whether caches can use Redis as a backing store
- * @param prefix of all keys
+ * @param prefix the prefix of all keys
  * @param interval pause between two checks for changes to write back
  * @param tombstone how long Redis remembers deletions; correctness does not depend on it
  */
@@ -23,13 +23,13 @@ record WriteBackProperties(
     WriteBackProperties {
         if (prefix.isBlank()) {
             throw new IllegalArgumentException(
-                    "holdfast.cache.redis.prefix is empty; write a word, for example holdfast");
+                    "holdfast.cache.redis.prefix must not be empty; use a name such as holdfast");
         }
         if (interval.toMillis() < 1) {
-            throw new IllegalArgumentException("holdfast.cache.redis.interval is at least 1ms, for example 50ms");
+            throw new IllegalArgumentException("holdfast.cache.redis.interval must be at least 1ms, for example 50ms");
         }
         if (tombstone.compareTo(Duration.ofMinutes(1)) < 0) {
-            throw new IllegalArgumentException("holdfast.cache.redis.tombstone is at least 1m, for example 1h");
+            throw new IllegalArgumentException("holdfast.cache.redis.tombstone must be at least 1m, for example 1h");
         }
     }
 }

@@ -1,10 +1,11 @@
 package io.holdfast.cache.web;
 
+import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.web.CacheResponses.ItemsView;
 import io.holdfast.web.Api;
 import io.holdfast.web.routing.DataGroupMutation;
+import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -28,7 +29,7 @@ class BatchController {
     @Schema(name = "CacheBatchGetRequest")
     record GetRequest(
             @Schema(description = "1 to 1,000 keys", example = "[\"alice\", \"bob\"]")
-            List<String> keys) {}
+            List<String> keys) implements JsonInput.Itemized {}
 
     /** The entries to write. */
     @Schema(name = "CacheBatchPutRequest")
@@ -40,7 +41,8 @@ class BatchController {
                     description =
                             "Whether to write all entries in one step or none; their keys must be in one data group")
             @Nullable
-            Boolean atomic) {}
+            Boolean atomic)
+            implements JsonInput.Itemized {}
 
     /** An entry to write. */
     @Schema(name = "CachePutItem")
@@ -59,7 +61,7 @@ class BatchController {
             @Schema(description = "Whether to write a negative entry") @Nullable
             Boolean absent,
 
-            @Schema(description = "How long the entry is fresh: by default as set for the cache", example = "1m")
+            @Schema(description = "How long the entry is fresh: defaults to the cache's setting", example = "1m")
             @Nullable
             String ttl,
 
@@ -83,7 +85,8 @@ class BatchController {
                     description =
                             "Whether to delete all entries in one step or none; their keys must be in one data group")
             @Nullable
-            Boolean atomic) {}
+            Boolean atomic)
+            implements JsonInput.Itemized {}
 
     /** An entry to delete. */
     @Schema(name = "CacheDeleteItem")
@@ -94,48 +97,40 @@ class BatchController {
             String ifMatch) {}
 
     private final CacheRouter cacheRouter;
-    private final BatchOperations batchOperations;
+    private final BatchReplies replies;
 
-    BatchController(CacheRouter cacheRouter, BatchOperations batchOperations) {
+    BatchController(CacheRouter cacheRouter, BatchReplies replies) {
         this.cacheRouter = cacheRouter;
-        this.batchOperations = batchOperations;
+        this.replies = replies;
     }
 
     @PostMapping("/batch-get")
     @Operation(operationId = "getCacheEntries", summary = "Read several entries", description = """
             Each read is linearizable, but the batch is not a consistent snapshot. When the values exceed 4 MiB in \
-            total, the rest is left out with status 413: read those entries alone.""")
-    ResponseEntity<Object> get(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
-            @RequestBody GetRequest body) {
-        return ResponseEntity.ok(new ItemsView(batchOperations.get(cacheRouter.cache(cache), body.keys())));
+            total, the rest are omitted with status 413: read those entries individually.""")
+    ResponseEntity<Object> get(@PathVariable String cache, @RequestBody GetRequest body) {
+        return ResponseEntity.ok(new ItemsView(replies.get(cacheRouter.cache(cache), body.keys())));
     }
 
     @PostMapping("/batch-put")
     @Operation(operationId = "putCacheEntries", summary = "Write several entries", description = """
-            The answer has the status of each entry as if it had been written alone. With `atomic`, all entries are \
-            written in one step, or none if the condition of any entry fails: the failed ones have status 412, and the \
-            others 424. An atomic batch must be in one data group. Keys with a common part in braces are, such as \
-            `{alice}/name` and `{alice}/mail`; other keys are answered with 422 `keys-apart`. A repetition with the \
-            same idempotency key writes nothing twice.""")
-    ResponseEntity<Object> put(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
-            @RequestBody PutRequest body,
-            DataGroupMutation mutation) {
+            The response includes the status of each entry as if it had been written alone. With `atomic`, all \
+            entries are written in one step, or none if the condition of any entry fails: the failed ones have \
+            status 412, and the others 424. An atomic batch must be in one data group. Keys that share a part in \
+            braces are in the same group, such as `{alice}/name` and `{alice}/mail`; keys in different groups are \
+            rejected with 422 `keys-apart`. A retry with the same idempotency key does not write any entry twice.""")
+    ResponseEntity<Object> put(@PathVariable String cache, @RequestBody PutRequest body, DataGroupMutation mutation) {
         boolean atomic = Boolean.TRUE.equals(body.atomic());
-        return ResponseEntity.ok(
-                new ItemsView(batchOperations.put(cacheRouter.cache(cache), body.items(), atomic, mutation)));
+        return ResponseEntity.ok(new ItemsView(replies.put(cacheRouter.cache(cache), body.items(), atomic, mutation)));
     }
 
     @PostMapping("/batch-delete")
     @Operation(operationId = "deleteCacheEntries", summary = "Delete several entries", description = """
-            Works like `batch-put`: each entry on its own, or with `atomic` all in one step or none.""")
+            Works like `batch-put`: entries are deleted independently, or all or none if `atomic` is set.""")
     ResponseEntity<Object> delete(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
-            @RequestBody DeleteRequest body,
-            DataGroupMutation mutation) {
+            @PathVariable String cache, @RequestBody DeleteRequest body, DataGroupMutation mutation) {
         boolean atomic = Boolean.TRUE.equals(body.atomic());
         return ResponseEntity.ok(
-                new ItemsView(batchOperations.delete(cacheRouter.cache(cache), body.items(), atomic, mutation)));
+                new ItemsView(replies.delete(cacheRouter.cache(cache), body.items(), atomic, mutation)));
     }
 }

@@ -2,7 +2,9 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.web.CacheResponses.ItemView;
 import io.holdfast.web.ProblemException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +31,27 @@ record BatchItems<T>(List<T> valid, List<@Nullable ItemView> refused) {
                 valid.add(read.apply(item));
                 refused.add(null);
             } catch (ProblemException e) {
-                var name = key.apply(item);
-                refused.add(ItemView.refused(name == null ? "" : name, e.problem(), 0));
+                refused.add(ItemView.refused(wellFormed(key.apply(item)), e.problem(), 0));
             }
         }
         return new BatchItems<>(valid, refused);
+    }
+
+    /** The key with a question mark for each unpaired surrogate, which no JSON encoder can write. */
+    private static String wellFormed(@Nullable String key) {
+        return key == null ? "" : new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    /** Like {@link #of}, but rejects items with duplicate keys. */
+    static <S, T> BatchItems<T> distinct(List<S> sent, Function<S, @Nullable String> key, Function<S, T> read) {
+        var seen = new HashSet<@Nullable String>();
+        return of(sent, key, item -> {
+            var parsed = read.apply(item);
+            if (!seen.add(key.apply(item))) {
+                throw ProblemException.badRequest("an earlier item of the batch has this key; send each key once");
+            }
+            return parsed;
+        });
     }
 
     /**

@@ -11,6 +11,9 @@ import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
 import io.holdfast.cache.catalog.CacheCatalogResult.Deleted;
 import io.holdfast.cache.catalog.CacheCatalogResult.Refused;
 import io.holdfast.cache.catalog.CacheDefinition;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.Eviction;
 import io.holdfast.cache.web.CacheResponses.CachePageView;
 import io.holdfast.cache.web.CacheResponses.CacheView;
 import io.holdfast.cache.web.CacheResponses.DeletedView;
@@ -23,6 +26,7 @@ import io.holdfast.web.Precondition;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
+import io.holdfast.web.Results;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -54,8 +58,11 @@ class CacheController {
     private final CoordinationGroup coordinationGroup;
     private final CacheRouter cacheRouter;
     private final CacheSummaries summaries;
+    private final Eviction eviction;
 
-    CacheController(CoordinationGroup coordinationGroup, CacheRouter cacheRouter, CacheSummaries summaries) {
+    CacheController(
+            CoordinationGroup coordinationGroup, CacheRouter cacheRouter, CacheSummaries summaries, Eviction eviction) {
+        this.eviction = eviction;
         this.coordinationGroup = coordinationGroup;
         this.cacheRouter = cacheRouter;
         this.summaries = summaries;
@@ -63,12 +70,12 @@ class CacheController {
 
     @PutMapping(path = "/{cache}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "defineCache", summary = "Create a cache or replace its settings", description = """
-            Replaces all settings: omitted fields get their defaults, even if the cache has other values now. \
-            Lifetimes apply to entries that are written later without their own. With `If-None-Match: *`, it only \
-            creates; with `If-Match` and an ETag, it only changes the cache if it still has that version. \
-            `pendingGroups` lists data groups that could not be reached and get the settings later. With `backing` \
-            `redis`, changes are written back to Redis, and missing entries are looked up there; a cluster without \
-            Redis answers 422 `no-backing-store`.""")
+            Replaces all settings: omitted fields get their defaults, even if the cache has other values now. The \
+            lifetimes are defaults for later writes. With `If-None-Match: *`, the cache must not exist yet; with \
+            `If-Match` and an ETag, it only changes the cache if it still has that version. `pendingGroups` lists \
+            data groups that could not be reached and get the settings later. If `backing` is `redis`, changes are \
+            written back to Redis, and missing entries are looked up there; a cluster without Redis answers 422 \
+            `no-backing-store`.""")
     ResponseEntity<Object> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "users") @PathVariable
                     String cache,
@@ -96,13 +103,16 @@ class CacheController {
             case Defined defined ->
                 defined(new CacheDefinition(name, settings, defined.birth(), defined.version()), defined);
             case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
-            case Deleted deleted -> throw new IllegalStateException("unexpected result of a definition: " + deleted);
+            case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
 
     private ResponseEntity<Object> defined(CacheDefinition cache, Defined defined) {
         var pending = cacheRouter.forEachGroup(group -> {
             cacheRouter.configure(cache, group);
+            if (!defined.created()) {
+                eviction.begin(cache.cache(), group);
+            }
             return true;
         });
         var answer = defined.created()
@@ -111,10 +121,7 @@ class CacheController {
         return answer.eTag(WriteOptions.etag(cache.version())).body(CacheView.of(cache, pending));
     }
 
-    /**
-     * The version that the cache must have. If any is right and there is no cache, it is the highest version, which no
-     * cache ever has, so the condition fails.
-     */
+    /** The required version. For {@code If-Match: *} on a missing cache, returns a version that never matches. */
     private long ifVersion(CacheName cache, @Nullable String ifMatch, @Nullable String ifNoneMatch) {
         long version = Precondition.of(ifMatch, ifNoneMatch);
         if (version != Command.SOME_VERSION) {
@@ -125,10 +132,10 @@ class CacheController {
     }
 
     @DeleteMapping("/{cache}")
-    @Operation(operationId = "deleteCache", summary = "Delete a cache and all that is in it", description = """
+    @Operation(operationId = "deleteCache", summary = "Delete a cache and its entries", description = """
             A cache that is created later under the same name is a new one and starts empty.""")
     ResponseEntity<Object> delete(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The ETag that the cache must have")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
                     @Nullable
@@ -147,25 +154,25 @@ class CacheController {
                 yield ResponseEntity.ok(new DeletedView(cache, "DELETED", pending));
             }
             case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
-            case Defined defined -> throw new IllegalStateException("unexpected result of a deletion: " + defined);
+            case Defined defined -> throw Results.unexpected(defined);
         };
     }
 
     @GetMapping("/{cache}")
     @Operation(operationId = "getCache", summary = "Get the settings of a cache", description = """
             Linearizable on every node. For its size and counters, see `stats`.""")
-    ResponseEntity<Object> get(@Parameter(description = "The cache", example = "users") @PathVariable String cache) {
+    ResponseEntity<Object> get(@PathVariable String cache) {
         var found = cacheRouter.current(name(cache));
         return ResponseEntity.ok().eTag(WriteOptions.etag(found.version())).body(CacheView.of(found, null));
     }
 
     @GetMapping
     @Operation(operationId = "listCaches", summary = "List the caches", description = """
-            Ordered by name. Pass the `cursor` of a page to get the next one. With `stats`, each cache has its figures, \
-            summed from the copies of the responding node, which may lag a little behind.""")
+            Ordered by name. Pass the `cursor` of a page to get the next one. With `stats`, each cache includes \
+            statistics, summed from the replicas on the responding node, which may lag slightly.""")
     CachePageView list(
             @ParameterObject ListQuery query,
-            @Parameter(description = "Whether each row has figures; a page then has 50 rows at most")
+            @Parameter(description = "Whether to include statistics; limits the page to 50 rows")
                     @RequestParam(defaultValue = "false")
                     boolean stats) {
         var prefix = query.start();

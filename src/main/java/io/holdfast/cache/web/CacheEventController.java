@@ -1,5 +1,6 @@
 package io.holdfast.cache.web;
 
+import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.web.Api;
 import io.holdfast.web.event.ResourceEvents;
 import io.swagger.v3.oas.annotations.Operation;
@@ -40,10 +41,13 @@ class CacheEventController {
             of the groups answers 503.""")
     @Nullable
     ResponseEntity<Object> list(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
-            @Parameter(description = "The id after which to start, or oldest") @RequestParam(required = false) @Nullable
+            @PathVariable String cache,
+            @Parameter(description = "The event id to resume after, or `oldest` for the oldest retained event")
+                    @RequestParam(required = false)
+                    @Nullable
                     String since,
-            @Parameter(description = "How long to wait for an event: 0s to 60s") @RequestParam(defaultValue = "0s")
+            @Parameter(description = "Long-poll timeout: 0s to 60s; values above 45s are treated as 45s")
+                    @RequestParam(defaultValue = "0s")
                     String wait,
             @Parameter(hidden = true) HttpServletRequest request,
             @Parameter(hidden = true) HttpServletResponse response)

@@ -83,7 +83,7 @@ final class CacheEventMapping implements EventMapping {
                 ApiEvent.of("cache.evicted", name).with("entries", evicted.entries());
             case CacheEvent.StoreLost lost ->
                 ApiEvent.of("cache.store-lost", name).with("epoch", Long.toString(lost.epoch()));
-            // Left out: they happen all the time and have no visible effect.
+            // Lease renewals are omitted: they are frequent and have no visible effect.
             case CacheEvent.Cleaned _, CacheEvent.FillReturned _ -> null;
         };
     }

@@ -3,10 +3,14 @@ package io.holdfast.cache.web;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.EntryReader;
+import io.holdfast.cache.service.ReadCounters;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.core.AccessRole;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
+import io.holdfast.web.CheckedHeaders;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -51,8 +55,10 @@ final class CacheHitFilter extends HttpFilter {
     private static boolean isPlain(HttpServletRequest request) {
         return request.getMethod().equals("GET")
                 && request.getQueryString() == null
+                && request.getContentLengthLong() <= 0
+                && !CheckedHeaders.hasAny(request)
                 && request.getHeader(HttpHeaders.CACHE_CONTROL) == null
-                && request.getHeader(ReadOptions.PREFER) == null;
+                && request.getHeader(ReadHeaders.PREFER) == null;
     }
 
     /** Parses the path of an entry; null if it is another path, or needs decoding. */
@@ -85,7 +91,8 @@ final class CacheHitFilter extends HttpFilter {
         }
         request.setAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE, EntryController.PATH);
         readCounters.count(key.cache(), ReadCounters.Kind.ofShown(readResult));
-        EntryReply.show(readResult, content, entryReader.headers(response::setHeader), request, response);
+        EntryReply.show(
+                readResult, content, EntryHeaders.of(entryReader.node(), response::setHeader), request, response);
         return true;
     }
 

@@ -6,6 +6,9 @@ import io.holdfast.cache.CacheQuery.OfEntry;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.CacheQueryResult.KeyMark;
 import io.holdfast.cache.CacheQueryResult.NodeLease;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.EntryInspection;
+import io.holdfast.cache.service.EntryReader;
 import io.holdfast.cache.web.CacheNodeResponses.NodeView;
 import io.holdfast.cache.web.CacheNodeResponses.NodesView;
 import io.holdfast.cache.web.CacheResponses.HomeLineView;
@@ -14,6 +17,7 @@ import io.holdfast.cache.web.CacheResponses.KeyView;
 import io.holdfast.cache.web.CacheResponses.LineView;
 import io.holdfast.cache.web.CacheResponses.NodeLineView;
 import io.holdfast.cache.web.CacheResponses.StatsView;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.web.Api;
 import io.holdfast.web.Page;
 import io.holdfast.web.RequestInput;
@@ -40,11 +44,11 @@ class CacheInspectionController {
 
     private final CacheRouter cacheRouter;
     private final EntryReader entryReader;
-    private final CacheStats stats;
+    private final CacheStatsViews stats;
     private final EntryInspection inspection;
 
     CacheInspectionController(
-            CacheRouter cacheRouter, EntryReader entryReader, CacheStats stats, EntryInspection inspection) {
+            CacheRouter cacheRouter, EntryReader entryReader, CacheStatsViews stats, EntryInspection inspection) {
         this.cacheRouter = cacheRouter;
         this.entryReader = entryReader;
         this.stats = stats;
@@ -55,7 +59,7 @@ class CacheInspectionController {
     @Operation(operationId = "getCacheStats", summary = "Get the size and counters of a cache", description = """
             Entries and bytes are sums over the data groups, each of which is read linearizably. `gets` counts the \
             reads on the responding node.""")
-    StatsView stats(@Parameter(description = "The cache", example = "users") @PathVariable String cache) {
+    StatsView stats(@PathVariable String cache) {
         return stats.of(cacheRouter.existing(cache));
     }
 
@@ -64,17 +68,22 @@ class CacheInspectionController {
             Ordered by key, in pages. Each data group is read linearizably. A page can have fewer rows than `limit` \
             although there are more pages.""")
     KeyPageView keys(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "Maximum number of rows per page: 1 to 500, by default 100")
                     @RequestParam(required = false)
                     @Nullable
                     Integer limit,
             @Parameter(description = "The cursor of the previous page") @RequestParam(required = false) @Nullable
-                    String cursor) {
+                    String cursor,
+            @Parameter(description = "Only keys with this prefix") @RequestParam(defaultValue = "") String prefix) {
         var found = cacheRouter.existing(cache);
         var row = Page.rowBefore(cursor);
         int rows = RequestInput.limit(limit);
-        var asked = new Keys(found.cache(), row == null ? "" : row, rows);
+        var asked = new Keys(found.cache(), row == null ? "" : row, rows, prefix.isEmpty() ? null : prefix);
+        if (!prefix.isEmpty() && !cacheRouter.hasRevisedRules()) {
+            throw new FeatureMissingException(
+                    "\"prefix\" is accepted once every node of the cluster runs this version");
+        }
         var pages = cacheRouter.each(cacheRouter.groups(), group -> {
             cacheRouter.ensurePartition(found, group);
             return cacheRouter.group(group).ask(asked);
@@ -118,7 +127,7 @@ class CacheInspectionController {
             as that node reports it. These reports are not a consistent snapshot. A node that does not answer within \
             half a second has the state `UNKNOWN`.""")
     LineView line(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key) {
         var name = CacheRouter.key(cacheRouter.existing(cache), key);
         var group = cacheRouter.group(cacheRouter.homeOf(name));
@@ -133,7 +142,7 @@ class CacheInspectionController {
                 leader == null ? null : leader.node(),
                 entryLookup.dirty(),
                 entryLookup.ageMillis(),
-                entryLookup.version() == 0 || entryLookup.freshMillis() == CacheQueryResult.FOR_EVER
+                entryLookup.version() == 0 || entryLookup.freshMillis() == CacheQueryResult.NEVER_EXPIRES
                         ? null
                         : entryLookup.freshMillis(),
                 String.valueOf(entryReader.copy(name).copyState()),
@@ -160,17 +169,17 @@ class CacheInspectionController {
         var leases = cacheRouter.each(
                 cacheRouter.groups(),
                 group -> cacheRouter.group(group).ask(new Nodes()).nodes());
-        var stocks = inspection.stocks(
+        var copyCountsByNode = inspection.copyCountsByNode(
                 leases.stream().flatMap(List::stream).map(NodeLease::node).collect(Collectors.toSet()));
         var all = new ArrayList<NodeView>();
         for (int number : cacheRouter.groups()) {
             var group = cacheRouter.group(number).name();
             for (var lease : leases.get(number)) {
-                var stock = stocks.getOrDefault(lease.node(), List.of()).stream()
+                var copyCounts = copyCountsByNode.getOrDefault(lease.node(), List.of()).stream()
                         .filter(one -> one.group().equals(group))
                         .findFirst()
                         .orElse(null);
-                all.add(NodeView.of(group, lease, stock));
+                all.add(NodeView.of(group, lease, copyCounts));
             }
         }
         return new NodesView(all);

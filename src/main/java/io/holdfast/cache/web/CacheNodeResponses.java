@@ -31,22 +31,26 @@ final class CacheNodeResponses {
             @Nullable
             Long leaseMillis,
 
-            @Schema(description = "The node's copies of the group's entries, by state; null as above") @Nullable
+            @Schema(
+                    description =
+                            "The node's copies of the group's entries, by state; null if the node did not respond")
+            @Nullable
             Map<String, Long> lines) {
 
-        static NodeView of(String group, CacheQueryResult.NodeLease lease, CoherenceInspector.@Nullable Stock stock) {
+        static NodeView of(
+                String group, CacheQueryResult.NodeLease lease, CoherenceInspector.@Nullable CopyCounts copyCounts) {
             return new NodeView(
                     lease.node(),
                     group,
                     Long.toString(lease.incarnation()),
                     lease.renewal(),
-                    stock == null ? null : Math.max(0, stock.leaseMillis()),
-                    stock == null
+                    copyCounts == null ? null : Math.max(0, copyCounts.leaseMillis()),
+                    copyCounts == null
                             ? null
                             : new TreeMap<>(Map.of(
-                                    "shared", stock.shared(),
-                                    "exclusive", stock.exclusive(),
-                                    "modified", stock.modified())));
+                                    "shared", copyCounts.shared(),
+                                    "exclusive", copyCounts.exclusive(),
+                                    "modified", copyCounts.modified())));
         }
     }
 }

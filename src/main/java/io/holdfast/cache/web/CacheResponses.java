@@ -27,7 +27,7 @@ final class CacheResponses {
             @Schema(description = "Changes whenever the settings change; also the ETag")
             String version,
 
-            @Schema(description = "The version with which it was created")
+            @Schema(description = "The version at which the cache was created")
             String birth,
 
             long maxBytes,
@@ -47,7 +47,7 @@ final class CacheResponses {
             @Nullable
             List<String> pendingGroups,
 
-            @Schema(description = "Only in lists, with `stats`") @Nullable
+            @Schema(description = "Present only in lists requested with `stats`") @Nullable
             SummaryView stats) {
 
         static CacheView of(CacheDefinition cache, @Nullable List<String> pending) {
@@ -77,7 +77,7 @@ final class CacheResponses {
     record CachePageView(
             List<CacheView> caches,
 
-            @Schema(description = "Pass it to get the next page; null after the last")
+            @Schema(description = "Cursor for the next page; null on the last page")
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             String cursor) {}
@@ -191,7 +191,7 @@ final class CacheResponses {
     record KeyPageView(
             List<KeyView> keys,
 
-            @Schema(description = "Pass it to get the next page; null after the last")
+            @Schema(description = "Cursor for the next page; null on the last page")
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             String cursor) {}
@@ -246,7 +246,7 @@ final class CacheResponses {
             @Schema(description = "The node that has the only copy, if there is one") @Nullable
             String owner,
 
-            @Schema(description = "Nodes that were told to drop their copy and have not acknowledged it")
+            @Schema(description = "Nodes that have not yet acknowledged the invalidation of their copy")
             List<String> pendingAcknowledgements,
 
             @Schema(description = "Changes of the entry in flight")
@@ -322,7 +322,7 @@ final class CacheResponses {
             @Schema(description = "Hits and misses of reads on the responding node since it started")
             Map<String, Long> gets,
 
-            @Schema(description = "Share of those reads that were hits; null if there were none")
+            @Schema(description = "Hit ratio on the responding node; null if it has served no reads")
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             Double hitRatio,
@@ -330,7 +330,7 @@ final class CacheResponses {
             @Schema(description = "Copies in the memory of the responding node, by state")
             Map<String, Long> lines,
 
-            CallBacksView invalidations,
+            InvalidationCountsView invalidations,
             RefreshCountsView wishes,
 
             @Schema(
@@ -345,34 +345,34 @@ final class CacheResponses {
 
     /** Counters of the invalidations that the responding node has sent as a home, since it started. */
     @Schema(name = "CacheInvalidations")
-    record CallBacksView(
-            @Schema(description = "Orders to drop copies, including repetitions")
+    record InvalidationCountsView(
+            @Schema(description = "Invalidations sent, including retries")
             long sent,
 
             long acknowledged,
 
-            @Schema(description = "Average time until nodes acknowledged them")
+            @Schema(description = "Average time for a node to acknowledge invalidations")
             double acknowledgementMillis,
 
             @Schema(description = "How often changes had to wait until a node's lease expired")
             long leaseWaits) {
 
-        static CallBacksView of(CoherenceInspector.CallBacks callBacks) {
-            return new CallBacksView(
-                    callBacks.sent(),
-                    callBacks.acknowledged(),
-                    Math.round(callBacks.meanMillis() * 1_000) / 1e3,
-                    callBacks.leaseWaits());
+        static InvalidationCountsView of(CoherenceInspector.InvalidationCounts invalidationCounts) {
+            return new InvalidationCountsView(
+                    invalidationCounts.sent(),
+                    invalidationCounts.acknowledged(),
+                    Math.round(invalidationCounts.meanMillis() * 1_000) / 1e3,
+                    invalidationCounts.leaseWaits());
         }
     }
 
     /** Counters of the responding node's requests for the new values of invalidated copies, since it started. */
     @Schema(name = "CacheWishes")
     record RefreshCountsView(
-            @Schema(description = "The node received and kept the new value")
+            @Schema(description = "Refresh requests whose new value the node cached")
             long kept,
 
-            @Schema(description = "The node did not get the new value, or did not keep it")
+            @Schema(description = "Refresh requests whose new value was not received or not cached")
             long vain) {
 
         static RefreshCountsView of(CoherenceInspector.RefreshCounts refreshCounts) {

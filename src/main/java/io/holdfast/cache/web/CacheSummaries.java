@@ -1,28 +1,28 @@
 package io.holdfast.cache.web;
 
-import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheQuery.OfPart;
 import io.holdfast.cache.CacheQueryResult.PartView;
 import io.holdfast.cache.catalog.CacheDefinition;
-import io.holdfast.cluster.ClusterException;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.CacheStats;
+import io.holdfast.cache.service.ReadCounters;
+import io.holdfast.web.LocalViews;
 import io.swagger.v3.oas.annotations.media.Schema;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Sums up the partitions of caches from this node's copies, without asking another node. */
+/** Aggregates cache statistics from this node's replicas, without contacting other nodes. */
 @Component
 final class CacheSummaries {
 
-    /** The figures of a cache in a list. */
+    /** The statistics of a cache in a list. */
     @Schema(name = "CacheSummary")
     record SummaryView(
             long entries,
             long bytes,
 
-            @Schema(description = "Entries that wait to be written to the store behind the cache")
+            @Schema(description = "Entries waiting to be written to the backing store")
             long dirty,
 
             long dirtyBytes,
@@ -31,10 +31,10 @@ final class CacheSummaries {
             @Schema(description = "Hits and misses of reads on the responding node since it started")
             Map<String, Long> gets,
 
-            @Schema(description = "Share of those reads that were hits; null if there were none") @Nullable
+            @Schema(description = "Hit ratio on the responding node; null if it has served no reads") @Nullable
             Double hitRatio,
 
-            @Schema(description = "Data groups of which the responding node has no copy; the sums do not include them")
+            @Schema(description = "Data groups with no replica on the responding node; the sums do not include them")
             List<String> unavailableGroups) {}
 
     private final CacheRouter cacheRouter;
@@ -46,17 +46,8 @@ final class CacheSummaries {
     }
 
     SummaryView of(CacheDefinition cache) {
-        var parts = new ArrayList<PartView>();
-        var unavailable = new ArrayList<String>();
-        for (int group : cacheRouter.groups()) {
-            var part = part(group, cache.cache());
-            if (part == null) {
-                unavailable.add(cacheRouter.group(group).name());
-            } else if (part.birth() >= cache.birth()) {
-                // Otherwise the partition belongs to an earlier cache of this name, and is about to be dropped.
-                parts.add(part);
-            }
-        }
+        var local = LocalViews.read(cacheRouter.statsSources(cache.cache()), part -> part.birth() >= cache.birth());
+        var parts = local.views();
         var counted = readCounters.of(cache.cache());
         return new SummaryView(
                 CacheStats.sum(parts, PartView::present),
@@ -66,14 +57,6 @@ final class CacheSummaries {
                 parts.stream().mapToLong(PartView::oldestDirtyMillis).max().orElse(0),
                 CacheStats.named(counted),
                 CacheStats.hitRatio(counted),
-                unavailable);
-    }
-
-    private @Nullable PartView part(int group, CacheName cache) {
-        try {
-            return cacheRouter.group(group).askLocal(new OfPart(cache));
-        } catch (ClusterException _) {
-            return null;
-        }
+                local.unavailableGroups());
     }
 }

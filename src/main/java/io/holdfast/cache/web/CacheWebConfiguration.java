@@ -1,16 +1,12 @@
 package io.holdfast.cache.web;
 
 import io.holdfast.cache.CacheLimits;
-import io.holdfast.cache.access.BackingStore;
-import io.holdfast.cache.access.CoherenceInspector;
-import io.holdfast.cache.access.DirectEntryAccess;
-import io.holdfast.cache.access.EntryAccess;
-import io.holdfast.cache.access.EntryRouter;
-import io.holdfast.cache.access.FillLeases;
-import io.holdfast.cache.access.LookupLeases;
-import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cache.partition.CachePrimitive;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.EntryReader;
+import io.holdfast.cache.service.ReadCounters;
 import io.holdfast.cache.web.CacheNodeResponses.NodesView;
 import io.holdfast.cache.web.CacheResponses.CachePageView;
 import io.holdfast.cache.web.CacheResponses.CacheView;
@@ -23,30 +19,17 @@ import io.holdfast.cache.web.CacheResponses.PurgeView;
 import io.holdfast.cache.web.CacheResponses.StatsView;
 import io.holdfast.cache.web.CacheResponses.WrittenView;
 import io.holdfast.cache.web.EntryController.ValueBody;
-import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.DataGroups;
-import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.web.Api;
-import io.holdfast.web.ParallelCalls;
-import io.holdfast.web.StateMeters;
 import io.holdfast.web.event.EventReader.EventsView;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
 import io.holdfast.web.routing.AnyNodeCollection;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(CacheProperties.class)
 class CacheWebConfiguration {
 
     /** Leaves room for JSON around the values, and for base64. */
@@ -70,50 +53,6 @@ class CacheWebConfiguration {
                 Map.of("entries/", CacheLimits.VALUE_BYTES_MAX, "entries/batch-put", BATCH_BYTES_MAX));
     }
 
-    @Bean
-    EntryRouter entryRouter(DataGroups groups) {
-        return new EntryRouter(groups);
-    }
-
-    @Bean
-    EntryAccess directEntryAccess(EntryRouter entryRouter) {
-        return new DirectEntryAccess(entryRouter);
-    }
-
-    @Bean
-    FillLeases fillLeases() {
-        return new FillLeases();
-    }
-
-    @Bean
-    LookupLeases lookupLeases() {
-        return new LookupLeases();
-    }
-
-    @Bean
-    CacheRouter cacheRouter(
-            CoordinationGroup coordinationGroup,
-            EntryRouter entryRouter,
-            EntryAccess entryAccess,
-            ParallelCalls parallelCalls,
-            ObjectProvider<BackingStore> store) {
-        return new CacheRouter(
-                coordinationGroup,
-                entryRouter,
-                entryAccess,
-                parallelCalls,
-                store.getIfAvailable(() -> BackingStore.NONE));
-    }
-
-    @Bean
-    EntryReader entryReader(
-            CoordinationGroup coordinationGroup,
-            CacheRouter cacheRouter,
-            EntryAccess entryAccess,
-            CacheProperties properties) {
-        return new EntryReader(coordinationGroup.node(), cacheRouter, entryAccess, properties);
-    }
-
     /** Runs after authentication. */
     @Bean
     FilterRegistrationBean<CacheHitFilter> hitFilter(
@@ -121,21 +60,6 @@ class CacheWebConfiguration {
         var registration = new FilterRegistrationBean<>(new CacheHitFilter(cacheRouter, entryReader, readCounters));
         registration.setOrder(1);
         return registration;
-    }
-
-    @Bean
-    BatchOperations batchOperations(
-            CacheRouter cacheRouter,
-            EntryAccess entryAccess,
-            Eviction eviction,
-            JsonMapper mapper,
-            ReadCounters readCounters) {
-        return new BatchOperations(cacheRouter, entryAccess, eviction, new JsonValues(mapper), readCounters);
-    }
-
-    @Bean
-    EntryInspection entryInspection(CoordinationGroup coordinationGroup, ObjectProvider<CoherenceInspector> views) {
-        return new EntryInspection(coordinationGroup, views.getIfAvailable(() -> CoherenceInspector.NONE));
     }
 
     /** The operations on caches and their entries in the OpenAPI document. */
@@ -166,37 +90,5 @@ class CacheWebConfiguration {
                 OperationDocs.of("deleteCacheEntries", ItemsView.class)
                         .removes()
                         .anywhere());
-    }
-
-    @Bean
-    PeriodicTask cacheReconciler(CoordinationGroup coordinationGroup, CacheRouter cacheRouter) {
-        return new PeriodicTask(
-                "cache-reconciler", CacheReconciler.PAUSE, new CacheReconciler(coordinationGroup, cacheRouter)::tick);
-    }
-
-    @Bean
-    PeriodicTask cacheMeters(CoordinationGroup coordinationGroup, CacheRouter cacheRouter, MeterRegistry meters) {
-        return new PeriodicTask(
-                "cache-meters", CacheMeters.PAUSE, new CacheMeters(coordinationGroup, cacheRouter, meters)::measure);
-    }
-
-    @Bean
-    MeterBinder cachesMeters(CoordinationGroup coordinationGroup, EntryReader entryReader, FillLeases fillLeases) {
-        return meters -> {
-            new StateMeters(meters, coordinationGroup)
-                    .gauge("holdfast.caches", "Caches", CacheCatalogPrimitive.CACHES, CacheCatalogMachine::count);
-            meters.gauge("holdfast.cache.waiters", entryReader, EntryReader::waiting);
-            leases(meters, fillLeases, "granted", FillLeases.Count::granted);
-            leases(meters, fillLeases, "pending", FillLeases.Count::pending);
-            leases(meters, fillLeases, "void", FillLeases.Count::refused);
-        };
-    }
-
-    private static void leases(
-            MeterRegistry meters, FillLeases fillLeases, String kind, ToDoubleFunction<FillLeases.Count> count) {
-        FunctionCounter.builder("holdfast.cache.fill.leases", fillLeases, all -> count.applyAsDouble(all.count()))
-                .description("Requests for fill leases at this node as leader, by result")
-                .tag("result", kind)
-                .register(meters);
     }
 }

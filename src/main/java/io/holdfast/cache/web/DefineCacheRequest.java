@@ -31,7 +31,7 @@ record DefineCacheRequest(
         @Nullable
         String staleIfError,
 
-        @Schema(description = "Shortens each lifetime by a random share of up to this many percent: 0 to 50") @Nullable
+        @Schema(description = "Maximum percentage by which each lifetime is randomly shortened: 0 to 50") @Nullable
         Integer jitter,
 
         @Schema(description = "How long negative entries are fresh: by default 1m") @Nullable

@@ -5,12 +5,18 @@ import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.catalog.CacheDefinition;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.EntryReader;
+import io.holdfast.cache.service.ReadCounters;
+import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.web.Api;
 import io.holdfast.web.Precondition;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
+import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
@@ -43,26 +49,26 @@ class EntryController {
 
     static final String PATH = Api.V1 + "/caches/{cache}/entries/{key}";
 
-    /** Stands for any value in the API's document. */
+    /** Placeholder schema for an arbitrary value in the API document. */
     @Schema(name = "CacheValue", description = "Any content, JSON or not")
     record ValueBody() {}
 
     private final CacheRouter cacheRouter;
     private final EntryReader entryReader;
-    private final EntryWriter changes;
+    private final WriteReplies replies;
     private final ReadCounters readCounters;
 
-    EntryController(CacheRouter cacheRouter, EntryReader entryReader, EntryWriter changes, ReadCounters readCounters) {
+    EntryController(CacheRouter cacheRouter, EntryReader entryReader, WriteReplies replies, ReadCounters readCounters) {
         this.cacheRouter = cacheRouter;
         this.entryReader = entryReader;
-        this.changes = changes;
+        this.replies = replies;
         this.readCounters = readCounters;
     }
 
     @GetMapping
     @Operation(operationId = "getCacheEntry", summary = "Read an entry", description = """
             Returns the value as it was written. Linearizable on every node. The `ETag` is the version; with \
-            `If-None-Match`, the answer is 304 if the entry still has it. `Cache-Status` (RFC 9211) tells how the \
+            `If-None-Match`, the response is 304 if the entry still has it. `Cache-Status` (RFC 9211) tells how the \
             response was obtained. `Cache-Control` in the request changes how the entry is read: `no-cache` asks the \
             home even if this node has a copy; `only-if-cached` never asks the home (504 if this node has no copy); \
             `max-stale=N` accepts content that has been stale for up to N seconds; `stale-if-error=N` does so only if \
@@ -70,9 +76,9 @@ class EntryController {
             `Fill-Lease`, with which it can write the missing entry. Other clients wait for up to N seconds until the \
             entry is there, or until one of them gets the next lease. If an entry is stale, one of the clients that \
             send `Prefer` gets a lease with the response; with `Prefer: refresh-ahead=0.8`, it gets one as soon as \
-            four fifths of the entry's lifetime have passed. Any node answers.""")
+            four fifths of the entry's lifetime have passed. Any node can serve the request.""")
     @Parameter(
-            name = ReadOptions.PREFER,
+            name = ReadHeaders.PREFER,
             in = ParameterIn.HEADER,
             description = "wait=N, refresh-ahead=0.8: how to handle misses and refreshes")
     @Parameter(
@@ -85,7 +91,7 @@ class EntryController {
             description = "The ETag that the client has: 304 if it is still current")
     @Nullable
     ResponseEntity<Object> get(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key: up to 512 bytes, percent-encoded", example = "alice") @PathVariable
                     String key,
             @Parameter(hidden = true) HttpServletRequest request,
@@ -93,7 +99,7 @@ class EntryController {
             throws IOException {
         var found = cacheRouter.cache(cache);
         var name = CacheRouter.key(found, key);
-        var read = entryReader.read(found, name, ReadOptions.of(request));
+        var read = entryReader.read(found, name, ReadHeaders.parse(request));
         count(found, read);
         if (!read.shown()) {
             throw missed(name, read);
@@ -102,7 +108,12 @@ class EntryController {
         if (content == null) {
             throw absent(name, read);
         }
-        EntryReply.show(read.found(), content, entryReader.headers(read, response::setHeader), request, response);
+        EntryReply.show(
+                read.found(),
+                content,
+                EntryHeaders.of(entryReader.node(), read, response::setHeader),
+                request,
+                response);
         return null;
     }
 
@@ -123,7 +134,7 @@ class EntryController {
     }
 
     private ProblemException missed(Problem problem, EntryReader.Read read, String detail) {
-        var headers = entryReader.headers(read, problem::header).miss(detail);
+        var headers = EntryHeaders.of(entryReader.node(), read, problem::header).miss(detail);
         if (read.pendingMillis() > 0) {
             headers.retryAfter(read.pendingMillis());
         }
@@ -132,7 +143,7 @@ class EntryController {
 
     private ProblemException absent(CacheKey key, EntryReader.Read read) {
         var problem = CacheProblems.absent(key);
-        entryReader.headers(read, problem::header).entry(read.found());
+        EntryHeaders.of(entryReader.node(), read, problem::header).entry(read.found());
         return new ProblemException(problem);
     }
 
@@ -149,16 +160,9 @@ class EntryController {
             directives default to the settings of the cache. `Cache-Tag: a b` sets tags by which the entry can be \
             purged. With `If-Match` or `If-None-Match: *`, it is a compare-and-set. With `Fill-Lease`, it is refused \
             if the key has changed since the miss. `absent=true` writes a negative entry: the key is known not to \
-            exist. The answer is sent when a majority has the entry on disk and no node has an older copy. Any node \
+            exist. The response is sent when a majority has the entry on disk and no node has an older copy. Any node \
             accepts the request.""")
-    @Parameter(
-            name = HttpHeaders.CACHE_CONTROL,
-            in = ParameterIn.HEADER,
-            description = "max-age, s-maxage, stale-while-revalidate, stale-if-error, in seconds")
-    @Parameter(
-            name = WriteOptions.CACHE_TAG,
-            in = ParameterIn.HEADER,
-            description = "Up to 32 tags, separated by spaces or commas; quote a tag that contains one of these")
+    @NewEntryHeaders
     @ConditionalWrite
     @Parameter(
             name = WriteOptions.FILL_LEASE,
@@ -168,7 +172,7 @@ class EntryController {
             description = "The value: any content",
             content = @Content(mediaType = "application/json", schema = @Schema(implementation = ValueBody.class)))
     ResponseEntity<Object> put(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key: up to 512 bytes, percent-encoded", example = "alice") @PathVariable
                     String key,
             @Parameter(description = "Whether to write a negative entry: true or false")
@@ -182,11 +186,17 @@ class EntryController {
             DataGroupMutation mutation) {
         var found = cacheRouter.cache(cache);
         boolean negative = RequestInput.flag("absent", absent);
+        if (negative && !JsonInput.isEmpty(mutation.body())) {
+            throw ProblemException.badRequest(
+                    "\"absent\" creates a negative entry, which has no value; omit it, or send no body");
+        }
         var content = negative ? null : content(mutation);
         var freshness = WriteOptions.freshness(mutation, found, negative, ttl);
         var tags = WriteOptions.tags(mutation);
         var newEntry = RequestInput.valid(() -> new NewEntry(content, freshness, tags));
-        return changes.write(CacheRouter.key(found, key), newEntry, mutation);
+        var name = CacheRouter.key(found, key);
+        cacheRouter.requireToFit(found, name.key(), newEntry);
+        return replies.write(name, newEntry, mutation);
     }
 
     private static io.holdfast.cache.EntryContent content(DataGroupMutation mutation) {
@@ -198,10 +208,10 @@ class EntryController {
 
     @DeleteMapping
     @Operation(operationId = "deleteCacheEntry", summary = "Delete an entry", description = """
-            Afterwards, no node returns the entry. Succeeds even if there was none. Fill leases for the key become \
-            void. With `If-Match`, only that version is deleted.""")
+            Afterwards, no node returns the entry. Succeeds even if the entry did not exist. Fill leases for the key \
+            are invalidated. With `If-Match`, only that version is deleted.""")
     ResponseEntity<Object> delete(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             @Parameter(description = "The ETag that the entry must have")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
@@ -209,27 +219,27 @@ class EntryController {
                     String ifMatch,
             DataGroupMutation mutation) {
         mutation.addToFingerprint(String.valueOf(ifMatch));
-        return changes.delete(CacheRouter.key(cacheRouter.cache(cache), key), Precondition.of(ifMatch, null), mutation);
+        return replies.delete(CacheRouter.key(cacheRouter.cache(cache), key), Precondition.of(ifMatch, null), mutation);
     }
 
     @DeleteMapping("/fill-lease")
-    @Operation(operationId = "returnFillLease", summary = "Give back a fill lease", description = """
-            For a client that cannot load the entry after all: the next client that waits for it gets a lease at once, \
-            and not only when this one expires. Succeeds even if the lease has ended already.""")
+    @Operation(operationId = "returnFillLease", summary = "Release a fill lease", description = """
+            Call this if the entry cannot be loaded. The next waiting client is granted a lease immediately, instead \
+            of when this lease expires. Succeeds even if the lease has already ended.""")
     @Parameter(
             name = WriteOptions.FILL_LEASE,
             in = ParameterIn.HEADER,
             required = true,
             description = "The lease that was returned with the miss")
     ResponseEntity<Object> returnFill(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             DataGroupMutation mutation) {
         var fill = WriteOptions.fill(mutation);
         if (fill == null) {
             throw ProblemException.badRequest(
-                    WriteOptions.FILL_LEASE + " is missing; send the value that came with the miss");
+                    WriteOptions.FILL_LEASE + " is missing; send the lease returned by the cache miss");
         }
-        return changes.returnFill(new ReturnFill(CacheRouter.key(cacheRouter.cache(cache), key), fill), mutation);
+        return replies.returnFill(new ReturnFill(CacheRouter.key(cacheRouter.cache(cache), key), fill), mutation);
     }
 }

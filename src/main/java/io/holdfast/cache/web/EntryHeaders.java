@@ -2,6 +2,7 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.CacheResult.FillGranted;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.EntryReader;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import org.springframework.http.HttpHeaders;
@@ -15,7 +16,7 @@ final class EntryHeaders {
     static final String CACHE_STATUS = "Cache-Status";
 
     private static final String JSON = "application/json";
-    private static final long MILLIS_A_SECOND = 1_000;
+    private static final long MILLIS_PER_SECOND = 1_000;
 
     private final String node;
     private final BiConsumer<String, String> to;
@@ -27,6 +28,16 @@ final class EntryHeaders {
     EntryHeaders(String node, BiConsumer<String, String> to) {
         this.node = node;
         this.to = to;
+    }
+
+    static EntryHeaders of(String node, BiConsumer<String, String> to) {
+        return new EntryHeaders(cacheName(node), to);
+    }
+
+    /** Starts the headers of a read with its fill lease, if it has one. */
+    static EntryHeaders of(String node, EntryReader.Read read, BiConsumer<String, String> to) {
+        var headers = of(node, to);
+        return read.lease() == null ? headers : headers.lease(read.lease());
     }
 
     /**
@@ -51,7 +62,7 @@ final class EntryHeaders {
     /** The headers for an entry or a negative entry. */
     EntryHeaders entry(ReadResult readResult) {
         to.accept(HttpHeaders.ETAG, WriteOptions.etag(readResult.version()));
-        to.accept(HttpHeaders.AGE, Long.toString(readResult.ageMillis() / MILLIS_A_SECOND));
+        to.accept(HttpHeaders.AGE, Long.toString(readResult.ageMillis() / MILLIS_PER_SECOND));
         if (!readResult.tags().isEmpty()) {
             to.accept(WriteOptions.CACHE_TAG, EntryTags.inHeader(readResult.tags()));
         }
@@ -69,9 +80,9 @@ final class EntryHeaders {
     }
 
     private EntryHeaders hit(ReadResult readResult, String detail) {
-        var ttl = readResult.remainingMillis() == ReadResult.FOR_EVER
+        var ttl = readResult.remainingMillis() == ReadResult.NEVER_EXPIRES
                 ? ""
-                : "; ttl=" + Math.floorDiv(readResult.remainingMillis(), MILLIS_A_SECOND);
+                : "; ttl=" + Math.floorDiv(readResult.remainingMillis(), MILLIS_PER_SECOND);
         to.accept(CACHE_STATUS, node + "; hit" + ttl + "; detail=" + detail);
         return this;
     }
@@ -90,12 +101,12 @@ final class EntryHeaders {
                         Locale.ROOT,
                         "%s; ttl=%d",
                         WriteOptions.token(granted.lease()),
-                        Math.max(1, granted.millis() / MILLIS_A_SECOND)));
+                        Math.max(1, granted.millis() / MILLIS_PER_SECOND)));
         return this;
     }
 
     EntryHeaders retryAfter(long millis) {
-        to.accept(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, Math.ceilDiv(millis, MILLIS_A_SECOND))));
+        to.accept(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, Math.ceilDiv(millis, MILLIS_PER_SECOND))));
         return this;
     }
 }

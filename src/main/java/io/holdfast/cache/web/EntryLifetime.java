@@ -24,7 +24,7 @@ record EntryLifetime(
         @Nullable Long errorMillis) {
 
     static final String TTL_DESCRIPTION =
-            "How long a new entry is fresh; with 0s, it never expires; by default as set for the cache";
+            "How long a new entry is fresh; with 0s, it never expires; defaults to the cache's setting";
 
     private static final String MAX_AGE = "max-age";
     private static final String S_MAXAGE = "s-maxage";
@@ -46,12 +46,12 @@ record EntryLifetime(
             NO_CACHE,
             NO_STORE,
             PRIVATE,
-            // These have no effect: access depends on API keys, and values are stored unchanged.
+            // These directives have no effect: access depends on API keys, and values are stored unchanged.
             "public",
             "immutable",
             "no-transform",
             "must-understand",
-            // These concern the response to the request.
+            // These directives apply to the response, not to the stored entry.
             "max-stale",
             "min-fresh",
             "only-if-cached");
@@ -98,7 +98,7 @@ record EntryLifetime(
         }
     }
 
-    /** @param hasWindow whether the request sets more than a browser does */
+    /** @param hasWindow whether the request also sets a stale window, which browsers do not do */
     private static @Nullable Long fresh(HeaderDirectives said, boolean hasWindow) {
         var shared = seconds(said, S_MAXAGE);
         var fresh = shared == null ? seconds(said, MAX_AGE) : shared;
@@ -112,7 +112,7 @@ record EntryLifetime(
     private static @Nullable Long seconds(HeaderDirectives said, String name) {
         var millis = said.millis(name);
         if (millis != null && millis > CacheLimits.WINDOW_MILLIS_MAX) {
-            throw ProblemException.badRequest("Cache-Control: " + name + " is at most "
+            throw ProblemException.badRequest("Cache-Control: " + name + " must be at most "
                     + CacheLimits.WINDOW_MILLIS_MAX / 1_000
                     + " seconds, a year; for an entry that never expires, use the query ttl=0s");
         }

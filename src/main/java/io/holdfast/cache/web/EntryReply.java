@@ -2,6 +2,7 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.ValueCompression;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -12,9 +13,10 @@ final class EntryReply {
     private EntryReply() {}
 
     /**
-     * Writes the value directly to the output stream: finding a message converter costs more than looking up the entry.
+     * Writes the value directly to the output stream: finding a message converter costs more than looking up the
+     * entry.
      *
-     * @param headers of this response
+     * @param headers the headers of this response
      */
     static void show(
             ReadResult readResult,

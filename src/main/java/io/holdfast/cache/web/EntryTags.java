@@ -28,7 +28,7 @@ final class EntryTags {
     static String read(String text) {
         if (text.length() > CacheLimits.TAG_LENGTH_MAX) {
             throw ProblemException.badRequest(
-                    "a tag has at most " + CacheLimits.TAG_LENGTH_MAX + " characters, not " + text.length());
+                    "a tag must have at most " + CacheLimits.TAG_LENGTH_MAX + " characters, not " + text.length());
         }
         return isWord(text) ? text : RequestInput.name(EntryTags::checked, text);
     }
@@ -46,7 +46,7 @@ final class EntryTags {
         return text;
     }
 
-    /** @param value of the header, as the servlet container decoded it */
+    /** @param value the value of the header, as the servlet container decoded it */
     static List<String> ofHeader(String value) {
         var tags = new LinkedHashSet<String>();
         var found = IN_HEADER.matcher(HeaderText.utf8(WriteOptions.CACHE_TAG, value));

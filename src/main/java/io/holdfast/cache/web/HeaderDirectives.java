@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** A parsed header with directives, such as {@code Cache-Control: max-age=60, no-cache}. */
 record HeaderDirectives(String header, Map<String, String> values) {
 
-    private static final long MILLIS_A_SECOND = 1_000;
-    private static final long SECONDS_MAX = Long.MAX_VALUE / MILLIS_A_SECOND;
+    private static final long MILLIS_PER_SECOND = 1_000;
+    private static final long SECONDS_MAX = Long.MAX_VALUE / MILLIS_PER_SECOND;
     private static final Pattern SECONDS = Pattern.compile("[0-9]+");
     private static final int TOO_LONG = 19;
 
@@ -54,7 +54,7 @@ record HeaderDirectives(String header, Map<String, String> values) {
         }
         // Values that are too large count as the largest one (RFC 9111, 1.2.2).
         long seconds = value.length() >= TOO_LONG ? SECONDS_MAX : Long.parseLong(value);
-        return Math.min(seconds, SECONDS_MAX) * MILLIS_A_SECOND;
+        return Math.min(seconds, SECONDS_MAX) * MILLIS_PER_SECOND;
     }
 
     /**

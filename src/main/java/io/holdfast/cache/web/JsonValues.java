@@ -2,10 +2,12 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.cache.web.BatchController.PutItem;
 import io.holdfast.cache.web.CacheResponses.ItemView;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.routing.JsonInput;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +42,7 @@ final class JsonValues {
 
     EntryContent read(PutItem item) {
         var value = RequestInput.required("value", item.value());
+        JsonInput.checkText(mapper, value);
         var encoding = RequestInput.choice(
                 "valueEncoding", item.valueEncoding(), value.isString() ? Encoding.TEXT : Encoding.JSON);
         return switch (encoding) {
@@ -95,7 +98,7 @@ final class JsonValues {
                 contentType,
                 readResult.tags(),
                 readResult.ageMillis(),
-                readResult.remainingMillis() == ReadResult.FOR_EVER ? null : readResult.remainingMillis());
+                readResult.remainingMillis() == ReadResult.NEVER_EXPIRES ? null : readResult.remainingMillis());
     }
 
     private @Nullable JsonNode json(ByteBuffer value) {

@@ -5,6 +5,8 @@ import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.web.ProblemException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -45,7 +47,7 @@ final class MergePatch {
                 return node;
             }
         } catch (JacksonException _) {
-            // answered below
+            // rejected below
         }
         throw new ProblemException(CacheProblems.notJson(key));
     }

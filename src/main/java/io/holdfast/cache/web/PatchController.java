@@ -9,8 +9,12 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.Freshness;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.EntryWriter;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -39,10 +43,10 @@ class PatchController {
 
     static final String MERGE_PATCH = "application/merge-patch+json";
 
-    /** How often to retry the compare-and-set if other clients write the same entry. */
+    /** How many times to retry the compare-and-set if other clients write the same entry. */
     private static final int ATTEMPTS_MAX = 20;
 
-    /** Stands for any patch in the API's document. */
+    /** Placeholder schema for an arbitrary patch in the API document. */
     @Schema(name = "MergePatch", description = "A merge patch (RFC 7396)")
     record PatchBody() {}
 
@@ -53,22 +57,26 @@ class PatchController {
             Long by) {}
 
     private final CacheRouter cacheRouter;
-    private final EntryWriter changes;
+    private final EntryWriter writer;
+    private final WriteReplies replies;
     private final MergePatch mergePatch;
 
-    PatchController(CacheRouter cacheRouter, EntryWriter changes, MergePatch mergePatch) {
+    PatchController(CacheRouter cacheRouter, EntryWriter writer, WriteReplies replies, MergePatch mergePatch) {
         this.cacheRouter = cacheRouter;
-        this.changes = changes;
+        this.writer = writer;
+        this.replies = replies;
         this.mergePatch = mergePatch;
     }
 
     @PostMapping("/increment")
     @Operation(operationId = "incrementCacheEntry", summary = "Add to a number", description = """
-            The entry is a 64-bit decimal number as text; a missing entry counts as zero. Increments are atomic, so \
-            none is lost. The entry keeps its lifetimes and tags.""")
+            The entry is a 64-bit decimal number as text; a missing or stale entry counts as zero. Increments are \
+            atomic, so none is lost. An existing entry keeps its lifetimes and tags; those in the request apply only \
+            if the entry is created.""")
+    @NewEntryHeaders
     @ConditionalWrite
     ResponseEntity<Object> increment(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key", example = "hits") @PathVariable String key,
             @Parameter(description = EntryLifetime.TTL_DESCRIPTION, example = "5m")
                     @RequestParam(required = false)
@@ -78,19 +86,20 @@ class PatchController {
             DataGroupMutation mutation) {
         var found = cacheRouter.cache(cache);
         long by = body == null || body.by() == null ? 1 : body.by();
-        var command = new Increment(
-                CacheRouter.key(found, key),
-                by,
-                WriteOptions.freshness(mutation, found, false, ttl),
-                WriteOptions.condition(mutation));
-        return changes.count(command, mutation);
+        var name = CacheRouter.key(found, key);
+        var freshness = WriteOptions.freshness(mutation, found, false, ttl);
+        long condition = WriteOptions.condition(mutation);
+        var tags = WriteOptions.tags(mutation);
+        var command = RequestInput.valid(
+                () -> new Increment(name, by, freshness, condition, cacheRouter.hasRevisedRules(), tags));
+        return replies.count(command, mutation);
     }
 
     @PatchMapping(consumes = {MERGE_PATCH, "application/json"})
     @Operation(operationId = "patchCacheEntry", summary = "Change parts of a JSON entry", description = """
-            Applies a JSON merge patch (RFC 7396): members replace members, and null removes them. The entry is read \
-            from its home, patched, and written if it has not changed in the meantime; otherwise this is repeated. It \
-            keeps its remaining lifetime and its tags.""")
+            Applies a JSON merge patch (RFC 7396): each field in the patch replaces the field of the same name, and \
+            null removes it. The entry is read from its home, patched, and written if it has not changed in the \
+            meantime; otherwise the operation is retried. The entry keeps its remaining lifetime and its tags.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             description = "The merge patch",
             content =
@@ -104,7 +113,7 @@ class PatchController {
             in = ParameterIn.HEADER,
             description = "The ETag that the entry must have, or * for any")
     ResponseEntity<Object> patch(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             DataGroupMutation mutation) {
         var found = cacheRouter.cache(cache);
@@ -114,12 +123,12 @@ class PatchController {
         mutation.check();
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
             var part = "p" + attempt;
-            var before = mutation.isRepeatable() ? changes.answered(name, part, mutation) : null;
+            var before = mutation.isRepeatable() ? writer.storedResult(name, part, mutation) : null;
             var result =
-                    before == null ? changes.change(name, part, patched(name, condition, change), mutation) : before;
+                    before == null ? writer.change(name, part, patched(name, condition, change), mutation) : before;
             boolean overtaken = result instanceof Refused refused && refused.reason() == Reason.VERSION_DIFFERS;
             if (!overtaken || condition >= CacheCommand.NO_VERSION) {
-                return changes.written(name, result, mutation);
+                return WriteReplies.written(name, result, mutation);
             }
         }
         throw new OverloadedException("too many concurrent writes to " + name.key());
@@ -135,14 +144,16 @@ class PatchController {
         }
         var content = mergePatch.merge(key, readResult.content(), change);
         long version = condition >= CacheCommand.NO_VERSION ? condition : readResult.version();
-        return new Write(key, new NewEntry(content, rest(readResult), readResult.tags()), version, null);
+        var patched = new NewEntry(content, rest(readResult), readResult.tags());
+        cacheRouter.requireToFit(cacheRouter.cache(key.cache().value()), key.key(), patched);
+        return new Write(key, patched, version, null);
     }
 
     /** The remaining lifetime of the entry. A stale entry stays stale, and its stale windows do not start again. */
     private static Freshness rest(ReadResult readResult) {
         var freshness = readResult.windows();
         long left = readResult.remainingMillis();
-        if (left == ReadResult.FOR_EVER) {
+        if (left == ReadResult.NEVER_EXPIRES) {
             return freshness;
         }
         long stale = Math.max(0, -left);

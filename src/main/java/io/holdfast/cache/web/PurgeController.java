@@ -6,9 +6,12 @@ import io.holdfast.cache.CacheCommand.Purge;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.catalog.CacheDefinition;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.web.CacheResponses.PurgeView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -53,13 +56,12 @@ class PurgeController {
 
     @PostMapping("/purge")
     @Operation(operationId = "purgeCache", summary = "Purge entries by tag", description = """
-            Removes all entries that have one of these tags and were written before, on every node; with `soft`, they \
-            become stale instead. The cost does not depend on their number. Each data group applies the purge on its \
-            own, in one step: after a 503 or 504, repeat the request with the same idempotency key.""")
+            Removes all entries that have one of these tags and were written before this request, on every node; \
+            with `soft`, they become stale instead. The cost does not depend on the number of entries. Each data \
+            group applies the purge on its own, in one step: after a 503 or 504, repeat the request with the same \
+            idempotency key.""")
     ResponseEntity<Object> purge(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
-            @RequestBody PurgeRequest body,
-            DataGroupMutation mutation) {
+            @PathVariable String cache, @RequestBody PurgeRequest body, DataGroupMutation mutation) {
         var tags = RequestInput.elements("tags", body.tags());
         return purged(cacheRouter.cache(cache), tags, body.mode(), mutation);
     }
@@ -68,7 +70,7 @@ class PurgeController {
     @Operation(operationId = "purgeCacheTag", summary = "Purge entries by a single tag", description = """
             Works like `purge` with one tag.""")
     ResponseEntity<Object> purgeTag(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
+            @PathVariable String cache,
             @Parameter(description = "The tag", example = "people") @PathVariable String tag,
             @Parameter(description = "hard, the default: removes entries; soft: makes them stale")
                     @RequestParam(required = false)
@@ -88,11 +90,9 @@ class PurgeController {
 
     @PostMapping("/clear")
     @Operation(operationId = "clearCache", summary = "Clear a cache", description = """
-            Removes all entries that were written before, on every node. The cost does not depend on their number. \
-            Each data group applies this on its own, in one step.""")
-    ResponseEntity<Object> clear(
-            @Parameter(description = "The cache", example = "users") @PathVariable String cache,
-            DataGroupMutation mutation) {
+            Removes all entries that were written before this request, on every node. The cost does not depend on \
+            the number of entries. Each data group applies this on its own, in one step.""")
+    ResponseEntity<Object> clear(@PathVariable String cache, DataGroupMutation mutation) {
         var found = cacheRouter.cache(cache);
         return everywhere(
                 new Clear(found.cache()), new PurgeView(cache, List.of(), RequestInput.word(Mode.HARD)), mutation);
@@ -110,7 +110,7 @@ class PurgeController {
                 return mutation.refuse(CacheProblems.refused(view.cache(), refused.reason(), 0));
             }
             if (!(dataGroupReply.result() instanceof CacheResult.Purged)) {
-                throw new IllegalStateException("unexpected result of a purge: " + dataGroupReply.result());
+                throw Results.unexpected(dataGroupReply.result());
             }
         }
         return ResponseEntity.ok(view);

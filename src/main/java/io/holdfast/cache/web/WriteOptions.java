@@ -63,7 +63,7 @@ final class WriteOptions {
                 said.errorMillis() == null ? negative ? 0 : otherwise.errorMillis() : said.errorMillis()));
     }
 
-    /** Drawn here, because state machines must be deterministic. */
+    /** The jitter is generated here, because state machines must be deterministic. */
     private static long jittered(long fresh, int percent) {
         long most = fresh / PERCENT * percent + fresh % PERCENT * percent / PERCENT;
         return most <= 0 ? fresh : fresh - ThreadLocalRandom.current().nextLong(most + 1);
@@ -98,10 +98,10 @@ final class WriteOptions {
                         Long.parseLong(parts[2], Character.MAX_RADIX));
             }
         } catch (NumberFormatException _) {
-            // answered below
+            // rejected below
         }
         throw ProblemException.badRequest(
-                FILL_LEASE + " must be the value that came with a miss, not " + RequestInput.quoted(header));
+                FILL_LEASE + " must be the lease returned by a cache miss, not " + RequestInput.quoted(header));
     }
 
     static String token(FillLease lease) {

@@ -30,7 +30,9 @@ import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.WaitProblems;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -73,19 +75,17 @@ class ElectionController {
 
     @PostMapping(path = "/{name}/campaign", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "campaign", summary = "Campaign for leadership", description = """
-            Answers 200 with a term, which is a fencing token, if the candidate is elected: at once if there is no \
-            leader. If another candidate leads, the answer is 409, unless `wait` says how long to wait as a candidate: \
-            then the request is held for up to `poll`, and answered 202 with a ticket. The greatest priority is \
-            elected first, and among equals the earliest candidate; a greater priority does not replace a leader. A \
-            candidate that is elected after a wait loses the leadership to the next one unless a client polls for it \
-            within `claim`. Without `session` an implicit session is opened; it ends by itself when it neither leads \
-            nor waits.""")
+            Returns 200 with a term, which is a fencing token, if the candidate is elected: at once if there is no \
+            leader. If another candidate leads, the response is 409, unless `wait` specifies how long to wait as a \
+            candidate: then the request is held for up to `poll`, and returns 202 with a ticket. The greatest \
+            priority is elected first, and among equals the earliest candidate; a greater priority does not replace \
+            a leader. A candidate that is elected after a wait loses the leadership to the next one unless a client \
+            polls for it within the `claim` timeout. Without `session`, an implicit session is opened; it ends \
+            automatically when it neither leads nor waits.""")
     ResponseEntity<Object> campaign(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "scheduler") @PathVariable
                     String name,
-            @Parameter(description = "How long to hold the request while it waits: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "30s")
-                    String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody CampaignRequest body,
             CoordinationMutation mutation) {
         var election = election(name);
@@ -114,7 +114,7 @@ class ElectionController {
             case Busy(var ticket) -> mutation.refuse(WaitProblems.busy(candidate, ticket.toString()));
             case Leads(var term) -> mutation.refuse(ElectionProblems.leadsAlready(candidate, term.toString()));
             case Refused(var reason) -> mutation.refuse(problems.refused(election, reason));
-            case ElectionResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case ElectionResult other -> throw Results.unexpected(other);
         };
     }
 
@@ -123,16 +123,14 @@ class ElectionController {
             Observers of the election see the new value. A session that no longer leads in this term gets 409 \
             `leadership-lost`.""")
     ResponseEntity<Object> proclaim(
-            @Parameter(description = "The election", example = "scheduler") @PathVariable String name,
-            @RequestBody ProclaimRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ProclaimRequest body, CoordinationMutation mutation) {
         var command = body.parse(election(name));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Proclaimed _ ->
                 ResponseEntity.ok(
                         new ProclaimedView(name, "LEADING", command.term().toString(), command.value()));
             case Refused(var reason) -> mutation.refuse(problems.refused(command.election(), reason));
-            case ElectionResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case ElectionResult other -> throw Results.unexpected(other);
         };
     }
 
@@ -140,25 +138,22 @@ class ElectionController {
     @Operation(operationId = "resign", summary = "Resign leadership", description = """
             The first candidate is elected in the same step.""")
     ResponseEntity<Object> resign(
-            @Parameter(description = "The election", example = "scheduler") @PathVariable String name,
-            @RequestBody ResignRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ResignRequest body, CoordinationMutation mutation) {
         var command = body.parse(election(name));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Resigned _ -> ResponseEntity.ok(new ResignedView(name, "RESIGNED"));
             case Refused(var reason) -> mutation.refuse(problems.refused(command.election(), reason));
-            case ElectionResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case ElectionResult other -> throw Results.unexpected(other);
         };
     }
 
     @PostMapping(path = "/{name}/transfer", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "transferLeadership", summary = "Transfer leadership to a candidate", description = """
-            The candidate with this name is elected, whatever its priority and place; if several have it, the first of \
-            them. Like any leadership after a wait it has to be claimed: if it is not, the first candidate is elected.""")
+            Elects the named candidate, regardless of its priority and position; if several share the name, the \
+            first is chosen. The new leader must claim the leadership in time, or the first waiting candidate is \
+            elected.""")
     ResponseEntity<Object> transfer(
-            @Parameter(description = "The election", example = "scheduler") @PathVariable String name,
-            @RequestBody TransferRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody TransferRequest body, CoordinationMutation mutation) {
         var command = body.parse(election(name));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Transferred(var candidate, var term) ->
@@ -169,21 +164,23 @@ class ElectionController {
                         candidate.session().toString(),
                         term.toString()));
             case Refused(var reason) -> mutation.refuse(problems.refused(command.election(), reason));
-            case ElectionResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case ElectionResult other -> throw Results.unexpected(other);
         };
     }
 
     @GetMapping("/{name}")
     @Operation(operationId = "getElection", summary = "Show or observe an election", description = """
             Linearizable on every node. With `after`, the request is held for up to `wait` until the election's \
-            version is greater, and answered with the state at that time; pass the version of one answer as `after` of \
-            the next request to see every leader that stays. An election without a leader is VACANT; elections need \
-            not be created.""")
+            version is greater, and answered with the state at that time; pass the version of one response as \
+            `after` of the next request to follow the leader (short-lived leaders may be skipped). An election \
+            without a leader is VACANT; elections need not be created.""")
     StateView get(
-            @Parameter(description = "The election", example = "scheduler") @PathVariable String name,
-            @Parameter(description = "The version that is known already") @RequestParam(required = false) @Nullable
+            @PathVariable String name,
+            @Parameter(description = "The last version that the client has seen")
+                    @RequestParam(required = false)
+                    @Nullable
                     String after,
-            @Parameter(description = "How long to hold the request: 0s to 60s, by default 0s")
+            @Parameter(description = "Long-poll timeout: 0s (default) to 60s; values above 45s are treated as 45s")
                     @RequestParam(defaultValue = "0s")
                     String wait) {
         var timeout = PollTimeout.parse("wait", wait);
@@ -194,7 +191,7 @@ class ElectionController {
 
     @GetMapping
     @Operation(operationId = "listElections", summary = "List the elections that have a leader", description = """
-            In order of name, page by page: pass the `cursor` of one page to get the next.""")
+            Ordered by name and paginated: pass the `cursor` of one page to get the next.""")
     PageView list(@ParameterObject ListQuery query) {
         var prefix = query.start();
         var after = query.after(ElectionName::new);

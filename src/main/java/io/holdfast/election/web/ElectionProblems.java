@@ -68,7 +68,9 @@ final class ElectionProblems {
             case NOT_LEADING -> lost(name);
             case NO_CANDIDATE ->
                 describe(
-                        Problem.of(CANDIDATE_UNKNOWN, "leadership can only go to a waiting candidate; see who waits"),
+                        Problem.of(
+                                CANDIDATE_UNKNOWN,
+                                "leadership can only go to a waiting candidate; read the election to list the candidates"),
                         look(name));
             case NOT_OWNER -> WaitProblems.notYours("the ticket");
             case UNKNOWN_TICKET, NOT_ELECTED -> WaitProblems.unknownTicket();

@@ -14,6 +14,7 @@ import io.holdfast.web.Durations;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.SessionRequest;
+import io.holdfast.web.openapi.TicketDocs;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,7 @@ final class ElectionRequests {
             @Nullable
             String candidate,
 
-            @Schema(description = "How long the implicit session lives without a keepalive: 2s to 1h, by default 30s")
-            @Nullable
+            @Schema(description = TicketDocs.SESSION_TTL) @Nullable
             String ttl,
 
             @Schema(
@@ -48,7 +48,9 @@ final class ElectionRequests {
             @Nullable
             String value,
 
-            @Schema(description = "-10 to 10, by default 0: the greatest is elected first, among equals the earliest")
+            @Schema(
+                    description =
+                            "-10 to 10, by default 0. The highest priority wins; ties go to the earliest candidate")
             @Nullable
             Integer priority,
 
@@ -59,7 +61,7 @@ final class ElectionRequests {
 
             @Schema(
                     description =
-                            "How soon the leadership must be fetched after a wait before it passes to the next candidate: "
+                            "Time limit for a waiting candidate to claim leadership before it passes to the next candidate: "
                                     + "1s to 60s, by default 5s")
             @Nullable
             String claim) {
@@ -87,7 +89,7 @@ final class ElectionRequests {
             @Schema(description = "The session that leads", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The term that came with the election", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The term returned when leadership was granted", requiredMode = REQUIRED) @Nullable
             String term,
 
             @Schema(description = "The new value: at most 1,024 characters", requiredMode = REQUIRED) @Nullable
@@ -106,7 +108,7 @@ final class ElectionRequests {
             @Schema(description = "The session that leads", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The term that came with the election", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The term returned when leadership was granted", requiredMode = REQUIRED) @Nullable
             String term) {
 
         Resign parse(ElectionName election) {
@@ -120,7 +122,7 @@ final class ElectionRequests {
             @Schema(description = "The session that leads", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The term that came with the election", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The term returned when leadership was granted", requiredMode = REQUIRED) @Nullable
             String term,
 
             @Schema(description = "The name of a waiting candidate", requiredMode = REQUIRED) @Nullable

@@ -29,7 +29,7 @@ final class ElectionResponses {
             String candidate,
             String session,
 
-            @Schema(description = "The fencing token of this leader; grows from leader to leader")
+            @Schema(description = "The fencing token of this leader; increases with each new leader")
             String term,
 
             String value,
@@ -76,7 +76,7 @@ final class ElectionResponses {
             String candidate,
             String session,
 
-            @Schema(description = "1 is the next to be elected")
+            @Schema(description = "Position among the candidates; 1 is elected next")
             int position,
 
             @Nullable LeaderView leader) {
@@ -103,7 +103,9 @@ final class ElectionResponses {
             int priority,
             long leadingMillis,
 
-            @Schema(description = "Whether the leadership has been claimed; otherwise it passes on at its deadline")
+            @Schema(
+                    description =
+                            "Whether leadership has been claimed; if not claimed in time, it passes to the next candidate")
             boolean claimed) {
 
         static @Nullable LeaderView of(@Nullable ElectionLeader leader, long nowMillis) {
@@ -161,7 +163,7 @@ final class ElectionResponses {
 
             @Schema(
                     description =
-                            "Grows with each change of the leader or of its value, but not with those of candidates")
+                            "Grows with each change of the leader or of its value, but not when the candidates change")
             String version,
 
             @Schema(description = "Left out if the election is vacant") @Nullable
@@ -169,7 +171,7 @@ final class ElectionResponses {
 
             int candidateCount,
 
-            @Schema(description = "The first hundred, in the order of their election; left out in lists") @Nullable
+            @Schema(description = "The first 100 candidates, in order of succession; omitted in lists") @Nullable
             List<CandidateView> candidates) {
 
         static StateView whole(ElectionView election, long nowMillis) {
@@ -196,7 +198,7 @@ final class ElectionResponses {
     record PageView(
             List<StateView> elections,
 
-            @Schema(description = "Pass this to get the next page; null on the last one") @JsonInclude @Nullable
+            @Schema(description = "Cursor for the next page; null on the last page") @JsonInclude @Nullable
             String cursor) {}
 
     /** The new value of a leader. */

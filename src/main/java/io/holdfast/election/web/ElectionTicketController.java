@@ -8,7 +8,9 @@ import io.holdfast.election.ElectionResult.Withdrawn;
 import io.holdfast.election.web.ElectionResponses.WithdrawnView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.WaitProblems;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -37,16 +39,14 @@ class ElectionTicketController {
 
     @GetMapping
     @Operation(operationId = "getCandidacy", summary = "Show or await an election ticket", description = """
-            Works on any node. While the ticket waits, the request is held for up to `wait`. An answer of 200 has \
-            claimed the leadership before it was sent; if no client polls for it within the request's `claim`, the \
-            next candidate is elected, and the ticket answers 409 `grant-unclaimed`. Polling does not keep the session \
+            Works on any node. Long-polls for up to `wait` while the ticket is pending. A 200 response means that \
+            the leadership has been claimed; if no client polls for it within the `claim` timeout, the next \
+            candidate is elected, and the ticket returns 409 `grant-unclaimed`. Polling does not keep the session \
             alive: a client that waits for longer than its session's ttl has to send keepalives.""")
     ResponseEntity<Object> get(
-            @Parameter(description = "The election", example = "scheduler") @PathVariable String name,
+            @PathVariable String name,
             @Parameter(description = "The ticket", example = "43") @PathVariable String ticket,
-            @Parameter(description = "How long to hold the request: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "0s")
-                    String wait) {
+            @Parameter(description = TicketDocs.WAIT, example = "1s") @RequestParam(defaultValue = "0s") String wait) {
         var election = ElectionController.election(name);
         return electionTickets.poll(
                 RequestInput.ticket(ticket),
@@ -56,12 +56,11 @@ class ElectionTicketController {
 
     @DeleteMapping
     @Operation(operationId = "withdrawCandidacy", summary = "Withdraw from an election", description = """
-            A candidate that was elected in the meantime resigns, and the answer says so.""")
+            A candidate that was elected in the meantime resigns, and the response says so.""")
     ResponseEntity<Object> withdraw(
-            @Parameter(description = "The election", example = "scheduler") @PathVariable String name,
+            @PathVariable String name,
             @Parameter(description = "The ticket", example = "43") @PathVariable String ticket,
-            @Parameter(description = "The session that waits", example = "b8d7c6a5f4e3029181706f5e4d3c2b1a")
-                    @RequestParam
+            @Parameter(description = "The waiting session", example = "b8d7c6a5f4e3029181706f5e4d3c2b1a") @RequestParam
                     String session,
             CoordinationMutation mutation) {
         var unused = ElectionController.election(name);
@@ -69,12 +68,8 @@ class ElectionTicketController {
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Withdrawn(boolean resigned) ->
                 ResponseEntity.ok(new WithdrawnView(ticket, resigned ? "RESIGNED" : "WITHDRAWN"));
-            case Refused(var reason) ->
-                mutation.refuse(
-                        reason == Reason.NOT_OWNER
-                                ? WaitProblems.notYours("the ticket")
-                                : WaitProblems.unknownTicket());
-            case ElectionResult other -> throw new IllegalStateException("no answer to a withdrawal: " + other);
+            case Refused(var reason) -> mutation.refuse(WaitProblems.notCancelled(reason == Reason.NOT_OWNER));
+            case ElectionResult other -> throw Results.unexpected(other);
         };
     }
 }

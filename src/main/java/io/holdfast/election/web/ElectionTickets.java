@@ -19,6 +19,7 @@ import io.holdfast.election.web.ElectionResponses.WonView;
 import io.holdfast.web.Problem;
 import io.holdfast.web.WaitProblems;
 import io.holdfast.web.routing.AwaitedTicket;
+import io.holdfast.web.routing.SeenVersion;
 import io.holdfast.web.routing.TicketReplies;
 import io.holdfast.web.routing.TicketWaits;
 import io.holdfast.web.routing.TicketWaits.TicketQuery;
@@ -57,9 +58,13 @@ final class ElectionTickets extends TicketReplies<ElectionMachine, ElectionTicke
 
     /** The state of an election as soon as its version is greater than {@code after}, or after the timeout. */
     StateView observe(ElectionName name, long after, Duration timeout) {
+        var seen = new SeenVersion(after);
         TicketQuery<ElectionMachine, Observed> ticketQuery = new TicketQuery<>(
                 ELECTIONS,
-                (elections, now) -> new Observed(elections.queries().inspect(name), now, after),
+                (elections, now) -> {
+                    var election = elections.queries().inspect(name);
+                    return new Observed(election, now, seen.atMost(election.version()));
+                },
                 new ElectionTopic(name));
         var observed = waits.poll(ticketQuery, timeout);
         return StateView.whole(observed.election(), observed.nowMillis());
@@ -121,7 +126,7 @@ final class ElectionTickets extends TicketReplies<ElectionMachine, ElectionTicke
             case UNCLAIMED -> refuse.apply(WaitProblems.unclaimed(id));
             case TIMED_OUT ->
                 refuse.apply(WaitProblems.timedOut(
-                        ticket.election() + " did not become vacant in time; campaign again to wait again", id));
+                        ticket.election() + " did not become vacant in time; send a new campaign request", id));
             case WITHDRAWN -> refuse.apply(WaitProblems.cancelled(id));
             case SESSION_ENDED ->
                 refuse.apply(

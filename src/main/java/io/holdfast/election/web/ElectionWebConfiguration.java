@@ -43,7 +43,8 @@ class ElectionWebConfiguration {
                 ELECTIONS,
                 (elections, session) -> elections.queries().ledBy(session).stream()
                         .flatMap(led -> SessionOfficeView.of(led).stream())
-                        .toList());
+                        .toList(),
+                (elections, session) -> elections.queries().holdCount(session));
     }
 
     @Bean
@@ -56,7 +57,8 @@ class ElectionWebConfiguration {
                 ELECTIONS,
                 (elections, session) -> elections.queries().waitsOf(session).stream()
                         .map(SessionCandidacyView::of)
-                        .toList());
+                        .toList(),
+                (elections, session) -> elections.queries().waitCount(session));
     }
 
     /** The operations on elections in the OpenAPI document. */

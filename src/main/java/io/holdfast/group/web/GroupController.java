@@ -21,6 +21,7 @@ import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
+import io.holdfast.web.Results;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -57,7 +58,7 @@ class GroupController {
 
     @PutMapping(path = "/{group}/members/{member}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "joinGroup", summary = "Join a group, or update the member's value", description = """
-            The membership ends with its session. Until then the name is taken: another session is answered 409 \
+            The membership ends with its session. Until then the name is taken: another session gets 409 \
             `member-taken`. The same session can update the value, and keeps its position in the order of members.""")
     ResponseEntity<Object> join(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "workers") @PathVariable
@@ -73,13 +74,13 @@ class GroupController {
             case Updated(long joined, long version) -> ResponseEntity.ok(JoinedView.of(command, joined, version));
             case Refused(var reason) ->
                 mutation.refuse(GroupProblems.refused(command.group(), command.member(), reason));
-            case MemberGroupResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case MemberGroupResult other -> throw Results.unexpected(other);
         };
     }
 
     @DeleteMapping("/{group}/members/{member}")
     @Operation(operationId = "leaveGroup", summary = "Leave a group", description = """
-            Only the session that owns the membership can end it, with this request or by ending itself.""")
+            Only the session that owns the membership can remove the member. Ending that session also removes it.""")
     ResponseEntity<Object> leave(
             @Parameter(description = "The group", example = "workers") @PathVariable String group,
             @Parameter(description = "The member", example = "w1") @PathVariable String member,
@@ -91,25 +92,25 @@ class GroupController {
             case Left(long version) -> ResponseEntity.ok(new LeftView(group, member, "LEFT", Long.toString(version)));
             case Refused(var reason) ->
                 mutation.refuse(GroupProblems.refused(command.group(), command.member(), reason));
-            case MemberGroupResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case MemberGroupResult other -> throw Results.unexpected(other);
         };
     }
 
     @GetMapping("/{group}")
     @Operation(operationId = "getGroup", summary = "Show or watch the members of a group", description = """
-            Linearizable on every node. Members are listed in the order in which they joined, page by page: pass the `cursor` \
-            of one page to get the next. With `after`, the request is held for up to `wait` until the group's version is \
-            greater. Groups need not be created: one without members is returned as empty.""")
+            Linearizable on every node. Members are listed in the order in which they joined, page by page: pass the \
+            `cursor` of one page to get the next. With `after`, the request is held for up to `wait` until the \
+            group's version is greater. Groups need not be created: one without members is returned as empty.""")
     StateView get(
             @Parameter(description = "The group", example = "workers") @PathVariable String group,
-            @Parameter(description = "The version that the client has already")
+            @Parameter(description = "The last version that the client has seen")
                     @RequestParam(required = false)
                     @Nullable
                     String after,
-            @Parameter(description = "How long to hold the request: 0s to 60s, by default 0s")
+            @Parameter(description = "Long-poll timeout: 0s (default) to 60s; values above 45s are treated as 45s")
                     @RequestParam(defaultValue = "0s")
                     String wait,
-            @Parameter(description = "The largest number of members of a page: 1 to 500, by default 100")
+            @Parameter(description = "Maximum number of members per page: 1 to 500, by default 100")
                     @RequestParam(required = false)
                     @Nullable
                     Integer limit,
@@ -125,7 +126,7 @@ class GroupController {
 
     @GetMapping
     @Operation(operationId = "listGroups", summary = "List the groups with members", description = """
-            In order of name, page by page: pass the `cursor` of one page to get the next.""")
+            Ordered by name and paginated: pass the `cursor` of one page to get the next.""")
     PageView list(@ParameterObject ListQuery query) {
         var prefix = query.start();
         var after = query.after(MemberGroupName::new);

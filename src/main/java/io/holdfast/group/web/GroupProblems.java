@@ -26,7 +26,7 @@ final class GroupProblems {
                 Problem.of(
                                 MEMBER_TAKEN,
                                 "member " + member + " of " + group
-                                        + " belongs to another session until that ends; use another name, or "
+                                        + " belongs to another session until that session ends; use another name, or "
                                         + "end that session")
                         .with("group", group.value())
                         .with("member", member.value());

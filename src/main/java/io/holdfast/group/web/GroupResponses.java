@@ -22,7 +22,7 @@ final class GroupResponses {
             String session,
             String value,
 
-            @Schema(description = "Distinguishes successive members of this name; increases")
+            @Schema(description = "An increasing number that distinguishes successive members of this name")
             String joined,
 
             @Schema(description = "The version of the group after the change")
@@ -74,7 +74,7 @@ final class GroupResponses {
             @Schema(description = "In the order in which they joined")
             List<MemberView> members,
 
-            @Schema(description = "Where the next page of members starts; null after the last") @JsonInclude @Nullable
+            @Schema(description = "Cursor for the next page of members; null on the last page") @JsonInclude @Nullable
             String cursor) {
 
         static StateView of(MemberGroupView group, long nowMillis, @Nullable String cursor) {
@@ -103,7 +103,7 @@ final class GroupResponses {
     record PageView(
             List<RowView> groups,
 
-            @Schema(description = "Where the next page starts; null after the last") @JsonInclude @Nullable
+            @Schema(description = "Cursor for the next page; null on the last page") @JsonInclude @Nullable
             String cursor) {}
 
     /** A membership in the description of a session. */

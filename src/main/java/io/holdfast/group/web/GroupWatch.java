@@ -10,6 +10,7 @@ import io.holdfast.group.MemberGroupView;
 import io.holdfast.group.web.GroupResponses.StateView;
 import io.holdfast.web.Page;
 import io.holdfast.web.routing.AwaitedTicket;
+import io.holdfast.web.routing.SeenVersion;
 import io.holdfast.web.routing.TicketWaits;
 import io.holdfast.web.routing.TicketWaits.TicketQuery;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class GroupWatch {
 
-    /** A group as seen by a client that knows it up to a version; waits while that is current. */
+    /** A group's state for a long poll, which keeps waiting while the client's version is current. */
     private record Watched(MemberGroupView group, long nowMillis, long after) implements AwaitedTicket {
 
         @Override
@@ -49,10 +50,13 @@ final class GroupWatch {
 
     /** Returns the group as soon as its version is greater than {@code after}, or its current state after the timeout. */
     StateView watch(MemberGroupName name, Rows rows, long after, Duration timeout) {
+        var seen = new SeenVersion(after);
         TicketQuery<MemberGroupMachine, Watched> ticketQuery = new TicketQuery<>(
                 GROUPS,
-                (groups, now) ->
-                        new Watched(groups.queries().inspect(name, rows.joinedAfter(), rows.limit()), now, after),
+                (groups, now) -> {
+                    var group = groups.queries().inspect(name, rows.joinedAfter(), rows.limit());
+                    return new Watched(group, now, seen.atMost(group.version()));
+                },
                 new GroupTopic(name));
         var watched = ticketWaits.poll(ticketQuery, timeout);
         var members = watched.group().members();

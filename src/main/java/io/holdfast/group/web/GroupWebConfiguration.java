@@ -37,7 +37,8 @@ class GroupWebConfiguration {
                 GROUPS,
                 (groups, session) -> groups.queries().of(session).stream()
                         .map(SessionMembershipView::of)
-                        .toList());
+                        .toList(),
+                MemberGroupMachine::membershipCount);
     }
 
     /** The operations on groups in the OpenAPI document. */

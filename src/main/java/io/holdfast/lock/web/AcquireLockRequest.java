@@ -12,6 +12,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.SessionRequest;
+import io.holdfast.web.openapi.TicketDocs;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +28,12 @@ record AcquireLockRequest(
         @Nullable
         String owner,
 
-        @Schema(description = "How long the implicit session lives without a keepalive: 2s to 1h, by default 30s")
-        @Nullable
+        @Schema(description = TicketDocs.SESSION_TTL) @Nullable
         String ttl,
 
         @Schema(
                 description =
-                        "X (exclusive, the default), U (update: one, beside any number of shared ones) or S (shared)")
+                        "X (exclusive, the default), U (update: one holder, compatible with shared holders) or S (shared)")
         @Nullable
         LockMode mode,
 
@@ -44,25 +44,25 @@ record AcquireLockRequest(
 
         @Schema(
                 description =
-                        "How long the hold lasts even if the session lives on: up to 1d, by default without limit")
+                        "Maximum duration of the hold, even if the session stays alive: up to 1d, by default without limit")
         @Nullable
         String lease,
 
         @Schema(
                 description =
-                        "How long after the grant the lock stays closed to others even if it is released, up to 1d")
+                        "How long after the grant the lock stays unavailable to others even if it is released, up to 1d")
         @Nullable
         String minHold,
 
         @Schema(
                 description =
-                        "How long the lock stays closed to others if the hold is lost rather than released, up to 60s;"
+                        "How long the lock stays unavailable to others if the hold is lost rather than released, up to 60s;"
                                 + " by default the lock-delay of the session")
         @Nullable
         String lockDelay,
 
         @Schema(
-                description = "How soon a grant after a wait must be fetched before it passes to the next waiter:"
+                description = "Time limit for claiming a queued request's grant before it passes to the next waiter:"
                         + " 1s to 60s, by default 5s")
         @Nullable
         String claim,
@@ -75,19 +75,19 @@ record AcquireLockRequest(
         @Nullable
         String strategy,
 
-        @Schema(description = "The victim of a deadlock is a wait with the lowest priority: -10 to 10, by default 0")
+        @Schema(description = "In a deadlock, the request with the lowest priority is aborted: -10 to 10, by default 0")
         @Nullable
         Integer deadlockPriority,
 
         @Schema(
-                description = "The victim if this request closes a deadlock: youngest (the default) or self",
+                description = "The victim if this request causes a deadlock: youngest (the default) or self",
                 allowableValues = {"youngest", "self"})
         @Nullable
         String victimPolicy,
 
         @Schema(
                 description =
-                        "What happens to the victim if it is this request: fail-wait (the default) or end-session",
+                        "What happens if this request is the deadlock victim: fail-wait (the default) or end-session",
                 allowableValues = {"fail-wait", "end-session"})
         @Nullable
         String onDeadlock,

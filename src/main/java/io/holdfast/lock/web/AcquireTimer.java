@@ -23,7 +23,7 @@ final class AcquireTimer {
 
     private static Timer timer(MeterRegistry meters, String outcome) {
         return Timer.builder("holdfast.lock.acquire")
-                .description("Acquisitions of locks, from the request to its answer")
+                .description("Acquisitions of locks, from request to response")
                 .tag("outcome", outcome)
                 .register(meters);
     }

@@ -56,7 +56,7 @@ final class DeadlockResponses {
         }
     }
 
-    /** A deadlock that was found and broken. */
+    /** A deadlock that was detected and resolved. */
     @Schema(name = "Deadlock")
     record DeadlockView(
             long deadlock,
@@ -71,7 +71,7 @@ final class DeadlockResponses {
             String ticket,
             List<LinkView> cycle,
 
-            @Schema(description = "The locks that the victim held, and should release so that others can go on")
+            @Schema(description = "The locks that the victim held, and should release so that others can proceed")
             List<GrantView> heldByVictim,
 
             long retryAfterMillis) {
@@ -96,13 +96,13 @@ final class DeadlockResponses {
     /** The last deadlocks. */
     @Schema(name = "Deadlocks")
     record DeadlocksView(
-            @Schema(description = "How many deadlocks were ever found")
+            @Schema(description = "Total number of deadlocks detected")
             long found,
 
-            @Schema(description = "The last hundred, the latest first")
+            @Schema(description = "The latest 100, newest first")
             List<DeadlockView> deadlocks) {}
 
-    /** A hold that was ended by force. */
+    /** A hold that was force-released. */
     @Schema(name = "ForcedRelease")
     record ForcedView(
             String lock,
@@ -112,7 +112,7 @@ final class DeadlockResponses {
             String token,
             String reason,
 
-            @Schema(description = "Who ended it, as the request says; empty if a grace period ended")
+            @Schema(description = "The actor named in the request; empty if a grace period ended")
             String by) {
 
         static ForcedView of(ForcedRelease release, long nowMillis) {
@@ -130,6 +130,6 @@ final class DeadlockResponses {
     /** The last forced releases. */
     @Schema(name = "ForcedReleases")
     record ForcedReleasesView(
-            @Schema(description = "The last hundred, the latest first")
+            @Schema(description = "The latest 100, newest first")
             List<ForcedView> forcedReleases) {}
 }

@@ -19,6 +19,7 @@ import io.holdfast.lock.LockResult.Waiting;
 import io.holdfast.lock.LockTicketState;
 import io.holdfast.lock.web.LockResponses.HeldView;
 import io.holdfast.lock.web.MultiLockResponses.HeldAllView;
+import io.holdfast.web.Results;
 import io.holdfast.web.SessionRequest;
 import io.holdfast.web.routing.CoordinationMutation;
 import java.time.Duration;
@@ -77,7 +78,7 @@ final class LockAcquisition {
             case Busy(var ticket) -> mutation.refuse(LockProblems.busy(ticket));
             case Refused(var reason, var lock) ->
                 mutation.refuse(problems.refused(lock == null ? first : lock, reason));
-            case LockResult other -> throw new IllegalStateException("no answer to this request: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
         timer.record(answer.getStatusCode().value(), inTime, System.nanoTime() - start);
         return answer;

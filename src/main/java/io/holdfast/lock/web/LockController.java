@@ -21,7 +21,9 @@ import io.holdfast.web.Api;
 import io.holdfast.web.Page;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.SessionRequest;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -63,18 +65,16 @@ class LockController {
 
     @PostMapping(path = "/{name}/acquire", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "acquireLock", summary = "Acquire a lock", description = """
-            Answers 200 with a fencing token if the lock is granted. If it is held, the answer is 409 at once, unless \
-            `wait` says how long to wait in its queue: then the request is held for up to `poll`, and answered 202 \
-            with a ticket if the lock is still not free. A request that would close a deadlock, because the holders in \
-            turn wait for this owner, is answered 409 `deadlock` with the whole cycle. With `strategy` `skip` later \
-            requests may overtake it, as readers overtake a writer. Without `session` an implicit session is opened \
-            for `owner`; it ends by itself when it holds nothing and waits for nothing.""")
+            Returns 200 with a fencing token if the lock is granted. If it is held, the response is 409 at once, \
+            unless `wait` specifies how long to wait in its queue: then the request is held for up to `poll`, and \
+            returns 202 with a ticket if the lock is still not free. A request that would cause a deadlock, because \
+            the holders in turn wait for this owner, gets 409 `deadlock` with the whole cycle. With `strategy` set \
+            to `skip`, later requests may overtake it, as readers overtake a writer. Without `session`, an implicit \
+            session is opened for `owner`; it ends automatically when it holds nothing and waits for nothing.""")
     ResponseEntity<Object> acquire(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "demo") @PathVariable
                     String name,
-            @Parameter(description = "How long to hold the request while it waits: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "30s")
-                    String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody AcquireLockRequest body,
             CoordinationMutation mutation) {
         return acquisition.execute(
@@ -87,10 +87,8 @@ class LockController {
             of all others that wait for the lock. Until then, and if the conversion fails, the hold stays as it was. A \
             conversion to or from exclusive returns a new token.""")
     ResponseEntity<Object> convert(
-            @Parameter(description = "The lock", example = "demo") @PathVariable String name,
-            @Parameter(description = "How long to hold the request while it waits: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "30s")
-                    String poll,
+            @PathVariable String name,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody ConvertRequest body,
             CoordinationMutation mutation) {
         return acquisition.execute(
@@ -102,41 +100,38 @@ class LockController {
 
     @PostMapping(path = "/{name}/release", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "releaseLock", summary = "Release a lock", description = """
-            The token must be the one that came with the grant, so that a late release cannot end the hold of another \
-            owner: if the lock was lost in the meantime, the answer is 409 `lock-lost` and names the current holder. \
-            An owner that acquired the lock several times releases it as many times, or once with `all`.""")
+            The token must be the one returned with the grant, so that a late release cannot end the hold of another \
+            owner: if the lock was lost in the meantime, the response is 409 `lock-lost` and names the current \
+            holder. An owner that acquired the lock several times releases it as many times, or once with `all`.""")
     ResponseEntity<Object> release(
-            @Parameter(description = "The lock", example = "demo") @PathVariable String name,
-            @RequestBody ReleaseLockRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ReleaseLockRequest body, CoordinationMutation mutation) {
         var command = body.parse(lock(name));
         return switch (mutation.submit(command, LockResult.class)) {
             case Released(int holdCount) -> ResponseEntity.ok(ReleasedView.of(name, holdCount));
             case Refused refused -> mutation.refuse(problems.refused(lock(name), refused.reason()));
-            case LockResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 
     @PostMapping(path = "/{name}/extend", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "extendLock", summary = "Extend the lease of a hold", description = """
-            The lease counts from now and never becomes shorter. A hold without a lease gets one.""")
+            The new lease is measured from now; an existing lease is never shortened. A hold without a lease gets \
+            one.""")
     ResponseEntity<Object> extend(
-            @Parameter(description = "The lock", example = "demo") @PathVariable String name,
-            @RequestBody ExtendLockRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ExtendLockRequest body, CoordinationMutation mutation) {
         var command = body.parse(lock(name));
         return switch (mutation.submit(command, LockResult.class)) {
             case Extended(long leaseMillis) -> ResponseEntity.ok(new ExtendedView(name, "HELD", leaseMillis));
             case Refused refused -> mutation.refuse(problems.refused(lock(name), refused.reason()));
-            case LockResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 
     @GetMapping("/{name}")
     @Operation(operationId = "getLock", summary = "Show the holders and waiters of a lock", description = """
-            Linearizable on every node: the answer reflects every change that was acknowledged before. A lock without \
-            holders is FREE; locks need not be created.""")
-    StateView get(@Parameter(description = "The lock", example = "demo") @PathVariable String name) {
+            Linearizable on every node: the response reflects every change acknowledged before the request. A lock \
+            without holders is FREE; locks need not be created.""")
+    StateView get(@PathVariable String name) {
         var lock = lock(name);
         return coordinationGroup.read(
                 LOCKS, (locks, now) -> StateView.whole(locks.queries().inspect(lock), now));
@@ -145,10 +140,10 @@ class LockController {
     @GetMapping("/{name}/fence")
     @Operation(operationId = "verifyToken", summary = "Check whether a fencing token is current", description = """
             For a resource that acts on behalf of a holder and cannot compare tokens itself. Linearizable on every \
-            node. Without `token` the answer has the current token, if the lock is held.""")
+            node. Without `token` the response includes the current token, if the lock is held.""")
     FenceView fence(
-            @Parameter(description = "The lock", example = "demo") @PathVariable String name,
-            @Parameter(description = "The token that a holder showed", example = "17")
+            @PathVariable String name,
+            @Parameter(description = "The token that a holder presented", example = "17")
                     @RequestParam(required = false)
                     @Nullable
                     String token) {
@@ -160,7 +155,7 @@ class LockController {
 
     @GetMapping
     @Operation(operationId = "listLocks", summary = "List locks", description = """
-            In order of name, page by page: pass the `cursor` of one page to get the next. A page may have fewer than \
+            Ordered by name and paginated: pass the `cursor` of one page to get the next. A page may have fewer than \
             `limit` locks, even none, and still have a cursor.""")
     PageView list(@ParameterObject ListRequest query) {
         var filter = query.filter();

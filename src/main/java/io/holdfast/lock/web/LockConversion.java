@@ -19,9 +19,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for the conversion of a hold. A granted conversion needs no claim, because its owner holds the lock already; so
- * if the client has gone, nobody would undo the new mode until the session ends. Therefore the wait ends when its
- * client disconnects, and the hold is put back into its old mode.
+ * Waits for the conversion of a hold. A granted conversion needs no claim, because its owner holds the lock already;
+ * so if the client has disconnected, nobody would undo the new mode until the session ends. Therefore the wait ends
+ * when its client disconnects, and the hold is put back into its old mode.
  */
 final class LockConversion {
 

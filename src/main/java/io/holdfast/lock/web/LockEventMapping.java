@@ -7,11 +7,11 @@ import io.holdfast.lock.LockEvent;
 import io.holdfast.lock.LockEvent.Acquired;
 import io.holdfast.lock.LockEvent.Converted;
 import io.holdfast.lock.LockEvent.DeadlockBroken;
-import io.holdfast.lock.LockEvent.Handed;
+import io.holdfast.lock.LockEvent.GrantedToWaiter;
 import io.holdfast.lock.LockEvent.Lost;
 import io.holdfast.lock.LockEvent.Released;
 import io.holdfast.lock.LockEvent.RevokeRequested;
-import io.holdfast.lock.LockEvent.SessionGivenUp;
+import io.holdfast.lock.LockEvent.VictimSessionEnded;
 import io.holdfast.lock.LockEvent.WaitEnded;
 import io.holdfast.lock.LockName;
 import io.holdfast.web.RequestInput;
@@ -47,7 +47,7 @@ final class LockEventMapping implements EventMapping {
         return switch (event) {
             case Acquired(var lock, var owner, var mode, var token) ->
                 of("lock.granted", lock, owner, token).with("mode", mode);
-            case Handed(var ticket, var lock, var owner, var token) ->
+            case GrantedToWaiter(var ticket, var lock, var owner, var token) ->
                 of("lock.granted", lock, owner, token).with("ticket", ticket.toString());
             case Converted(var lock, var owner, var mode, var token) ->
                 of("lock.converted", lock, owner, token).with("mode", mode);
@@ -64,7 +64,7 @@ final class LockEventMapping implements EventMapping {
                         .with("force", revocation.force());
             case DeadlockBroken(var lock, var owner, long deadlock) ->
                 of("deadlock", lock, owner, null).with("deadlock", deadlock);
-            case SessionGivenUp(var owner) ->
+            case VictimSessionEnded(var owner) ->
                 ApiEvent.of("session.given-up", owner.session().toString()).with("owner", owner.name());
         };
     }

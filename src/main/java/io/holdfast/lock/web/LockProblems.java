@@ -9,6 +9,7 @@ import io.holdfast.core.TicketId;
 import io.holdfast.lock.LockHolder;
 import io.holdfast.lock.LockLimits;
 import io.holdfast.lock.LockMachine;
+import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult.Reason;
 import io.holdfast.lock.LockView;
@@ -49,13 +50,13 @@ final class LockProblems {
     }
 
     /**
-     * @param delayMillis how much longer the lock is closed by a lock-delay or minimum hold; 0 if it is not
+     * @param delayMillis how much longer the lock is blocked by a lock-delay or minimum hold; 0 if it is not
      * @param requester the name of the owner that sent the request; may be empty
      */
     Problem held(LockName name, long delayMillis, String requester) {
         var seen = observe(name);
         if (delayMillis > 0) {
-            var closed = name + " is closed for " + Durations.words(delayMillis)
+            var closed = name + " is unavailable for " + Durations.words(delayMillis)
                     + " more, because a holder lost it or held it for less than its minimum; try again, or send "
                     + "\"wait\": \"30s\" to wait in the queue";
             return describe(Problem.of(LOCK_HELD, closed), seen)
@@ -68,6 +69,7 @@ final class LockProblems {
         var remaining = remainingMillis(seen);
         var detail = name + " is held by " + who(seen.lock())
                 + (remaining == null ? "" : " for " + Durations.words(remaining) + " more, unless that is renewed")
+                + firstWaiter(seen.lock())
                 + "; try again, or send \"wait\": \"30s\" to wait in the queue"
                 + WaitProblems.sameName(
                         requester,
@@ -94,7 +96,7 @@ final class LockProblems {
             case AMBIGUOUS_OWNER ->
                 Problem.of(
                         ProblemType.BAD_REQUEST,
-                        "several owners of the session hold " + name + " under this token; say which in \"owner\"");
+                        "several owners of the session hold " + name + " under this token; specify one in \"owner\"");
             case WEAKER_MODE ->
                 Problem.of(
                         MODE_CONFLICT,
@@ -112,7 +114,8 @@ final class LockProblems {
             case WAITERS_MAX ->
                 Problem.of(
                                 ProblemType.QUEUE_FULL,
-                                LockLimits.WAITERS_MAX + " wait for " + name + ", which is the limit; try again later")
+                                LockLimits.WAITERS_MAX + " requests are waiting for " + name
+                                        + ", which is the limit; try again later")
                         .with("limit", LockLimits.WAITERS_MAX);
             case SESSION_LOCKS_MAX ->
                 Problem.of(
@@ -133,8 +136,8 @@ final class LockProblems {
         return describe(
                 Problem.of(
                         LOCK_LOST,
-                        "the lock is not held under this token: it was lost or released before; " + now
-                                + "; acquire it again before you touch what it protects"),
+                        "the lock is not held under this token: it was lost or already released; " + now
+                                + "; acquire it again before accessing the protected resource"),
                 seen);
     }
 
@@ -148,10 +151,10 @@ final class LockProblems {
                         DeadlockResponses.DeadlockView.of(locks.queries().deadlock(number), now));
         var problem = Problem.of(
                         DEADLOCK,
-                        "deadlock: the owners that it waits for wait for this owner in turn, so its wait was ended; "
+                        "deadlock: this owner is part of a cycle of waiting owners, so its wait was aborted; "
                                 + (seen == null || seen.heldByVictim().isEmpty()
                                         ? "try again"
-                                        : "release what it holds, and try again")
+                                        : "release its locks and try again")
                                 + " after a moment")
                 .with("ticket", ticket.toString())
                 .with("deadlock", number);
@@ -201,6 +204,14 @@ final class LockProblems {
         }
         long lease = Math.max(0, holder.leaseUntilMillis() - nowMillis);
         return OptionalLong.of(Math.min(lease, session.orElse(lease)));
+    }
+
+    /** A shared lock is refused to further readers because of a waiter, whom they must not overtake. */
+    private static String firstWaiter(LockView lock) {
+        boolean isShared = lock.holders().stream().allMatch(holder -> holder.mode() == LockMode.S);
+        return isShared && !lock.waiters().isEmpty()
+                ? ", and " + name(lock.waiters().getFirst().owner()) + " waits for it"
+                : "";
     }
 
     private static String who(LockView lock) {

@@ -67,7 +67,7 @@ final class LockRequests {
             @Schema(description = "The session that holds the lock", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The token that came with the grant", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The token returned with the grant", requiredMode = REQUIRED) @Nullable
             String token,
 
             @Schema(description = "The name of the owner; needed if several owners of the session hold the lock")
@@ -84,19 +84,19 @@ final class LockRequests {
 
             @Schema(
                     description =
-                            "The victim of a deadlock is a wait with the lowest priority: -10 to 10, by default 0")
+                            "In a deadlock, the request with the lowest priority is aborted: -10 to 10, by default 0")
             @Nullable
             Integer deadlockPriority,
 
             @Schema(
-                    description = "The victim if this request closes a deadlock: youngest (the default) or self",
+                    description = "The victim if this request causes a deadlock: youngest (the default) or self",
                     allowableValues = {"youngest", "self"})
             @Nullable
             String victimPolicy,
 
             @Schema(
                     description =
-                            "What happens to the victim if it is this request: fail-wait (the default) or end-session",
+                            "What happens if this request is the deadlock victim: fail-wait (the default) or end-session",
                     allowableValues = {"fail-wait", "end-session"})
             @Nullable
             String onDeadlock) {
@@ -134,14 +134,14 @@ final class LockRequests {
             @Schema(description = "The session that holds the lock", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The token that came with the grant", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The token returned with the grant", requiredMode = REQUIRED) @Nullable
             String token,
 
             @Schema(description = "The name of the owner; needed if several owners of the session hold the lock")
             @Nullable
             String owner,
 
-            @Schema(description = "Release every acquisition of the owner at once; by default one") @Nullable
+            @Schema(description = "Whether to release all reentrant acquisitions; by default only one") @Nullable
             Boolean all) {
 
         Release parse(LockName lock) {
@@ -158,20 +158,20 @@ final class LockRequests {
             @Schema(description = "The session that holds the lock", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The token that came with the grant", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The token returned with the grant", requiredMode = REQUIRED) @Nullable
             String token,
 
             @Schema(description = "The name of the owner; needed if several owners of the session hold the lock")
             @Nullable
             String owner,
 
-            @Schema(description = "The new lease, from now on: more than 0s, up to 1d", requiredMode = REQUIRED)
+            @Schema(description = "The new lease, measured from now: more than 0s, up to 1d", requiredMode = REQUIRED)
             @Nullable
             String lease,
 
             @Schema(
                     description =
-                            "Keep others out for at least so long from now on, even if the lock is released earlier: "
+                            "Minimum time from now for which the lock stays unavailable, even if released earlier: "
                                     + "0s to 1d; by default, the minimum hold stays as it is",
                     example = "30s")
             @Nullable
@@ -204,10 +204,10 @@ final class LockRequests {
             @Nullable
             String owner,
 
-            @Schema(description = "Release every acquisition of the owner at once; by default one") @Nullable
+            @Schema(description = "Whether to release all reentrant acquisitions; by default only one") @Nullable
             Boolean all,
 
-            @Schema(description = "The new lease of the holds, from now on: more than 0s, up to 1d") @Nullable
+            @Schema(description = "The new lease of the holds, measured from now: more than 0s, up to 1d") @Nullable
             String lease) {
 
         /** One of the holds. */
@@ -216,7 +216,7 @@ final class LockRequests {
                 @Schema(description = "The lock", requiredMode = REQUIRED) @Nullable
                 String name,
 
-                @Schema(description = "The token that came with the grant", requiredMode = REQUIRED) @Nullable
+                @Schema(description = "The token returned with the grant", requiredMode = REQUIRED) @Nullable
                 String token) {}
 
         Release release() {
@@ -251,7 +251,7 @@ final class LockRequests {
             @Schema(description = "How long the holders have to release the lock: 0s to 1h, by default 30s") @Nullable
             String grace,
 
-            @Schema(description = "Whether the remaining holds are then ended by force; by default not") @Nullable
+            @Schema(description = "Whether to force-release remaining holds after `grace`; by default false") @Nullable
             Boolean force) {
 
         private static final long GRACE_MILLIS_DEFAULT = 30_000;
@@ -265,7 +265,8 @@ final class LockRequests {
 
     /** The body of a request to release a lock by force. */
     record ForceReleaseRequest(
-            @Schema(description = "Why, for the record: up to 255 characters", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The reason, recorded for auditing: up to 255 characters", requiredMode = REQUIRED)
+            @Nullable
             String reason,
 
             @Schema(description = "Only the holds with this token; by default all") @Nullable
@@ -274,12 +275,12 @@ final class LockRequests {
             @Schema(description = "Only the holds of owners with this name; by default all") @Nullable
             String owner,
 
-            @Schema(description = "Who releases the lock, for the record: up to 255 characters") @Nullable
+            @Schema(description = "The actor, recorded for auditing: up to 255 characters") @Nullable
             String by,
 
             @Schema(
                     description =
-                            "How long the lock stays closed, at least: up to 60s; by default the hold's lock-delay")
+                            "How long the lock stays unavailable, at least: up to 60s; by default the hold's lock-delay")
             @Nullable
             String lockDelay) {
 
@@ -294,7 +295,7 @@ final class LockRequests {
 
     /** The query parameters of a list of locks. */
     record ListRequest(
-            @Parameter(description = "Only locks whose name starts with this") @Nullable
+            @Parameter(description = "Only locks whose name starts with this prefix") @Nullable
             String prefix,
 
             @Parameter(description = "Only locks held by an owner of this name") @Nullable
@@ -307,13 +308,12 @@ final class LockRequests {
             Boolean contended,
 
             @Parameter(
-                    description =
-                            "Only locks that a holder has held for longer than this, such as 10m; of several conditions"
-                                    + " on the holder, one holder has to meet all")
+                    description = "Only locks that a holder has held for longer than this, such as 10m; all holder"
+                            + " filters must match the same holder")
             @Nullable
             String heldLongerThan,
 
-            @Parameter(description = "How many locks a page has, at most: 1 to 500, by default 100") @Nullable
+            @Parameter(description = "Maximum number of locks per page: 1 to 500, by default 100") @Nullable
             Integer limit,
 
             @Parameter(description = "The cursor of the previous page") @Nullable
@@ -327,7 +327,7 @@ final class LockRequests {
                     Boolean.TRUE.equals(contended));
         }
 
-        /** How long the locks must have been held, at least; negative if that does not matter. */
+        /** The minimum time for which the locks must have been held; negative for no minimum. */
         long heldMillis() {
             return heldLongerThan == null ? -1 : Durations.millis("heldLongerThan", heldLongerThan);
         }

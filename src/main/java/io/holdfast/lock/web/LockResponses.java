@@ -40,7 +40,7 @@ final class LockResponses {
             @Schema(description = "How many times the owner has to release the lock")
             int holdCount,
 
-            @Schema(description = "The rest of the lease; null if the hold lasts as long as the session")
+            @Schema(description = "Remaining lease time; null if the hold lasts as long as the session")
             @JsonInclude
             @Nullable
             Long leaseMillis,
@@ -100,7 +100,7 @@ final class LockResponses {
     record FenceView(
             String lock,
 
-            @Schema(description = "Whether the given token is current; left out if none was given") @Nullable
+            @Schema(description = "Whether the given token is current; omitted if none was given") @Nullable
             Boolean valid,
 
             @Schema(description = "The current token; null while the lock has no holder") @JsonInclude @Nullable
@@ -130,13 +130,13 @@ final class LockResponses {
             int holdCount,
             long heldMillis,
 
-            @Schema(description = "Only if the hold has a lease") @Nullable
+            @Schema(description = "Remaining lease time; omitted if the hold has no lease") @Nullable
             Long leaseRemainingMillis,
 
             @Schema(description = "The comment of the request that acquired it, if any") @Nullable
             String comment,
 
-            @Schema(description = "False while a grant after a wait has not been claimed; otherwise left out") @Nullable
+            @Schema(description = "False while a queued request's grant is unclaimed; otherwise omitted") @Nullable
             Boolean claimed,
 
             @Schema(description = "The request to release the lock, if there is one") @Nullable
@@ -162,10 +162,9 @@ final class LockResponses {
     record RevocationView(
             String reason,
 
-            @Schema(description = "The rest of the grace period")
-            long remainingMillis,
+            @Schema(description = "Remaining grace period") long remainingMillis,
 
-            @Schema(description = "Whether the hold is then ended by force")
+            @Schema(description = "Whether the hold is force-released after the grace period")
             boolean force) {
 
         static @Nullable RevocationView of(@Nullable Revocation revocation, long nowMillis) {
@@ -185,7 +184,7 @@ final class LockResponses {
             String session,
             LockMode mode,
 
-            @Schema(description = "1 is the next in the queue; waiters that may be overtaken do not count")
+            @Schema(description = "Position in the queue, starting at 1; waiters that may be overtaken do not count")
             int position,
 
             long waitingMillis,
@@ -247,10 +246,10 @@ final class LockResponses {
             List<HolderView> holders,
             int waiterCount,
 
-            @Schema(description = "How much longer a lock-delay or minimum hold keeps the lock closed") @Nullable
+            @Schema(description = "How much longer a lock-delay or minimum hold keeps the lock unavailable") @Nullable
             Long delayRemainingMillis,
 
-            @Schema(description = "The first hundred in the queue; left out in lists") @Nullable
+            @Schema(description = "The first 100 waiters; omitted in lists") @Nullable
             List<WaiterView> waiters) {
 
         static StateView whole(LockView lock, long nowMillis) {
@@ -293,7 +292,7 @@ final class LockResponses {
     record PageView(
             List<StateView> locks,
 
-            @Schema(description = "Pass this to get the next page; null on the last one") @JsonInclude @Nullable
+            @Schema(description = "Cursor for the next page; null on the last page") @JsonInclude @Nullable
             String cursor) {}
 
     /** A hold after a release. */
@@ -335,13 +334,13 @@ final class LockResponses {
                     allowableValues = {"CANCELLED", "RELEASED", "HELD"})
             String state,
 
-            @Schema(description = "Only if a conversion was granted before") @Nullable
+            @Schema(description = "Only if a conversion was already granted") @Nullable
             String lock,
 
-            @Schema(description = "The current mode of the hold; only if a conversion was granted before") @Nullable
+            @Schema(description = "The current mode of the hold; only if a conversion was already granted") @Nullable
             LockMode mode,
 
-            @Schema(description = "The current token of the hold; only if a conversion was granted before") @Nullable
+            @Schema(description = "The current token of the hold; only if a conversion was already granted") @Nullable
             String token) {
 
         static CancelledView of(String ticket, boolean released) {

@@ -10,7 +10,9 @@ import io.holdfast.lock.web.LockResponses.CancelledView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.WaitProblems;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -39,26 +41,24 @@ class LockTicketController {
 
     @GetMapping
     @Operation(operationId = "getTicket", summary = "Show or await a ticket", description = """
-            While the ticket waits, the request is held for up to `wait`, and the answer says why it waits: the chain \
-            of owners from the one that it waits for to the one at its root. An answer that reports the grant also \
-            claims it; a grant that is not fetched within the time of `claim` passes to the next waiter. Polling does \
-            not keep the session alive: a client that waits for longer than its session's ttl has to send keepalives.""")
+            Long-polls for up to `wait`. If the ticket is still pending, the response lists the chain of blocking \
+            owners. Fetching a grant claims it; a grant not claimed within the `claim` timeout passes to the next \
+            waiter. Polling does not keep the session alive: a client that waits for longer than its session's ttl \
+            has to send keepalives.""")
     ResponseEntity<Object> get(
             @Parameter(description = "The ticket", example = "23") @PathVariable String ticket,
-            @Parameter(description = "How long to hold the request: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "0s")
-                    String wait) {
+            @Parameter(description = TicketDocs.WAIT, example = "1s") @RequestParam(defaultValue = "0s") String wait) {
         return tickets.poll(RequestInput.ticket(ticket), PollTimeout.parse("wait", wait));
     }
 
     @DeleteMapping
     @Operation(operationId = "cancelTicket", summary = "Cancel a wait for locks", description = """
-            If the ticket was granted in the meantime, its locks are released, and the answer says so. A conversion \
-            that was granted in the meantime stands: the answer has the current mode and token of the hold.""")
+            If the ticket was granted in the meantime, its locks are released, and the response says so. A \
+            conversion that was granted in the meantime remains in effect: the response includes the current mode \
+            and token of the hold.""")
     ResponseEntity<Object> cancel(
             @Parameter(description = "The ticket", example = "23") @PathVariable String ticket,
-            @Parameter(description = "The session that waits", example = "7f3b0f6c2f7d4d0f9c1a5e8b6d2c4a10")
-                    @RequestParam
+            @Parameter(description = "The waiting session", example = "7f3b0f6c2f7d4d0f9c1a5e8b6d2c4a10") @RequestParam
                     String session,
             CoordinationMutation mutation) {
         var command = new Cancel(RequestInput.ticket(ticket), RequestInput.session(session));
@@ -66,15 +66,15 @@ class LockTicketController {
             case Cancelled(boolean released) -> ResponseEntity.ok(CancelledView.of(ticket, released));
             case Converted converted -> ResponseEntity.ok(CancelledView.tooLate(ticket, converted));
             case Refused refusal -> mutation.refuse(refused(refusal.reason()));
-            case LockResult other -> throw new IllegalStateException("no answer to a cancellation: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 
     private static Problem refused(Reason reason) {
         return switch (reason) {
             case UNKNOWN_TICKET -> WaitProblems.unknownTicket();
-            case NOT_OWNER -> Problem.of(LockProblems.NOT_OWNER, "the ticket is another session's");
-            default -> throw new IllegalStateException("a cancellation is not refused for " + reason);
+            case NOT_OWNER -> Problem.of(LockProblems.NOT_OWNER, "the ticket belongs to another session");
+            default -> throw new IllegalStateException("unexpected reason for refusing a cancellation: " + reason);
         };
     }
 }

@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExplanation> {
 
-    /** @param waits the waits that it depends on */
+    /** @param waits the chain of wait-for edges that blocks the ticket */
     record TicketExplanation(LockTicketView ticket, List<WaitEdge> waits) {}
 
     private final LockProblems problems;
@@ -114,7 +114,7 @@ final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExp
             }
             case TIMED_OUT ->
                 refuse.apply(WaitProblems.timedOut(
-                                ticket.lock() + " did not become free in time; acquire it again to wait again", number)
+                                "timed out waiting for " + ticket.lock() + "; send a new acquire request", number)
                         .with("lock", ticket.lock().value()));
             case DEADLOCKED -> refuse.apply(problems.deadlock(ticket.ticket(), ticket.deadlock()));
             case UNCLAIMED -> refuse.apply(WaitProblems.unclaimed(number));

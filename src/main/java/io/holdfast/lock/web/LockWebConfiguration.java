@@ -56,7 +56,8 @@ class LockWebConfiguration {
                 LOCKS,
                 (locks, session) -> locks.queries().holdsOf(session).stream()
                         .map(SessionHoldView::of)
-                        .toList());
+                        .toList(),
+                (locks, session) -> locks.queries().holdCount(session));
     }
 
     @Bean
@@ -69,7 +70,8 @@ class LockWebConfiguration {
                 LOCKS,
                 (locks, session) -> locks.queries().waitsOf(session).stream()
                         .map(SessionWaitView::of)
-                        .toList());
+                        .toList(),
+                (locks, session) -> locks.queries().waitCount(session));
     }
 
     /** The operations on locks in the OpenAPI document. */

@@ -10,6 +10,8 @@ import io.holdfast.lock.web.MultiLockResponses.ExtendedAllView;
 import io.holdfast.lock.web.MultiLockResponses.ReleasedAllView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RandomIds;
+import io.holdfast.web.Results;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -41,15 +43,14 @@ class MultiLockController {
 
     @PostMapping(path = "/acquire-all", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "acquireLocks", summary = "Acquire several locks, all or none", description = """
-            All locks are granted in one step, so that two requests for the same locks cannot end up with half of them \
-            each. While the request waits it holds none of them: one ticket waits in the queues of all the locks, and \
-            is granted when all are free for it. Later requests that conflict wait behind it; with `strategy` `skip` \
-            they may overtake it, so that it keeps no lock idle, but may starve. Each lock comes with its token; a \
-            lock that is already held in shared mode comes with the token of its running epoch.""")
+            All locks are granted in one step, so that two requests for the same locks cannot end up with half of \
+            them each. While the request waits it holds none of them: one ticket waits in the queues of all the \
+            locks, and is granted when all are available. Later requests that conflict wait behind it; with \
+            `strategy` set to `skip`, they may overtake it, so that it keeps no lock idle, but may starve. The \
+            response includes a token for each lock; a lock that is already held in shared mode keeps the token of \
+            its current holders.""")
     ResponseEntity<Object> acquire(
-            @Parameter(description = "How long to hold the request while it waits: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "30s")
-                    String poll,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody AcquireAllRequest body,
             CoordinationMutation mutation) {
         var parsed = body.parse(randomIds);
@@ -63,8 +64,8 @@ class MultiLockController {
 
     @PostMapping(path = "/release-all", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "releaseLocks", summary = "Release several locks, all or none", description = """
-            All locks are released in one step. If one of them is not held under its token, none is released, and the \
-            answer names it.""")
+            All locks are released in one step. If one of them is not held under its token, none is released, and \
+            the response names it.""")
     ResponseEntity<Object> release(@RequestBody HoldsRequest body, CoordinationMutation mutation) {
         var command = body.release();
         mutation.admit(
@@ -75,7 +76,7 @@ class MultiLockController {
             case Released(int holdCount) -> ResponseEntity.ok(ReleasedAllView.of(holdCount));
             case Refused(var reason, var lock) ->
                 mutation.refuse(problems.refused(lock == null ? first : lock, reason));
-            case LockResult other -> throw new IllegalStateException("no answer to a release: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 
@@ -84,7 +85,7 @@ class MultiLockController {
             operationId = "extendLocks",
             summary = "Extend the leases of several holds, all or none",
             description = """
-            The lease counts from now and never becomes shorter.""")
+            The new lease is measured from now; an existing lease is never shortened.""")
     ResponseEntity<Object> extend(@RequestBody HoldsRequest body, CoordinationMutation mutation) {
         var command = body.extend();
         mutation.admit(
@@ -95,7 +96,7 @@ class MultiLockController {
             case Extended(long leaseMillis) -> ResponseEntity.ok(new ExtendedAllView("HELD", leaseMillis));
             case Refused(var reason, var lock) ->
                 mutation.refuse(problems.refused(lock == null ? first : lock, reason));
-            case LockResult other -> throw new IllegalStateException("no answer to an extension: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 }

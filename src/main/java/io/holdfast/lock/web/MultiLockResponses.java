@@ -45,7 +45,7 @@ final class MultiLockResponses {
             String owner,
             String session,
 
-            @Schema(description = "The rest of the lease; null if the holds last as long as the session")
+            @Schema(description = "Remaining lease time; null if the holds last as long as the session")
             @JsonInclude
             @Nullable
             Long leaseMillis,

@@ -15,9 +15,9 @@ import io.holdfast.lock.web.LockRequests.RevokeRequest;
 import io.holdfast.lock.web.LockResponses.RevokedView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -44,40 +44,36 @@ class RevokeController {
 
     @PostMapping(path = "/locks/{name}/revoke-request", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "requestRevoke", summary = "Ask the holders to release a lock", description = """
-            The holders see the request in the state of the lock, and as an event. With `force` the remaining holds \
-            are ended when `grace` is over.""")
+            The holders see the request in the state of the lock, and as an event. With `force`, the remaining holds \
+            are force-released when the `grace` period ends.""")
     ResponseEntity<Object> requestRevoke(
-            @Parameter(description = "The lock", example = "demo") @PathVariable String name,
-            @RequestBody RevokeRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody RevokeRequest body, CoordinationMutation mutation) {
         var lock = lock(name);
         return switch (mutation.submit(body.parse(lock), LockResult.class)) {
             case RevokeRequested(int holders) -> ResponseEntity.ok(new RevokedView(name, "REVOKE_REQUESTED", holders));
             case Refused refused -> mutation.refuse(problems.refused(lock, refused.reason()));
-            case LockResult other -> throw new IllegalStateException("no answer to a request to revoke: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 
     @PostMapping(path = "/locks/{name}/force-release", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "forceRelease", summary = "Release a lock by force", description = """
-            For operators: the holders have no say and may not notice at once. Resources that check fencing tokens are \
-            safe from them all the same, because the next holder has a greater token; for other resources, keep the \
-            lock closed for a while with `lockDelay`. Each forced release is recorded with its reason.""")
+            For operators: the holders cannot object and may not notice immediately. Resources that check fencing \
+            tokens remain safe, because the next holder has a greater token; for other resources, keep the lock \
+            unavailable for a while with `lockDelay`. Each forced release is recorded with its reason.""")
     ResponseEntity<Object> forceRelease(
-            @Parameter(description = "The lock", example = "demo") @PathVariable String name,
-            @RequestBody ForceReleaseRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ForceReleaseRequest body, CoordinationMutation mutation) {
         var lock = lock(name);
         return switch (mutation.submit(body.parse(lock), LockResult.class)) {
             case ForceReleased(int holders) -> ResponseEntity.ok(new RevokedView(name, "FORCE_RELEASED", holders));
             case Refused refused -> mutation.refuse(problems.refused(lock, refused.reason()));
-            case LockResult other -> throw new IllegalStateException("no answer to a forced release: " + other);
+            case LockResult other -> throw Results.unexpected(other);
         };
     }
 
     @GetMapping("/force-releases")
     @Operation(operationId = "listForceReleases", summary = "List forced releases", description = """
-            The last hundred, the latest first, whether requested directly or after the grace period of a request to \
+            The latest 100, newest first, whether requested directly or after the grace period of a request to \
             revoke.""")
     ForcedReleasesView forcedReleases() {
         return coordinationGroup.read(

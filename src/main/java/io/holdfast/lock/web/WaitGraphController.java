@@ -50,12 +50,12 @@ class WaitGraphController {
     @GetMapping("/wait-graph")
     @Operation(operationId = "getWaitGraph", summary = "Show the wait-for graph", description = """
             Each link says that an owner waits for another one, which holds a lock or is earlier in its queue. \
-            Linearizable on every node. The graph has no deadlocks: they are broken in the step that would close them. \
-            With `ticket`, it shows only why that ticket waits: the chain of links from its owner to an owner that waits \
-            for nobody, with the time until that one's lease and session end. Unlike `/tickets/{ticket}`, this does not \
-            claim a grant.""")
+            Linearizable on every node. The graph has no deadlocks: they are resolved as soon as they form. With \
+            `ticket`, it shows only why that ticket waits: the chain of links from its owner to an owner that is not \
+            waiting, with the time until that owner's lease and session end. Unlike `/tickets/{ticket}`, this does \
+            not claim a grant.""")
     ResponseEntity<Object> waitGraph(
-            @Parameter(description = "Only waits for locks whose name starts with this", example = "demo")
+            @Parameter(description = "Only waits for locks whose name starts with this prefix", example = "demo")
                     @RequestParam(required = false)
                     @Nullable
                     String prefix,
@@ -90,7 +90,7 @@ class WaitGraphController {
                     "\"ticket\" shows a chain of waits for any locks, so leave \"prefix\" out");
         }
         var id = new TicketId(RequestInput.number("ticket", ticket));
-        coordinationGroup.requireLeader(); // which alone knows when sessions end
+        coordinationGroup.requireLeader(); // only the leader knows when sessions expire
         var chain = coordinationGroup.<LockMachine, @Nullable GraphView>read(LOCKS, (locks, now) -> {
             var found = WaitChain.of(locks, id);
             return found == null ? null : GraphView.of(found, now, leases);
@@ -109,8 +109,8 @@ class WaitGraphController {
 
     @GetMapping(path = "/deadlocks", produces = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "listDeadlocks", summary = "List recent deadlocks", description = """
-            Each with its whole cycle: which owner waited for which over which lock, whose request closed it, and \
-            which owner was the victim.""")
+            Each deadlock includes its whole cycle: which owner waited for which other owner on which lock, whose \
+            request caused the deadlock, and which owner was the victim.""")
     DeadlocksView deadlocks() {
         return coordinationGroup.read(
                 LOCKS,

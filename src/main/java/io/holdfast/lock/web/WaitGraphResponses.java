@@ -36,17 +36,17 @@ final class WaitGraphResponses {
             String owner,
             String session,
 
-            @Schema(description = "1 is the next in the queue; waiters that may be overtaken do not count")
+            @Schema(description = "Position in the queue, starting at 1; waiters that may be overtaken do not count")
             int position,
 
             List<AheadView> ahead,
             List<HolderView> holders,
 
-            @Schema(description = "How much longer a lock-delay or minimum hold keeps a requested lock closed")
+            @Schema(description = "How much longer a lock-delay or minimum hold keeps a requested lock unavailable")
             @Nullable
             Long delayRemainingMillis,
 
-            @Schema(description = "Why it waits: the chain of waits from its owner to an owner that does not wait")
+            @Schema(description = "The chain of blocking owners, ending at an owner that is not waiting")
             List<LinkView> why) {}
 
     /** One of several requested locks. */
@@ -106,15 +106,15 @@ final class WaitGraphResponses {
             String blockerSession,
 
             @Schema(
-                    description = "How much longer the blocker's session lives without a keepalive; only the leader"
-                            + " knows")
+                    description =
+                            "How much longer the blocker's session lives without a keepalive; known only on the leader")
             @Nullable
             Long blockerSessionRemainingMillis,
 
             @Schema(description = "The mode that the blocker holds or requests")
             LockMode blockerMode,
 
-            @Schema(description = "The blocker's hold; left out if the blocker is earlier in the queue") @Nullable
+            @Schema(description = "The blocker's hold; omitted if the blocker is earlier in the queue") @Nullable
             HolderView held) {
 
         static LinkView of(WaitEdge link, long nowMillis, SessionLeases leases) {
@@ -156,16 +156,15 @@ final class WaitGraphResponses {
     record GraphView(
             List<LinkView> links,
 
-            @Schema(description = "Whether there are more links than one answer shows")
+            @Schema(description = "Whether there are more links than one response shows")
             boolean truncated,
 
             @Schema(description = "Only with `ticket`: the state of the ticket") @Nullable
             LockTicketState state,
 
             @Schema(
-                    description =
-                            "Only with `ticket`: how much longer a lock-delay or minimum hold keeps a lock closed that"
-                                    + " the last owner of the chain waits for")
+                    description = "Only with `ticket`: how much longer a lock-delay or minimum hold blocks a lock that"
+                            + " the last owner of the chain waits for")
             @Nullable
             Long delayRemainingMillis) {
 

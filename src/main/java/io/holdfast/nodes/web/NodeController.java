@@ -43,7 +43,7 @@ class NodeController {
     @DeleteMapping("/{node}")
     @Operation(operationId = "removeNode", summary = "Remove a node", description = """
             The node's leaderships are transferred, then it is removed from one Raft group after the other. This continues \
-            after the response, also if the leader changes; `GET /cluster` shows the progress. The node stays up, answers 503 \
+            after the response, even if the leader changes; `GET /cluster` shows the progress. The node stays up, returns 503 \
             and never votes again; with an empty disk it can join again. Only one node can be removed at a time, and not while \
             another one joins. The request is refused if fewer than three voters would be left, unless it is forced, and \
             always if no majority of the remaining voters is reachable.""")
@@ -62,7 +62,7 @@ class NodeController {
             case Retiring retiring ->
                 ResponseEntity.status(HttpStatus.ACCEPTED).body(new RemovalView(retiring.node(), "DRAINING"));
             case Refused(var reason) -> mutation.refuse(NodeRemovalProblems.refused(reason, node));
-            case NodeResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case NodeResult other -> throw new IllegalStateException("unexpected command result: " + other);
         };
     }
 }

@@ -24,7 +24,7 @@ final class NodeRemovalProblems {
 
     private NodeRemovalProblems() {}
 
-    /** Why the node should not be removed, by what this node knows of the cluster; null if it may be. */
+    /** Why the node should not be removed, according to this node's view of the cluster; null if removal is safe. */
     static @Nullable Problem objection(List<NodeStatus> nodes, String node, boolean isForced) {
         if (nodes.stream().noneMatch(one -> is(one, node) && one.standing() == MembershipState.VOTER)) {
             return null;
@@ -73,7 +73,7 @@ final class NodeRemovalProblems {
             case LAST_NODE ->
                 Problem.of(TOO_FEW_VOTERS, node + " is the last node; stop it instead")
                         .with("left", 0);
-            case OUT, NODES_MAX -> throw new IllegalStateException("no answer to a removal: " + reason);
+            case OUT, NODES_MAX -> throw new IllegalStateException("unexpected result of a node removal: " + reason);
         };
     }
 

@@ -1,6 +1,6 @@
 package io.holdfast.nodes.web;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.PeerState;
@@ -19,7 +19,7 @@ class NodeWebConfiguration {
 
     @Bean
     NodePrimitive nodePrimitive() {
-        return ROSTER;
+        return NODES;
     }
 
     /** The operations on nodes in the OpenAPI document. */

@@ -17,17 +17,17 @@ import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
  * The catalog of queues: their names and settings, replicated by the coordination group. Messages are not here but in
  * shards, which get their settings from this catalog.
  *
- * <p>Invariants, checked by the model under these numbers:
+ * <p>Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 the version of a queue grows whenever its settings change, and a queue's birth is its first version;
- *   <li>INV-2 the number of a queue's shards never changes;
- *   <li>INV-3 {@link #changed} is the log sequence of the last command that changed anything.
+ * <li>INV-1 the version of a queue grows whenever its settings change, and a queue's birth is its first version;
+ * <li>INV-2 the number of a queue's shards never changes;
+ * <li>INV-3 {@link #changed} is the log sequence of the last command that changed anything.
  * </ul>
  */
 public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogCommand, QueueName, QueueDefinition> {
 
-    /** Limit of queues in a cluster. */
+    /** Maximum number of queues in a cluster. */
     public static final int QUEUES_MAX = 10_000;
 
     private record Head(long changed, int queues) {}

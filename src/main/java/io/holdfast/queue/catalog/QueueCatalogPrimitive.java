@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class QueueCatalogPrimitive extends Primitive<QueueCatalogCommand, QueueCatalogMachine> {
 
-    public static final QueueCatalogPrimitive CATALOGUE = new QueueCatalogPrimitive();
+    public static final QueueCatalogPrimitive CATALOG = new QueueCatalogPrimitive();
 
     private QueueCatalogPrimitive() {
         super(5, "catalogue", QueueCatalogCommand.class);

@@ -9,7 +9,7 @@ public sealed interface QueueCatalogResult extends Result {
      * The queue has the given settings.
      *
      * @param birth the version at which it was created
-     * @param version at which its settings last changed
+     * @param version the version at which its settings last changed
      * @param created whether this command created it
      */
     record Defined(long birth, long version, boolean created) implements QueueCatalogResult {}

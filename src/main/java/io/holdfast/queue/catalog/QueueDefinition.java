@@ -7,8 +7,9 @@ import io.holdfast.queue.QueueSettings;
 /**
  * A queue in the catalog: its settings and their version.
  *
- * @param birth the version at which the queue was created, which tells it from an earlier queue of the same name
- * @param version at which its settings last changed
+ * @param birth the version at which the queue was created, which distinguishes it from an earlier queue of the same
+ *     name
+ * @param version the version at which its settings last changed
  */
 public record QueueDefinition(QueueName queue, QueueSettings settings, long birth, long version)
         implements CatalogMachine.Definition {}

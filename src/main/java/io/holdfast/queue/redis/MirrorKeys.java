@@ -12,27 +12,27 @@ final class MirrorKeys {
         this.prefix = prefix;
     }
 
-    /** A string: the id of the cluster whose queues the mirror holds. */
+    /** The key of the string that holds the id of the cluster whose queues the mirror holds. */
     byte[] owner() {
         return bytes(prefix + ":cluster");
     }
 
-    /** A hash: the name of each queue, and its settings as JSON. */
+    /** The key of the hash that holds the name of each queue, and its settings as JSON. */
     byte[] queues() {
         return bytes(prefix + ":queues");
     }
 
-    /** A hash: the name of each Raft group, and its last known log sequence. */
+    /** The key of the hash that holds the name of each Raft group, and its last known log sequence. */
     byte[] sequences() {
         return bytes(prefix + ":sequences");
     }
 
-    /** A hash: the name of each stream, and the last id that was restored from it. */
+    /** The key of the hash that holds the name of each stream, and the last id that was restored from it. */
     byte[] progress() {
         return bytes(prefix + ":restored");
     }
 
-    /** A stream: the messages that are in a shard, by number. */
+    /** The key of the stream that holds the messages that are in a shard, by number. */
     byte[] stream(Shard shard) {
         return bytes(prefix + ":queue:" + shard.queue() + ":" + shard.number());
     }

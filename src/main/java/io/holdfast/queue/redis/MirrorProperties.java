@@ -19,11 +19,11 @@ record MirrorProperties(
 
     MirrorProperties {
         if (prefix.isBlank()) {
-            throw new IllegalArgumentException("holdfast.mirror.prefix is empty; write a word, for example holdfast");
+            throw new IllegalArgumentException("holdfast.mirror.prefix must not be empty; use a name such as holdfast");
         }
         if (interval.isNegative() || interval.isZero()) {
-            throw new IllegalArgumentException(
-                    "holdfast.mirror.interval is " + interval.toMillis() + " ms; write a time, for example 200ms");
+            throw new IllegalArgumentException("holdfast.mirror.interval is " + interval.toMillis()
+                    + " ms; it must be a positive duration, for example 200ms");
         }
     }
 }

@@ -6,6 +6,7 @@ import static io.holdfast.queue.redis.MirrorKeys.text;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.holdfast.queue.Shard;
+import io.holdfast.redis.RedisCalls;
 import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.springframework.data.redis.connection.Limit;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.ReturnType;
-import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.ScanOptions;
 
 /**
@@ -81,40 +81,30 @@ final class MirrorStore {
             if redis.call('HGET', KEYS[1], ARGV[1]) == ARGV[2] then return redis.call('HDEL', KEYS[1], ARGV[1]) end
             return 0""");
 
-    /** Part of the error that a Redis replica returns for writes and for scripts that write. */
-    private static final String READ_ONLY = "READONLY";
-
-    /** The first version that can trim a stream by id, and has exclusive ranges. */
+    /** The earliest Redis version that can trim a stream by id, and has exclusive ranges. */
     private static final ModuleDescriptor.Version OLDEST = ModuleDescriptor.Version.parse("6.2");
 
-    private static final int KEEP_LOOK = 1_000;
+    private static final int KEEP_SCAN_MAX = 1_000;
     private static final int SCAN_PAGE = 1_000;
 
-    private final RedisConnectionFactory factory;
+    private final RedisCalls calls;
     private final CircuitBreaker breaker;
     private final MirrorKeys keys;
 
     MirrorStore(RedisConnectionFactory factory, CircuitBreaker breaker, MirrorKeys keys) {
-        this.factory = factory;
+        this.calls = new RedisCalls(factory);
         this.breaker = breaker;
         this.keys = keys;
     }
 
     private <T extends @Nullable Object> T ask(Function<RedisConnection, T> question) {
         try {
-            return breaker.executeSupplier(() -> {
-                try (var connection = factory.getConnection()) {
-                    return question.apply(connection);
-                }
-            });
+            return breaker.executeSupplier(() -> calls.run(question));
         } catch (CallNotPermittedException | DataAccessException e) {
             // The innermost cause has the error message of Redis.
             var why =
                     String.valueOf(NestedExceptionUtils.getMostSpecificCause(e).getMessage());
-            // A Redis that has become a replica keeps its connections; a new connection goes to the present primary.
-            if (why.contains(READ_ONLY) && factory instanceof LettuceConnectionFactory connections) {
-                connections.resetConnection();
-            }
+
             throw new Unreachable(why, e);
         }
     }
@@ -259,7 +249,7 @@ final class MirrorStore {
             arguments.add(keys.stream(shard));
             arguments.add(bytes(from));
             arguments.add(bytes(MirrorRow.entryId(upTo)));
-            arguments.add(bytes(Integer.toString(KEEP_LOOK)));
+            arguments.add(bytes(Integer.toString(KEEP_SCAN_MAX)));
             living.forEach(number -> arguments.add(bytes(MirrorRow.entryId(number))));
             var all = arguments.toArray(byte[][]::new);
             List<byte[]> reply =

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class MirrorWorker implements QueueMirrorControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorWorker.class);
-    /** Prefix of the owner while that cluster restores the queues of another one. */
+    /** Prefix of the mirror's owner id while the owning cluster is restoring another cluster's queues. */
     private static final String RESTORING = "restoring:";
 
     static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
@@ -29,7 +29,7 @@ final class MirrorWorker implements QueueMirrorControl {
     private final Supplier<QueueRestore> restores;
     private final Duration interval;
 
-    /** The last known run of Redis; only used by the worker thread. */
+    /** The last known Redis run id; only used by the worker thread. */
     private String incarnation = "";
 
     private final AtomicReference<@Nullable QueueRestore> restore = new AtomicReference<>();
@@ -64,8 +64,8 @@ final class MirrorWorker implements QueueMirrorControl {
     }
 
     /**
-     * Checks the owner of the mirror, and updates the mirror if it is this cluster. Returns whether there is more to do
-     * at once.
+     * Checks the owner of the mirror, and updates the mirror if this cluster owns it. Returns whether more work is
+     * pending.
      */
     boolean tick() {
         var self = self();
@@ -93,7 +93,7 @@ final class MirrorWorker implements QueueMirrorControl {
         try {
             return mirror.round();
         } catch (ClusterException e) {
-            LOG.debug("mirror: not updated: {}", e.getMessage());
+            LOG.debug("mirror: update failed: {}", e.getMessage());
             return false;
         }
     }
@@ -104,7 +104,7 @@ final class MirrorWorker implements QueueMirrorControl {
                 case UNREACHABLE -> LOG.warn("mirror: Redis is unavailable; queues work without it: {}", why);
                 case FOREIGN ->
                     LOG.warn(
-                            "mirror: has the queues of another cluster and is not changed cluster={};"
+                            "mirror: contains the queues of another cluster and will not be updated cluster={};"
                                     + " run ./holdfast restore, or discard it",
                             whose);
                 case KEEPING, RESTORING, OFF -> LOG.info("mirror: {} cluster={}", next, whose);

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The copy of the queue catalog in the mirror. */
 final class MirroredQueues {
@@ -20,9 +21,12 @@ final class MirroredQueues {
     /**
      * The mirrored settings of a queue.
      *
-     * @param birth the version at which the queue was created, which tells it from an earlier queue of the same name
+     * @param birth the version at which the queue was created, which distinguishes it from an earlier queue of the
+     *     same name
      */
-    record Kept(long birth, QueueSettings settings) {}
+    record MirroredSettings(long birth, QueueSettings settings) {}
+
+    private static final String MODE = "deduplicationMode";
 
     private final MirrorStore store;
     private final JsonMapper mapper;
@@ -44,16 +48,28 @@ final class MirroredQueues {
         return all;
     }
 
-    private Kept parse(String kept) {
-        return mapper.readValue(kept, Kept.class);
+    private MirroredSettings parse(String kept) {
+        ObjectNode tree = mapper.readValue(kept, ObjectNode.class);
+        tree.withObjectProperty("settings")
+                .putIfAbsent(MODE, mapper.valueToTree(QueueSettings.DEFAULT.deduplicationMode()));
+        return mapper.treeToValue(tree, MirroredSettings.class);
     }
 
-    /** Updates the mirror to the catalog, which was read after {@code mirrored}. */
+    /** Leaves out the default mode, so that versions which do not know the setting can read the mirror. */
+    private String format(QueueDefinition queue) {
+        ObjectNode tree = mapper.valueToTree(new MirroredSettings(queue.birth(), queue.settings()));
+        if (queue.settings().deduplicationMode() == QueueSettings.DEFAULT.deduplicationMode()) {
+            tree.withObjectProperty("settings").remove(MODE);
+        }
+        return mapper.writeValueAsString(tree);
+    }
+
+    /** Updates the mirror to match the catalog, which must have been read after {@code mirrored}. */
     void write(Map<String, String> mirrored, List<QueueDefinition> catalog) {
         var gone = new TreeMap<>(mirrored);
         for (var queue : catalog) {
             var name = queue.queue().value();
-            var kept = mapper.writeValueAsString(new Kept(queue.birth(), queue.settings()));
+            var kept = format(queue);
             if (!kept.equals(gone.remove(name))) {
                 store.putQueue(name, kept);
             }

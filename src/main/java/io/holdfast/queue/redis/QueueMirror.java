@@ -1,6 +1,6 @@
 package io.holdfast.queue.redis;
 
-import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOGUE;
+import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
@@ -9,7 +9,7 @@ import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
 import io.holdfast.queue.QueueLimits;
-import io.holdfast.queue.QueueQuery.Roll;
+import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.QueueQueryResult.ShardMark;
 import io.holdfast.queue.Shard;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class QueueMirror {
         catalogChanged = -1;
     }
 
-    /** Updates the mirror once from all groups that this node leads; returns whether there is more to do at once. */
+    /** Updates the mirror once from all groups that this node leads; returns whether more work is pending. */
     boolean round() {
         var views = coordinationGroup.view().groups();
         writeSequences(views);
@@ -97,7 +97,7 @@ final class QueueMirror {
     }
 
     private void mirrorCatalog() {
-        long changed = coordinationGroup.readLocal(CATALOGUE, (catalog, _) -> catalog.changed());
+        long changed = coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.changed());
         boolean due = System.nanoTime() - catalogNanos > CATALOG_INTERVAL_NANOS;
         if (changed == catalogChanged && !due) {
             return;
@@ -107,7 +107,7 @@ final class QueueMirror {
             var mirrored = queues.read();
             queues.write(
                     mirrored,
-                    coordinationGroup.read(CATALOGUE, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE)));
+                    coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE)));
             catalogChanged = changed;
             catalogNanos = System.nanoTime();
         } catch (ClusterException _) {
@@ -121,9 +121,9 @@ final class QueueMirror {
         }
         boolean unfinished = false;
         try {
-            @Nullable Shard next = Roll.FIRST;
+            @Nullable Shard next = ListShards.FIRST;
             while (next != null) {
-                var page = group.askLocal(new Roll(next, QueueLimits.ROLL_MAX));
+                var page = group.askLocal(new ListShards(next, QueueLimits.SHARD_PAGE_MAX));
                 if (page == null) {
                     return false;
                 }
@@ -160,7 +160,7 @@ final class QueueMirror {
     /** Whether this cluster has no queue. */
     boolean hasNoQueues() {
         return coordinationGroup
-                .read(CATALOGUE, (catalog, _) -> catalog.list("", null, 1))
+                .read(CATALOG, (catalog, _) -> catalog.list("", null, 1))
                 .isEmpty();
     }
 

@@ -15,7 +15,7 @@ import io.holdfast.queue.QueueCommand.Configure;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
-import io.holdfast.queue.QueueResult.Fate;
+import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
@@ -188,15 +188,18 @@ final class QueueRestore {
     private static long taken(DataGroupReply dataGroupReply) {
         return switch (dataGroupReply.result()) {
             case Sent sent ->
-                sent.messages().stream().filter(one -> one.fate() == Fate.SENT).count();
+                sent.messages().stream()
+                        .filter(one -> one.fate() == SendOutcome.SENT)
+                        .count();
             case Rejection rejection -> throw new IllegalStateException("a send was rejected: " + rejection);
-            default -> throw new IllegalStateException("no answer to a send: " + dataGroupReply.result());
+            default -> throw new IllegalStateException("unexpected result of a send: " + dataGroupReply.result());
         };
     }
 
     private DataGroupReply submit(Shard shard, Request request) {
         if (table == null) {
-            throw new IllegalStateException("this cluster was formed without data groups, and so without queues");
+            throw new IllegalStateException(
+                    "this cluster was formed without data groups, so it does not support queues");
         }
         return groups.group(table.group(HashSlots.of(shard.queue().value(), shard.number())))
                 .submit(request);

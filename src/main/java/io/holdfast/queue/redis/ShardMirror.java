@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class ShardMirror {
 
     private static final int ADD_BYTES_MAX = QueueLimits.SEND_BYTES_MAX;
-    /** Limit of pages in one update, so that shards take turns. */
+    /** Maximum number of pages in one update, so that shards take turns. */
     private static final int PAGES = 20;
 
     /**
      * The result of one update.
      *
-     * @param unfinished whether there is more to do at once
+     * @param unfinished whether more work is pending
      */
     record Round(long added, long removed, boolean unfinished) {}
 
@@ -44,9 +44,9 @@ final class ShardMirror {
     private long last;
     /** Number of messages that had left the shard at the last complete removal pass; -1 before the first. */
     private long removedAt = -1;
-    /** The same number for the running pass; -1 if none is running. */
+    /** Number of messages that had left the shard when the current removal pass began; -1 if none is running. */
     private long removing = -1;
-    /** The position of that pass, and where it ends. */
+    /** The current and end positions of the removal pass. */
     private long cursor;
 
     private long end;
@@ -134,7 +134,7 @@ final class ShardMirror {
 
     /**
      * The error if this node does not lead the group any more. A missing replica, or a new one that is still empty,
-     * does not mean that the shard has no messages; only the leader is sure to have all.
+     * does not mean that the shard has no messages; only the leader is guaranteed to have all messages.
      */
     private static NoLeaderException moved(DataGroup group) {
         return new NoLeaderException(group.name() + " has moved away from this node");

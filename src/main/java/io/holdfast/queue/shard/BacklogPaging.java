@@ -183,8 +183,8 @@ final class BacklogPaging {
     }
 
     /**
-     * Whether the message is still as it was sent, without a group, a delivery or a deadline, so that its header has
-     * all its state.
+     * Whether the message is unchanged since it was sent, without a group, a delivery or a deadline, so that its
+     * header has all its state.
      */
     private boolean isPlain(int row) {
         var slab = state.slab;

@@ -9,7 +9,7 @@ enum DeadLetterReason {
     ATTEMPTS("attempts"),
     EXPIRED("expired"),
     GROUP("group"),
-    /** A consumer buried the message, and may have given a reason. */
+    /** A consumer dead-lettered the message, and may have given a reason. */
     BURIED("buried");
 
     private static final List<DeadLetterReason> ALL = List.of(values());

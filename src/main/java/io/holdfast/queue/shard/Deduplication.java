@@ -9,8 +9,8 @@ import java.util.Arrays;
  */
 final class Deduplication {
 
-    /** Maximum of expired ids that one sent message removes. */
-    private static final int FORGOTTEN_AT_ONCE = 100;
+    /** Maximum number of expired ids that one sent message removes. */
+    private static final int EXPIRED_PER_SEND_MAX = 100;
 
     private static final byte VERSION = 1;
     private static final int ENTRY_SIZE = 41;
@@ -50,8 +50,8 @@ final class Deduplication {
 
     /** Returns the position of the newest entry of this id after the given time; -1 if there is none. */
     long find(String id, long sinceMillis) {
-        long left = hash(id, 0x9e37_79b9_7f4a_7c15L);
-        long right = hash(id, 0xc2b2_ae3d_27d4_eb4fL);
+        long left = leftHash(id);
+        long right = rightHash(id);
         long found = -1;
         for (int slot = slot(left); slots[slot] != 0; slot = (slot + 1) & (slots.length - 1)) {
             long position = position(slots[slot]);
@@ -75,8 +75,8 @@ final class Deduplication {
     void add(String id, long number, long fingerprint, long atMillis) {
         var entry = new byte[ENTRY_SIZE];
         entry[0] = VERSION;
-        BigEndian.putLong(entry, 1 + 8 * LEFT, hash(id, 0x9e37_79b9_7f4a_7c15L));
-        BigEndian.putLong(entry, 1 + 8 * RIGHT, hash(id, 0xc2b2_ae3d_27d4_eb4fL));
+        BigEndian.putLong(entry, 1 + 8 * LEFT, leftHash(id));
+        BigEndian.putLong(entry, 1 + 8 * RIGHT, rightHash(id));
         BigEndian.putLong(entry, 1 + 8 * NUMBER, number);
         BigEndian.putLong(entry, 1 + 8 * FINGERPRINT, fingerprint);
         BigEndian.putLong(entry, 1 + 8 * AT, atMillis);
@@ -84,7 +84,7 @@ final class Deduplication {
         put(entry);
     }
 
-    /** Adds to the time of a stored entry. */
+    /** Shifts the timestamp of a stored entry. */
     static void postpone(byte[] entry, long millis) {
         MessageHeader.expect(VERSION, entry[0]);
         BigEndian.putLong(entry, 1 + 8 * AT, BigEndian.getLong(entry, 1 + 8 * AT) + millis);
@@ -120,9 +120,9 @@ final class Deduplication {
         }
     }
 
-    /** Removes some of the entries up to this time. */
+    /** Removes a bounded number of the entries recorded up to this time. */
     void forget(long untilMillis) {
-        for (int i = 0; i < FORGOTTEN_AT_ONCE && first < end && get(first, AT) <= untilMillis; i++) {
+        for (int i = 0; i < EXPIRED_PER_SEND_MAX && first < end && get(first, AT) <= untilMillis; i++) {
             storage.removeDeduplication(get(first, NUMBER));
             vacate(first);
             first++;
@@ -187,6 +187,14 @@ final class Deduplication {
 
     private long get(long position, int word) {
         return chunk(position)[word(position, word)];
+    }
+
+    static long leftHash(String id) {
+        return hash(id, 0x9e37_79b9_7f4a_7c15L);
+    }
+
+    static long rightHash(String id) {
+        return hash(id, 0xc2b2_ae3d_27d4_eb4fL);
     }
 
     private static long hash(String id, long seed) {

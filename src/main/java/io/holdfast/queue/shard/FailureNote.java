@@ -1,9 +1,9 @@
 package io.holdfast.queue.shard;
 
 /**
- * The reasons that consumers gave for failing or burying a message, stored beside its header.
+ * The reasons that consumers gave for failing or dead-lettering a message, stored beside its header.
  *
- * @param reason why the message was buried; empty if it was not, or if no reason was given
+ * @param reason why a consumer dead-lettered the message; empty if none did, or if no reason was given
  * @param failure why the message failed last; empty if no reason was given
  */
 record FailureNote(String reason, String failure) {

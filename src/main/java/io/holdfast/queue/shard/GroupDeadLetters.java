@@ -2,17 +2,14 @@ package io.holdfast.queue.shard;
 
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.shard.ShardState.Burial;
-import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Buries the rest of a message group after one of its messages failed, in queues with
- * {@link QueueSettings.OnFailure#BURY_GROUP}. Messages that were delivered together with the failed one become dead
- * letters at once. A long group is buried in several steps, and nothing of it is delivered meanwhile.
+ * Dead-letters the rest of a message group after one of its messages failed, in queues with {@link
+ * QueueSettings.OnFailure#BURY_GROUP}. Messages that were delivered together with the failed one become dead letters
+ * at once. A long group is dead-lettered in several steps, and its delivery is suspended meanwhile.
  */
 final class GroupDeadLetters {
-
-    private static final long[] NO_MESSAGES = {};
 
     private final ShardState state;
     private final MessageLifecycle lifecycle;
@@ -22,29 +19,16 @@ final class GroupDeadLetters {
         this.lifecycle = lifecycle;
     }
 
-    /**
-     * The numbers of the messages in flight that were delivered together with this one and come after it in its group.
-     */
+    /** The numbers of the messages in flight that are dead-lettered with this one if it fails. */
     static long[] deliveredWith(ShardState state, int row) {
-        var slab = state.slab;
-        var group = state.groups.of(row);
-        if (group == null || group.inFlight == 1 || state.settings.onFailure() != QueueSettings.OnFailure.BURY_GROUP) {
-            return NO_MESSAGES;
-        }
-        var mates = new long[group.inFlight];
-        int count = 0;
-        int mate = slab.behind(row);
-        while (mate != MessageSlab.NONE && QueueStepContext.areTogether(slab.lease(mate), slab.lease(row))) {
-            if (slab.group(mate) == group.id) {
-                mates[count++] = slab.number(mate);
-            }
-            mate = slab.behind(mate);
-        }
-        return Arrays.copyOf(mates, count);
+        return state.settings.onFailure() == QueueSettings.OnFailure.BURY_GROUP
+                ? GroupBatch.later(state, row)
+                : GroupBatch.NO_MESSAGES;
     }
 
     /**
-     * Starts to bury a group. The caller has set {@code beingBuried} already, so that the group gets no turn in between.
+     * Starts to dead-letter a group. The caller has set {@code beingBuried} already, so that none of its messages is
+     * delivered meanwhile.
      */
     void begin(QueueStepContext step, MessageGroup group, long failed, long[] mates) {
         for (long mate : mates) {
@@ -58,7 +42,10 @@ final class GroupDeadLetters {
         }
     }
 
-    /** Continues with the first group that is being buried; returns the number of messages buried in this step. */
+    /**
+     * Continues with the first group that is being dead-lettered; returns the number of messages dead-lettered in this
+     * step.
+     */
     int continueFirst(QueueStepContext step, int most) {
         var name = state.burials.keySet().iterator().next();
         return sweep(step, Objects.requireNonNull(state.groups.find(name)), most);

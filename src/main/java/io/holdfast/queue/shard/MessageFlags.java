@@ -23,5 +23,8 @@ final class MessageFlags {
     /** A {@link DeadLetterReason}. */
     static final int CAUSE = 7;
 
+    /** The message has {@link MessageExtras} in storage. */
+    static final int EXTRAS = 1 << 13;
+
     private MessageFlags() {}
 }

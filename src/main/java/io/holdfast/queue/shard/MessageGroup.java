@@ -14,7 +14,7 @@ final class MessageGroup {
     int inFlight;
     /** Number of its messages, dead ones included. */
     int members;
-    /** Whether its messages are being buried; nothing of it is delivered meanwhile. */
+    /** Whether the group's messages are being dead-lettered; delivery is suspended meanwhile. */
     boolean beingBuried;
     /** Whether {@link MessageGroups#alive} counts the group. */
     boolean counted;

@@ -60,7 +60,7 @@ final class MessageHeader {
         slab.body(row, group, BigEndian.getInt(bytes, SIZE));
     }
 
-    /** Adds to all times of a header. */
+    /** Shifts all timestamps of a header. */
     static void postpone(byte[] bytes, long millis) {
         expect(VERSION, bytes[0]);
         for (int at = SENT; at <= EXPIRES; at += Long.BYTES) {
@@ -68,7 +68,7 @@ final class MessageHeader {
         }
     }
 
-    /** A time with this much added; {@link MessageSlab#NEVER} stays. */
+    /** Shifts a timestamp; {@link MessageSlab#NEVER} is unchanged. */
     static long later(long at, long millis) {
         return at == MessageSlab.NEVER ? at : at + millis;
     }

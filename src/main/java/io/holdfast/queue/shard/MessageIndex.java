@@ -12,7 +12,8 @@ final class MessageIndex {
     private static final int BLOCK = 512;
     private static final int FIRST_BLOCK = 8;
     /**
-     * A block with fewer rows than the first is merged with a neighbour, if both together have no more than the second.
+     * A block with fewer than {@code THIN} rows is merged with a neighbour if together they have at most {@code
+     * JOINED_MAX}.
      */
     private static final int THIN = BLOCK / 4;
 

@@ -11,10 +11,13 @@ import io.holdfast.queue.Settlement;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The state transitions of a message, from its send to its end. Each is written to storage. */
+/** The state transitions of a message, from send to deletion. Each is written to storage. */
 final class MessageLifecycle {
 
     private static final String NO_CONSUMER = "";
+
+    /** The reason of a failure that was an expired lease. */
+    private static final String LAPSED = "lapsed";
 
     private final ShardState state;
     private final MessageSlab slab;
@@ -26,13 +29,17 @@ final class MessageLifecycle {
         this.storage = state.storage;
     }
 
-    void add(QueueStepContext step, long number, NewMessage newMessage) {
+    void add(QueueStepContext step, long number, NewMessage newMessage, MessageExtras extras) {
         var group = newMessage.group() == null ? null : state.groups.named(newMessage.group());
         int size = newMessage.payload().bytes().length;
         int row = slab.take(number);
         slab.body(row, group == null ? MessageSlab.NONE : group.id, size);
         slab.priority(row, newMessage.priority());
         slab.sent(row, step.millis());
+        if (!extras.equals(MessageExtras.NONE)) {
+            slab.mark(row, MessageFlags.EXTRAS, true);
+            storage.putExtras(number, extras);
+        }
         long available = step.millis() + newMessage.delayMillis();
         long ttl = newMessage.ttlMillis() == 0 ? state.settings.ttlMillis() : newMessage.ttlMillis();
         slab.expires(row, ttl == 0 ? MessageSlab.NEVER : available + ttl);
@@ -129,10 +136,35 @@ final class MessageLifecycle {
     }
 
     /**
-     * Counts an expired lease as a failure. The row keeps the lease, because its receipt can acknowledge or bury the
-     * message until the next delivery.
+     * Counts an expired lease as a failure. The row keeps the lease, because its receipt can acknowledge or
+     * dead-letter the message until the next delivery. Of a group's batch, only the first unsettled message fails: a
+     * consumer that keeps the order has not reached the others.
      */
     void expireLease(QueueStepContext step, int row) {
+        if (!state.revised || state.settings.onFailure() == OnFailure.BURY_GROUP) {
+            failByExpiry(step, row);
+        } else if (GroupBatch.hasEarlier(state, row)) {
+            returnUnreached(step, row);
+        } else {
+            long[] later = GroupBatch.later(state, row);
+            failByExpiry(step, row);
+            for (long number : later) {
+                int mate = state.index.find(number);
+                if (slab.deadline(mate) <= step.millis()) {
+                    returnUnreached(step, mate);
+                }
+            }
+        }
+    }
+
+    private void returnUnreached(QueueStepContext step, int row) {
+        state.unlink(row);
+        slab.mark(row, MessageFlags.LAPSED, true);
+        state.shardCounters.lapsed++;
+        comeBack(step, row, 0);
+    }
+
+    private void failByExpiry(QueueStepContext step, int row) {
         var mates = GroupDeadLetters.deliveredWith(state, row);
         state.unlink(row);
         slab.mark(row, MessageFlags.LAPSED | MessageFlags.FAILED_BY_LAPSE, true);
@@ -188,13 +220,35 @@ final class MessageLifecycle {
             }
             case IN_FLIGHT -> expireLease(step, row);
             case DEAD -> {
-                state.unlink(row);
-                drop(row);
+                if (state.revised) {
+                    clearDeadline(row);
+                } else {
+                    state.unlink(row);
+                    drop(row);
+                }
             }
         }
     }
 
-    /** Ends a message whose time to live is over. */
+    /** Deletes a dead letter whose retention period has ended. */
+    void dropDeadLetter(int row) {
+        state.unlink(row);
+        end(row);
+        state.shardCounters.deadExpired++;
+        state.dropped++;
+    }
+
+    /**
+     * Removes the deadline that a dead letter got under the rules before feature level 4; its position among the dead
+     * letters is kept.
+     */
+    private void clearDeadline(int row) {
+        state.deadlines.remove(row);
+        slab.deadline(row, MessageSlab.NEVER);
+        write(row, NO_CONSUMER);
+    }
+
+    /** Ends a message whose time to live has expired. */
     void expire(QueueStepContext step, int row) {
         state.unlink(row);
         expired(step, row);
@@ -214,16 +268,20 @@ final class MessageLifecycle {
         state.dropped++;
     }
 
-    /** Returns a dead message to the queue like a new one, with its old number. */
+    /** Redrives a dead letter: requeues it as if it were new, but keeps its number. */
     void redrive(QueueStepContext step, int row) {
         state.unlink(row);
         note(row, FailureNote.NOTHING);
         slab.flags(
                 row,
-                slab.flags(row) & ~(MessageFlags.CAUSE << MessageFlags.CAUSE_SHIFT | MessageFlags.FAILED_BY_LAPSE));
+                slab.flags(row)
+                        & ~(MessageFlags.CAUSE << MessageFlags.CAUSE_SHIFT
+                                | MessageFlags.FAILED_BY_LAPSE
+                                | MessageFlags.LAPSED));
         slab.counts(row, 0, 0);
         slab.lease(row, 0, 0);
-        long ttl = state.settings.ttlMillis();
+        long own = extrasOf(row).ttlMillis();
+        long ttl = own == 0 ? state.settings.ttlMillis() : own;
         slab.expires(row, ttl == 0 ? MessageSlab.NEVER : step.millis() + ttl);
         becomeReady(row, step.millis());
         state.shardCounters.redriven++;
@@ -291,12 +349,15 @@ final class MessageLifecycle {
     }
 
     private void deadLetter(QueueStepContext step, int row, DeadLetterReason deadLetterReason, @Nullable String said) {
-        long kept = state.settings.deadMillis();
+        long kept = state.revised ? 0 : state.settings.deadMillis();
+        // The consumer may still finish the work, and acknowledge it.
+        boolean keepsReceipt =
+                state.revised && slab.is(row, MessageFlags.LAPSED) && deadLetterReason != DeadLetterReason.BURIED;
         var group = state.groups.of(row);
         slab.state(row, MessageState.DEAD);
-        slab.mark(row, MessageFlags.LAPSED, false);
+        slab.mark(row, MessageFlags.LAPSED, keepsReceipt);
         slab.mark(row, deadLetterReason.ordinal() << MessageFlags.CAUSE_SHIFT, true);
-        slab.lease(row, ++state.deaths, 0);
+        slab.lease(row, ++state.deaths, keepsReceipt ? slab.nonce(row) : 0);
         slab.since(row, step.millis());
         slab.deadline(row, kept == 0 ? MessageSlab.NEVER : step.millis() + kept);
         slab.expires(row, MessageSlab.NEVER);
@@ -325,6 +386,10 @@ final class MessageLifecycle {
 
     private void end(int row) {
         var group = state.groups.of(row);
+        if (slab.is(row, MessageFlags.EXTRAS)) {
+            state.pendingIds.remove(extrasOf(row).pendingId(), slab.number(row));
+            storage.removeExtras(slab.number(row));
+        }
         storage.removeMessage(slab.number(row), slab.is(row, MessageFlags.NOTED));
         state.bytes -= slab.size(row);
         state.free(row);
@@ -334,7 +399,11 @@ final class MessageLifecycle {
         }
     }
 
-    FailureNote noteOf(int row) {
+    private MessageExtras extrasOf(int row) {
+        return slab.is(row, MessageFlags.EXTRAS) ? storage.extras(slab.number(row)) : MessageExtras.NONE;
+    }
+
+    private FailureNote noteOf(int row) {
         return slab.is(row, MessageFlags.NOTED) ? storage.note(slab.number(row)) : FailureNote.NOTHING;
     }
 
@@ -356,10 +425,18 @@ final class MessageLifecycle {
         return said.isEmpty() ? deadLetterReason.reason : said;
     }
 
+    /** The reason of the message's last failure; empty if there is none. */
+    String failureOf(int row) {
+        return slab.is(row, MessageFlags.FAILED_BY_LAPSE) ? LAPSED : noteOf(row).failure();
+    }
+
     /** Whether the dead message matches the filter of the redrive. */
     boolean matches(RedriveTask task, int row) {
         var group = state.groups.of(row);
         boolean ofGroup = task.group == null || (group != null && Objects.equals(group.name, task.group));
-        return ofGroup && (task.reason == null || reasonOf(row).startsWith(task.reason));
+        return ofGroup
+                && (task.reason == null
+                        || reasonOf(row).startsWith(task.reason)
+                        || (state.revised && failureOf(row).startsWith(task.reason)));
     }
 }

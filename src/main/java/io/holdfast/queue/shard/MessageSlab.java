@@ -4,12 +4,13 @@ import io.holdfast.queue.MessageState;
 import java.util.List;
 
 /**
- * The messages of a shard in memory: a row of ten longs for each, in chunks, without an object per message. Row ids are
- * local: a replica may have the same message in another row, and messages move to other rows when many are free.
+ * The messages of a shard in memory: a row of ten longs for each, in chunks, without an object per message. Row ids
+ * are local: a replica may have the same message in another row, and messages move to other rows when many are free.
  *
- * <p>{@code since} is when the message entered its state: when it became ready, was delivered or died. {@code deadline}
- * is when that state ends by itself. {@code lease} and {@code nonce} are those of the delivery that can still settle
- * the message; for a dead message {@code lease} is the number of its death, which orders dead messages.
+ * <p>{@code since} is when the message entered its state: when it became ready, was delivered or was dead-lettered.
+ * {@code deadline} is when that state times out. {@code lease} and {@code nonce} are those of the delivery that can
+ * still settle the message; for a dead message {@code lease} is its dead-letter sequence number, which orders dead
+ * messages.
  */
 final class MessageSlab {
 

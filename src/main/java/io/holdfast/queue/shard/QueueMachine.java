@@ -25,7 +25,7 @@ import io.holdfast.queue.QueueCommand.Redrive;
 import io.holdfast.queue.QueueCommand.Reschedule;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueCommand.Settle;
-import io.holdfast.queue.QueueCommand.Turn;
+import io.holdfast.queue.QueueCommand.SettleAndReceive;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;
@@ -35,7 +35,7 @@ import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
-import io.holdfast.queue.QueueResult.Turned;
+import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,27 +48,27 @@ import org.jspecify.annotations.Nullable;
  * independent of the others.
  *
  * <p>A message is ready, in flight, delayed or dead. Its state is stored in its header, which is written at each
- * change. In memory it takes some 90 bytes, whatever the payload, and a message group some 200 more
- * ({@code QueueMemoryTest} measures both). {@link ReceiveCommands} defines the order of delivery,
- * {@link SettleCommands} which receipts are valid, and {@link MessageLifecycle} the state transitions.
+ * change. In memory it takes some 90 bytes, whatever the payload, and a message group some 200 more ({@code
+ * QueueMemoryTest} measures both). {@link ReceiveCommands} defines the order of delivery, {@link SettleCommands} which
+ * receipts are valid, and {@link MessageLifecycle} the state transitions.
  *
  * <p>No state of a message group outlives its last message. Its fencing tokens grow nevertheless, even if the queue is
  * deleted and created again, because leases are numbered by the log sequence of the data group.
  *
- * <p>Invariants, checked by the model under these numbers:
+ * <p>Invariants (the model tests use the same numbers):
  *
  * <ul>
- *   <li>INV-1 every accepted message was acked, expired, cancelled or purged, or is still in the shard: the counters
- *       add up;
- *   <li>INV-2 a message has at most one lease that can settle it, and lease numbers grow from step to step;
- *   <li>INV-3 an acked message is never delivered again;
- *   <li>INV-4 while messages of a message group are in flight, which is one batch in order, no other message of the
- *       group is delivered; nor is one that comes after a delayed message, unless the queue's setting is to skip;
- *   <li>INV-5 messages of a group are delivered in the order of their numbers, except those that returned, were
- *       redriven or were skipped;
- *   <li>INV-6 memory and storage agree: a machine that was restored from a snapshot behaves like the original;
- *   <li>INV-7 the work of a step is bounded: no command and no clock tick touches more than some thousands of messages,
- *       however many there are.
+ * <li>INV-1 every accepted message was acked, expired, cancelled or purged, or is still in the shard: the counters add
+ * up;
+ * <li>INV-2 a message has at most one lease that can settle it, and lease numbers grow from step to step;
+ * <li>INV-3 an acked message is never delivered again;
+ * <li>INV-4 while messages of a message group are in flight, which is one batch in order, no other message of the
+ * group is delivered; nor is one that comes after a delayed message, unless the queue's setting is to skip;
+ * <li>INV-5 messages of a group are delivered in the order of their numbers, except those that returned, were redriven
+ * or were skipped;
+ * <li>INV-6 memory and storage agree: a machine that was restored from a snapshot behaves like the original;
+ * <li>INV-7 the work of a step is bounded: no command and no clock tick touches more than some thousands of messages,
+ * however many there are.
  * </ul>
  */
 public final class QueueMachine implements Machine<QueueCommand>, QueryableMachine<QueueCommand> {
@@ -117,10 +117,10 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             case Send send -> new SendCommands(shard, lifecycle).send(step, send);
             case Receive receive -> ReceiveCommands.receive(shard, lifecycle, step, receive);
             case Settle settle -> new QueueResult.Settled(new SettleCommands(shard, lifecycle).settle(step, settle));
-            case Turn(var settle, var receive) -> {
+            case SettleAndReceive(var settle, var receive) -> {
                 var settled = new SettleCommands(shard, lifecycle).settle(step, settle);
                 var received = ReceiveCommands.receive(shard, lifecycle, step, receive);
-                yield new Turned(settled, received instanceof Delivered(var leases) ? leases : List.of());
+                yield new SettledAndReceived(settled, received instanceof Delivered(var leases) ? leases : List.of());
             }
             case Cancel cancel -> cancel(step, shard, cancel.message());
             case Reschedule reschedule -> reschedule(step, shard, reschedule);
@@ -128,7 +128,8 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             case Pause pause -> pause(step, shard, pause);
             case Redrive redrive -> redrive(step, shard, redrive);
             case CancelRedrive cancel -> cancelRedrive(step, shard, cancel.task());
-            case Configure _, Drop _ -> throw new IllegalStateException("made and dropped elsewhere");
+            case Configure _, Drop _ ->
+                throw new IllegalStateException("shard creation and removal are not handled here");
         };
     }
 
@@ -153,6 +154,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
                 shard.groups.all().forEach(shard::refresh);
             }
         }
+        shard.revised |= command.revised();
         return new QueueResult.Configured(shard.birth, shard.version);
     }
 
@@ -226,8 +228,8 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     }
 
     /**
-     * Runs the upkeep of all shards that are due. They share the limit of one step, so that a busy shard does not delay
-     * the others.
+     * Runs the maintenance of all shards that are due. They share the limit of one step, so that a busy shard does not
+     * delay the others.
      */
     @Override
     public List<Event> timePassed(Stamp at) {
@@ -251,15 +253,15 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     @Override
     public RemoteQueryResult query(RemoteQuery<?> remoteQuery, long nowMillis) {
         var asked = (QueueQuery<?>) remoteQuery;
-        if (asked instanceof QueueQuery.Roll roll) {
+        if (asked instanceof QueueQuery.ListShards roll) {
             return roll(roll);
         }
         var shard = shards.get(asked.shard());
         if (shard == null) {
             return switch (asked) {
                 case QueueQuery.OfShard _ -> ShardQueries.nothing();
-                case QueueQuery.Glance _ -> new QueueQueryResult.Glimpse(false, 0);
-                case QueueQuery.Roll _ -> throw new IllegalStateException("answered before");
+                case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0);
+                case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
                 case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
                 case QueueQuery.OfMessage _, QueueQuery.Peek _ -> new QueueQueryResult.Messages(List.of(), 0);
             };
@@ -270,20 +272,21 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             case QueueQuery.OfMessage one -> views.message(one.message());
             case QueueQuery.Peek peek -> views.peek(peek);
             case QueueQuery.Groups groups -> views.groups(groups);
-            case QueueQuery.Glance _ -> new QueueQueryResult.Glimpse(true, shard.isOpen() ? shard.claimable() : 0);
-            case QueueQuery.Roll _ -> throw new IllegalStateException("answered before");
+            case QueueQuery.CheckAvailability _ ->
+                new QueueQueryResult.Availability(true, shard.isOpen() ? shard.claimable() : 0);
+            case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
         };
     }
 
-    private QueueQueryResult.Rolled roll(QueueQuery.Roll roll) {
+    private QueueQueryResult.ShardPage roll(QueueQuery.ListShards roll) {
         var marks = new ArrayList<QueueQueryResult.ShardMark>();
         for (var shard : shards.tailMap(roll.shard()).values()) {
             if (marks.size() == roll.limit()) {
-                return new QueueQueryResult.Rolled(marks, shard.shard);
+                return new QueueQueryResult.ShardPage(marks, shard.shard);
             }
-            marks.add(new QueueQueryResult.ShardMark(shard.shard, shard.birth, shard.version));
+            marks.add(new QueueQueryResult.ShardMark(shard.shard, shard.birth, shard.version, shard.revised));
         }
-        return new QueueQueryResult.Rolled(marks, null);
+        return new QueueQueryResult.ShardPage(marks, null);
     }
 
     /** Answers commands to unknown shards, and receives that would return nothing or be rejected. */
@@ -301,7 +304,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     public @Nullable RemoteQueryResult attachment(QueueCommand command, Result result) {
         return switch (result) {
             case Delivered(var leases) -> payloads(command.shard(), leases);
-            case Turned turned -> payloads(command.shard(), turned.leases());
+            case SettledAndReceived turned -> payloads(command.shard(), turned.leases());
             default -> null;
         };
     }

@@ -41,7 +41,7 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(3, 1, QueueCommand.Send.class),
                 new TypeTag<>(4, 1, QueueCommand.Receive.class),
                 new TypeTag<>(5, 1, QueueCommand.Settle.class),
-                new TypeTag<>(6, 1, QueueCommand.Turn.class),
+                new TypeTag<>(6, 1, QueueCommand.SettleAndReceive.class),
                 new TypeTag<>(7, 1, QueueCommand.Cancel.class),
                 new TypeTag<>(8, 1, QueueCommand.Reschedule.class),
                 new TypeTag<>(9, 1, QueueCommand.Purge.class),
@@ -58,7 +58,7 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(3, 1, QueueResult.Sent.class),
                 new TypeTag<>(4, 1, QueueResult.Delivered.class),
                 new TypeTag<>(5, 1, QueueResult.Settled.class),
-                new TypeTag<>(6, 1, QueueResult.Turned.class),
+                new TypeTag<>(6, 1, QueueResult.SettledAndReceived.class),
                 new TypeTag<>(7, 1, QueueResult.Cancelled.class),
                 new TypeTag<>(8, 1, QueueResult.Rescheduled.class),
                 new TypeTag<>(9, 1, QueueResult.Purged.class),
@@ -75,8 +75,8 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(2, 1, QueueQuery.OfMessage.class),
                 new TypeTag<>(3, 1, QueueQuery.Peek.class),
                 new TypeTag<>(4, 1, QueueQuery.Groups.class),
-                new TypeTag<>(5, 1, QueueQuery.Glance.class),
-                new TypeTag<>(6, 1, QueueQuery.Roll.class));
+                new TypeTag<>(5, 1, QueueQuery.CheckAvailability.class),
+                new TypeTag<>(6, 1, QueueQuery.ListShards.class));
     }
 
     @Override
@@ -86,8 +86,8 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(2, 1, QueueQueryResult.Messages.class),
                 new TypeTag<>(3, 1, QueueQueryResult.GroupViews.class),
                 new TypeTag<>(4, 1, QueueQueryResult.Payloads.class),
-                new TypeTag<>(5, 1, QueueQueryResult.Glimpse.class),
-                new TypeTag<>(6, 1, QueueQueryResult.Rolled.class));
+                new TypeTag<>(5, 1, QueueQueryResult.Availability.class),
+                new TypeTag<>(6, 1, QueueQueryResult.ShardPage.class));
     }
 
     @Override

@@ -13,8 +13,8 @@ import java.util.List;
 record QueueStepContext(Stamp at, List<Event> events) {
 
     /**
-     * The number of a message or a lease is the log sequence of its step, followed by this many bits for its place in
-     * the step.
+     * The number of a message or a lease is the log sequence of its step, followed by this many bits for its index
+     * within the step.
      */
     private static final int PLACE_BITS = 10;
 
@@ -26,7 +26,7 @@ record QueueStepContext(Stamp at, List<Event> events) {
         return at.millis();
     }
 
-    /** The number for this place in the step, greater than any of earlier steps. */
+    /** The number for this index within the step; greater than all numbers from earlier steps. */
     long number(int place) {
         return at.sequence() << PLACE_BITS | place;
     }

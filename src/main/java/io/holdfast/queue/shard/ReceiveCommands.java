@@ -12,17 +12,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out receives. Messages are delivered in this order:
+ * Applies receives. Messages are delivered in this order:
  *
  * <ol>
- *   <li>messages without a group, with priority 9 down to 1: strictly by priority, then by number;
- *   <li>then alternately the first message of the next group in {@link MessageGroupRotation}, and the first message without a
- *       group and with priority 0, so that neither kind has to wait until the other has nothing left;
- *   <li>when nothing else is left and the receive is not full, further messages of the same groups, one of each per
- *       round as far as their order allows, so that a long group can fill a receive.
+ * <li>messages without a group, with priority 9 down to 1: strictly by priority, then by number;
+ * <li>then alternately the first message of the next group in {@link MessageGroupRotation}, and the first message
+ * without a group and with priority 0, so that neither kind has to wait until the other has nothing left;
+ * <li>when nothing else is left and the receive is not full, further messages of the same groups, one of each per
+ * round as far as their order allows, so that a long group can fill a receive. A message that has failed is delivered
+ * without the rest of its group, which would otherwise use up its attempts with it.
  * </ol>
- *
- * A group joins the end of the turns when it has a message to deliver and none in flight, so a group with a long
+ * A group joins the end of the rotation when it has a message to deliver and none in flight, so a group with a long
  * backlog gets one turn like any other. Expired messages are not delivered, even if they have not been removed yet.
  */
 final class ReceiveCommands {
@@ -95,9 +95,12 @@ final class ReceiveCommands {
             var group = nextGroup();
             int alone = firstOf(state.readyLists[0]);
             if (group != null && (state.groupsTurn || alone == MessageSlab.NONE)) {
+                boolean goesAlone = state.revised && state.slab.failures(group.ready.first()) > 0;
                 more = take(group.ready.first());
                 if (more) {
-                    groups.add(group);
+                    if (!goesAlone) {
+                        groups.add(group);
+                    }
                     state.groupsTurn = false;
                 }
             } else {
@@ -153,8 +156,8 @@ final class ReceiveCommands {
     }
 
     /**
-     * Expires the message if its time to live is over; returns whether it did. A receive ends after
-     * {@link QueueLimits#SWEEP_MAX} expired messages.
+     * Expires the message if its time to live has expired; returns whether it did. A receive ends after {@link
+     * QueueLimits#SWEEP_MAX} expired messages.
      */
     private boolean isOver(int row) {
         if (full || state.slab.expires(row) > step.millis()) {

@@ -6,8 +6,8 @@ import io.holdfast.queue.Settlement;
 import java.util.Arrays;
 
 /**
- * A ring buffer of the last settled leases with their verdicts, which tells a repeated settlement from a stale receipt.
- * An entry has twelve bytes: the lease with its verdict, and a 32-bit hash of message and nonce.
+ * A ring buffer of the last settled leases with their verdicts, which distinguishes a repeated settlement from a stale
+ * receipt. An entry has twelve bytes: the lease with its verdict, and a 32-bit hash of message and nonce.
  */
 final class RecentSettlements {
 
@@ -17,7 +17,7 @@ final class RecentSettlements {
 
     private long[] leases = new long[FIRST_CAPACITY];
     private int[] marks = new int[FIRST_CAPACITY];
-    /** Hash table with open addressing: place plus one; 0 is a free slot. */
+    /** Hash table with open addressing: each slot holds a buffer index plus one; 0 is a free slot. */
     private char[] slots = new char[FIRST_CAPACITY * 2];
 
     private int size;
@@ -71,7 +71,7 @@ final class RecentSettlements {
         return (int) BitMixer.of(settlement.nonce() ^ BitMixer.of(settlement.message()));
     }
 
-    /** Doubles the capacity. The buffer has never wrapped around before, so its entries begin at place 0. */
+    /** Doubles the capacity. The buffer has never wrapped around before, so its entries begin at index 0. */
     private void grow() {
         int capacity = Math.min(QueueLimits.SETTLED_MAX, leases.length * 2);
         leases = Arrays.copyOf(leases, capacity);
@@ -91,7 +91,7 @@ final class RecentSettlements {
         slots[slot] = (char) (place + 1);
     }
 
-    /** Frees the slot of a place, and moves up later entries that collided with it. */
+    /** Frees the hash slot of a buffer index, and moves up later entries that collided with it. */
     private void vacate(int place) {
         int free = slot(leases[place]);
         while (slots[free] != place + 1) {

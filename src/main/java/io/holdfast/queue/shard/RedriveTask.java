@@ -15,8 +15,9 @@ final class RedriveTask {
     final @Nullable String group;
     final @Nullable String reason;
     final int perSecond;
+    final int sharedBy;
     final long total;
-    /** The last death when the task began; messages that died later are not checked. */
+    /** The number of the latest dead letter when the task began; later ones are not checked. */
     final long upTo;
 
     long seen;
@@ -30,20 +31,30 @@ final class RedriveTask {
         this.group = command.group();
         this.reason = command.reason();
         this.perSecond = command.perSecond();
+        this.sharedBy = command.sharedBy();
         this.total = total;
         this.upTo = upTo;
     }
 
-    /** Maximum of messages that one step redrives. */
+    /** Maximum number of messages that one step redrives. */
     int quota() {
         return perSecond == 0
                 ? QueueLimits.SWEEP_MAX
-                : Math.max(1, Math.min(QueueLimits.SWEEP_MAX, perSecond / STEPS_PER_SECOND));
+                : Math.max(1, Math.min(QueueLimits.SWEEP_MAX, perSecond / shards() / STEPS_PER_SECOND));
     }
 
-    /** Delay between two steps, which keeps the rate. */
+    /** The delay between steps that enforces the rate limit. */
     long pauseMillis() {
-        return perSecond == 0 ? 0 : (quota() * SECOND + perSecond - 1) / perSecond;
+        return perSecond == 0 ? 0 : Math.ceilDiv(quota() * SECOND * shards(), perSecond);
+    }
+
+    /** Delay before the first step: shards that share the rate take turns. */
+    long firstPauseMillis(int shard) {
+        return pauseMillis() * (shard % shards()) / shards();
+    }
+
+    private int shards() {
+        return Math.max(1, sharedBy);
     }
 
     QueueQueryResult.RedriveView view() {

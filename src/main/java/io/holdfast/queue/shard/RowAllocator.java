@@ -21,9 +21,9 @@ final class RowAllocator {
     private static final int FIELDS = 4;
 
     private final int width;
-    /** The word that is never 0 in a used row. */
+    /** Index of the word that marks a row as allocated; that word is nonzero in every allocated row. */
     private final int mark;
-    /** The word that links a free row to the next one. */
+    /** Index of the word that links a free row to the next free row. */
     private final int link;
 
     private long[][] chunks = new long[1][];
@@ -110,8 +110,8 @@ final class RowAllocator {
 
     /**
      * Returns a used row of the chunk that is being emptied, for the caller to move; {@link MessageSlab#NONE} if there
-     * is none. The chunk is the second in the list of those with free rows: the messages around the remaining ones in
-     * it are long gone, and the first chunk takes the new rows.
+     * is none. The chunk is the second in the list of those with free rows: its other rows were freed long ago, and
+     * new rows are allocated from the first chunk.
      */
     int rowToMove() {
         int chunk = firstWithRoom == MessageSlab.NONE ? MessageSlab.NONE : field(firstWithRoom, BEHIND);

@@ -4,12 +4,13 @@ import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueResult.Acceptance;
-import io.holdfast.queue.QueueResult.Fate;
+import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.Sent;
+import io.holdfast.queue.QueueSettings;
 import java.util.ArrayList;
 
 /**
- * Carries out sends. Each message is accepted or rejected on its own. Duplicates are recognised even if the queue is
+ * Applies sends. Each message is accepted or rejected independently. Duplicates are recognised even if the queue is
  * paused or full.
  */
 final class SendCommands {
@@ -32,7 +33,13 @@ final class SendCommands {
     }
 
     private Acceptance accept(QueueStepContext step, long number, NewMessage newMessage) {
-        long window = state.settings.deduplicationMillis();
+        boolean whilePending = state.settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
+        var pendingId = whilePending ? newMessage.deduplicationId() : null;
+        var holder = pendingId == null ? null : state.pendingIds.find(pendingId);
+        if (holder != null) {
+            return again(holder.number(), holder.fingerprint() == newMessage.fingerprint());
+        }
+        long window = whilePending ? 0 : state.settings.deduplicationMillis();
         var id = window == 0 ? null : newMessage.deduplicationId();
         var ids = state.deduplication;
         if (id != null) {
@@ -43,31 +50,33 @@ final class SendCommands {
             }
         }
         if (state.sendingPaused) {
-            return refused(Fate.PAUSED);
+            return refused(SendOutcome.PAUSED);
         }
         int size = newMessage.payload().bytes().length;
         if (state.messages() >= state.messagesMax() || state.bytes + size > state.bytesMax()) {
-            return refused(Fate.QUEUE_FULL);
+            return refused(SendOutcome.QUEUE_FULL);
         }
         if (id != null) {
             if (ids.size() >= QueueLimits.DEDUPLICATION_IDS_MAX) {
-                return refused(Fate.IDS_EXHAUSTED);
+                return refused(SendOutcome.IDS_EXHAUSTED);
             }
             ids.add(id, number, newMessage.fingerprint(), step.millis());
         }
-        lifecycle.add(step, number, newMessage);
-        return new Acceptance(Fate.SENT, number);
+        long pendingKey = pendingId == null ? 0 : state.pendingIds.add(pendingId, number, newMessage.fingerprint());
+        lifecycle.add(
+                step, number, newMessage, new MessageExtras(state.revised ? newMessage.ttlMillis() : 0, pendingKey));
+        return new Acceptance(SendOutcome.SENT, number);
     }
 
     private Acceptance again(long number, boolean same) {
         if (!same) {
-            return refused(Fate.ID_REUSED);
+            return refused(SendOutcome.ID_REUSED);
         }
         state.shardCounters.duplicates++;
-        return new Acceptance(Fate.DUPLICATE, number);
+        return new Acceptance(SendOutcome.DUPLICATE, number);
     }
 
-    private Acceptance refused(Fate fate) {
+    private Acceptance refused(SendOutcome fate) {
         state.shardCounters.refused++;
         return new Acceptance(fate, 0);
     }

@@ -2,16 +2,17 @@ package io.holdfast.queue.shard;
 
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand;
-import io.holdfast.queue.QueueResult.Settling;
+import io.holdfast.queue.QueueResult.SettleOutcome;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Carries out settlements. A receipt is valid while its message is in flight under the same lease. After the lease has
- * expired, and until the message is delivered again, the receipt can still acknowledge or bury the message. For all
- * other verdicts it is stale, because the expiry has already counted as a failure.
+ * Applies settlements. A receipt is valid while its message is in flight under the same lease. After the lease has
+ * expired, and until the message is delivered again, the receipt can still acknowledge or dead-letter the message. For
+ * all other verdicts it is stale, because the expiry has already counted as a failure. If the message has become a
+ * dead letter meanwhile, the receipt can only acknowledge it.
  */
 final class SettleCommands {
 
@@ -23,30 +24,34 @@ final class SettleCommands {
         this.lifecycle = lifecycle;
     }
 
-    List<Settling> settle(QueueStepContext step, QueueCommand.Settle command) {
-        var outcomes = new ArrayList<Settling>(command.settlements().size());
+    List<SettleOutcome> settle(QueueStepContext step, QueueCommand.Settle command) {
+        var outcomes = new ArrayList<SettleOutcome>(command.settlements().size());
         for (var settlement : command.settlements()) {
             outcomes.add(settle(step, settlement));
         }
         return outcomes;
     }
 
-    private Settling settle(QueueStepContext step, Settlement settlement) {
+    private SettleOutcome settle(QueueStepContext step, Settlement settlement) {
         int row = state.index.find(settlement.message());
         if (row == MessageSlab.NONE || !isGood(row, settlement)) {
-            return state.settled.has(settlement) ? Settling.ALREADY : Settling.STALE;
+            return state.settled.has(settlement) ? SettleOutcome.ALREADY : SettleOutcome.STALE;
         }
         if (settlement.verdict() == Verdict.EXTEND) {
             lifecycle.extend(step, row, settlement.millis());
-            return Settling.DONE;
+            return SettleOutcome.DONE;
         }
         state.settled.add(settlement);
         decide(step, row, settlement);
-        return Settling.DONE;
+        return SettleOutcome.DONE;
     }
 
     private boolean isGood(int row, Settlement settlement) {
         var slab = state.slab;
+        if (slab.state(row) == MessageState.DEAD && slab.is(row, MessageFlags.LAPSED)) {
+            // A dead letter's lease field holds its dead-letter number, so only the nonce identifies the delivery.
+            return settlement.verdict() == Verdict.ACK && slab.nonce(row) == settlement.nonce();
+        }
         if (slab.lease(row) != settlement.lease() || slab.nonce(row) != settlement.nonce()) {
             return false;
         }
@@ -76,7 +81,7 @@ final class SettleCommands {
                 lifecycle.undeliver(step, row);
             }
             case BURY -> lifecycle.bury(step, row, settlement.reason());
-            case EXTEND -> throw new IllegalStateException("an extension settles nothing");
+            case EXTEND -> throw new IllegalStateException("an extension is not a final settlement");
         }
     }
 }

@@ -19,6 +19,7 @@ final class ShardCounters {
     long redriven;
     long cancelled;
     long purged;
+    long deadExpired;
 
     Counts counts() {
         return new Counts(
@@ -35,7 +36,8 @@ final class ShardCounters {
                 buried,
                 redriven,
                 cancelled,
-                purged);
+                purged,
+                deadExpired);
     }
 
     void load(Counts counts) {
@@ -53,10 +55,11 @@ final class ShardCounters {
         redriven = counts.redriven();
         cancelled = counts.cancelled();
         purged = counts.purged();
+        deadExpired = counts.deadExpired();
     }
 
     /** Number of messages that are still in the shard. */
     long left() {
-        return sent - acked - expired - cancelled - purged;
+        return sent - acked - expired - deadExpired - cancelled - purged;
     }
 }

@@ -3,9 +3,10 @@ package io.holdfast.queue.shard;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueResult;
 
-/** The work of a shard that takes time or many steps: pauses, redrives, purges, burials of groups, and deadlines. */
+/** A shard's timed and multi-step work: pauses, redrives, purges, dead-lettering of groups, and deadlines. */
 final class ShardMaintenance {
 
     private final ShardState state;
@@ -17,9 +18,9 @@ final class ShardMaintenance {
     }
 
     /**
-     * Does what is due.
+     * Performs the work that is due.
      *
-     * @param most stops after this many messages; the rest stays due
+     * @param most maximum number of messages to process; the rest stays due
      */
     void pass(QueueStepContext step, int most) {
         if (state.pauseEnds <= step.millis()) {
@@ -36,9 +37,13 @@ final class ShardMaintenance {
         }
         int row = state.deadlines.first();
         while (left > 0 && row != MessageSlab.NONE && state.slab.due(row) <= step.millis()) {
+            int inFlight = state.inFlight.size();
             lifecycle.handleDeadline(step, row);
-            left--;
+            left -= state.revised ? Math.max(1, inFlight - state.inFlight.size()) : 1;
             row = state.deadlines.first();
+        }
+        for (; left > 0 && state.oldestDeadLetterDue() <= step.millis(); left--) {
+            lifecycle.dropDeadLetter(state.dead.first());
         }
     }
 
@@ -53,13 +58,16 @@ final class ShardMaintenance {
     void begin(QueueStepContext step, QueueCommand.Redrive command) {
         var task = new RedriveTask(command, state.dead.size(), state.deaths);
         task.next = state.dead.first();
-        task.nextMillis = step.millis();
+        task.nextMillis = step.millis() + task.firstPauseMillis(state.shard.number());
         state.redrive = task;
         step.emit(new QueueEvent.RedriveBegun(state.shard, task.name, task.total));
     }
 
     void end(QueueStepContext step, RedriveTask task, boolean cancelled) {
         state.redrive = null;
+        if (state.revised) {
+            state.lastRedrive = new QueueQueryResult.EndedRedrive(task.view(), cancelled);
+        }
         step.emit(new QueueEvent.RedriveEnded(state.shard, task.name, task.redriven, cancelled));
     }
 
@@ -95,7 +103,7 @@ final class ShardMaintenance {
         long number = command.upTo() == 0 ? Long.MAX_VALUE : command.upTo();
         int purged = 0;
         int row = state.paging.floor(number);
-        for (int looked = 0; row != MessageSlab.NONE && looked < QueueLimits.LOOK_MAX; looked++) {
+        for (int looked = 0; row != MessageSlab.NONE && looked < QueueLimits.SCAN_MAX; looked++) {
             if (purged == QueueLimits.SWEEP_MAX) {
                 break;
             }

@@ -16,9 +16,6 @@ import java.util.List;
 /** Answers the queries about a shard. Each scans a bounded number of rows and changes nothing. */
 final class ShardQueries {
 
-    /** The reason of a failure that was an expired lease. */
-    private static final String LAPSED = "lapsed";
-
     private final ShardState state;
     private final MessageLifecycle lifecycle;
     private final long now;
@@ -31,7 +28,7 @@ final class ShardQueries {
 
     static ShardView nothing() {
         var counts = new ShardCounters().counts();
-        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts);
+        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null);
     }
 
     ShardView shard() {
@@ -55,7 +52,8 @@ final class ShardQueries {
                 state.receivingPaused,
                 remaining(state.pauseEnds),
                 redrive == null ? null : redrive.view(),
-                counts);
+                counts,
+                state.lastRedrive);
     }
 
     /**
@@ -99,7 +97,7 @@ final class ShardQueries {
             if (row == MessageSlab.NONE && paged.isEmpty()) {
                 return new Messages(views, 0);
             }
-            if (looked == QueueLimits.LOOK_MAX || views.size() == peek.limit()) {
+            if (looked == QueueLimits.SCAN_MAX || views.size() == peek.limit()) {
                 return new Messages(views, last);
             }
             var next = paged.peekFirst();
@@ -117,7 +115,7 @@ final class ShardQueries {
         }
     }
 
-    /** A paged-out message, which is still as it was sent. */
+    /** A paged-out message, which is unchanged since it was sent. */
     private MessageView view(BacklogPaging.Paged paged, boolean withPayload) {
         var slab = new MessageSlab();
         int row = slab.take(paged.number());
@@ -168,9 +166,7 @@ final class ShardQueries {
                 remaining(slab.expires(row)),
                 inState == MessageState.IN_FLIGHT ? MessageHeader.consumer(state.storage.header(number)) : "",
                 lifecycle.reasonOf(row),
-                slab.is(row, MessageFlags.FAILED_BY_LAPSE)
-                        ? LAPSED
-                        : lifecycle.noteOf(row).failure(),
+                lifecycle.failureOf(row),
                 slab.size(row),
                 withPayload ? state.storage.payload(number) : null);
     }
@@ -184,7 +180,7 @@ final class ShardQueries {
         var last = page.after();
         int looked = 0;
         for (var group : state.groups.after(page.after()).values()) {
-            if (views.size() == page.limit() || looked++ == QueueLimits.LOOK_MAX) {
+            if (views.size() == page.limit() || looked++ == QueueLimits.SCAN_MAX) {
                 return new GroupViews(views, last);
             }
             last = group.name;

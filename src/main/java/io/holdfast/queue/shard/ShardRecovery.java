@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Rebuilds the in-memory state of a shard from the message headers in storage. They are read in the order of message
- * numbers, so messages in flight and dead ones are sorted by lease or death afterwards.
+ * numbers, so messages in flight and dead ones are sorted by lease or dead-letter number afterwards.
  */
 final class ShardRecovery {
 
@@ -33,7 +33,7 @@ final class ShardRecovery {
     }
 
     void read(long lastNumber) {
-        // Full pages are paged out meanwhile, and free as many rows as they have messages.
+        // Suspend compaction: paging out frees rows during the scan, and unlinked rows must not move.
         shard.rowsStay = true;
         shard.storage.scanHeaders((header, number) -> take(number, header));
         linkAll(inFlight);
@@ -62,7 +62,7 @@ final class ShardRecovery {
         }
     }
 
-    /** Adds the rows to the shard in the order of their keys, the numbers of leases or deaths, which are unique. */
+    /** Adds the rows to the shard in key order. The keys are unique lease or dead-letter numbers. */
     private void linkAll(Sorted rows) {
         var order = new long[rows.size];
         System.arraycopy(rows.keys, 0, order, 0, rows.size);

@@ -21,7 +21,7 @@ final class ShardRedistribution implements Redistribution {
     private final NewGroups groups;
     private final List<TreeMap<Shard, Moved>> moved = new ArrayList<>();
 
-    /** Counts the shards. Ids from the old groups may occur twice, and new shards get greater ones. */
+    /** The last assigned shard id. Shards are renumbered because ids from different old groups may collide. */
     private long lastId;
 
     ShardRedistribution(NewGroups groups) {
@@ -74,7 +74,9 @@ final class ShardRedistribution implements Redistribution {
                 row.counts(),
                 row.bytes(),
                 row.lastNumber(),
-                row.groupBlocks());
+                row.groupBlocks(),
+                row.revised(),
+                row.lastRedrive());
     }
 
     @Override

@@ -1,11 +1,14 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
+import io.holdfast.core.Since;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueQueryResult.Counts;
+import io.holdfast.queue.QueueQueryResult.EndedRedrive;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.shard.ShardState.Burial;
@@ -15,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes shards to a snapshot and reads them back: one row for each shard, followed by blocks with the turns of its
- * groups and its recent settlements. Messages and deduplication ids are in the key-value store already and are
- * recovered from there, so the cost of a snapshot does not depend on the backlog.
+ * Writes shards to a snapshot and reads them back: one row for each shard, followed by blocks with its group rotation
+ * and its recent settlements. Messages and deduplication ids are in the key-value store already and are recovered from
+ * there, so the cost of a snapshot does not depend on the backlog.
  */
 final class ShardSnapshot {
 
@@ -35,16 +38,18 @@ final class ShardSnapshot {
             long deaths,
             boolean groupsTurn,
             @Nullable RedriveRow redrive,
-            List<DoomRow> dooms,
+            List<BurialRow> dooms,
             Counts counts,
             long bytes,
             long lastNumber,
-            int groupBlocks) {}
+            int groupBlocks,
+            @Since(FeatureBound.REVISED_RULES) boolean revised,
+            @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive) {}
 
     /** @param ends {@link MessageSlab#NEVER} for a pause without an end */
     record Pauses(boolean sending, boolean receiving, long ends) {}
 
-    /** @param next the death to check next; 0 if there is none */
+    /** @param next the number of the dead letter to check next; 0 if there is none */
     record RedriveRow(
             QueueCommand.Redrive command,
             long total,
@@ -54,7 +59,7 @@ final class ShardSnapshot {
             long nextMillis,
             long next) {}
 
-    record DoomRow(String group, long after, long upTo) {}
+    record BurialRow(String group, long after, long upTo) {}
 
     record Block(Payload bytes) {}
 
@@ -71,8 +76,8 @@ final class ShardSnapshot {
     }
 
     private static ShardRow rowOf(ShardState shard, int groupBlocks) {
-        var dooms = new ArrayList<DoomRow>();
-        shard.burials.forEach((group, doom) -> dooms.add(new DoomRow(group, doom.after(), doom.upTo())));
+        var dooms = new ArrayList<BurialRow>();
+        shard.burials.forEach((group, doom) -> dooms.add(new BurialRow(group, doom.after(), doom.upTo())));
         return new ShardRow(
                 shard.shard,
                 shard.id,
@@ -87,7 +92,9 @@ final class ShardSnapshot {
                 shard.shardCounters.counts(),
                 shard.bytes,
                 shard.index.last(),
-                groupBlocks);
+                groupBlocks,
+                shard.revised,
+                shard.lastRedrive);
     }
 
     private static @Nullable RedriveRow redriveOf(ShardState shard) {
@@ -96,7 +103,8 @@ final class ShardSnapshot {
             return null;
         }
         return new RedriveRow(
-                new QueueCommand.Redrive(shard.shard, task.name, task.group, task.reason, task.perSecond),
+                new QueueCommand.Redrive(
+                        shard.shard, task.name, task.group, task.reason, task.perSecond, task.sharedBy),
                 task.total,
                 task.upTo,
                 task.seen,
@@ -105,7 +113,7 @@ final class ShardSnapshot {
                 task.next == MessageSlab.NONE ? 0 : shard.slab.lease(task.next));
     }
 
-    /** Encodes the turns: each group as the number of its first message. */
+    /** Encodes the group rotation, each group as the number of its first message. */
     private static List<Block> packTurns(ShardState shard) {
         var blocks = new ArrayList<Block>();
         int left = shard.groups.turns.size();
@@ -136,6 +144,8 @@ final class ShardSnapshot {
         var shard = new ShardState(keyValueStore, row.shard(), row.id(), row.birth(), paging);
         shard.version = row.version();
         shard.settings = row.settings();
+        shard.revised = row.revised();
+        shard.lastRedrive = row.lastRedrive();
         shard.sendingPaused = row.pauses().sending();
         shard.receivingPaused = row.pauses().receiving();
         shard.pauseEnds = row.pauses().ends();
@@ -163,7 +173,8 @@ final class ShardSnapshot {
         for (int at = 0; at < turns.length; at += Long.BYTES) {
             var group = shard.groups.of(shard.index.find(BigEndian.getLong(turns, at)));
             if (group == null) {
-                throw new IllegalStateException("the turn of " + shard.shard + " is a message's without a group");
+                throw new IllegalStateException(
+                        "the group rotation of " + shard.shard + " refers to a message without a group");
             }
             shard.refresh(group);
         }
@@ -187,8 +198,14 @@ final class ShardSnapshot {
 
     private static void expect(ShardRow row, ShardState shard) {
         if (shard.bytes != row.bytes() || shard.messages() != shard.shardCounters.left()) {
-            throw new IllegalStateException("storage has %d messages of %d bytes of %s, but %d of %d bytes are known"
-                    .formatted(shard.messages(), shard.bytes, shard.shard, shard.shardCounters.left(), row.bytes()));
+            throw new IllegalStateException(
+                    "storage has %d messages of %d bytes of %s, but %d of %d bytes were expected"
+                            .formatted(
+                                    shard.messages(),
+                                    shard.bytes,
+                                    shard.shard,
+                                    shard.shardCounters.left(),
+                                    row.bytes()));
         }
     }
 }

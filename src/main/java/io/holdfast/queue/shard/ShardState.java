@@ -5,6 +5,7 @@ import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueQueryResult.EndedRedrive;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Shard;
@@ -17,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * the state of a message, call {@link #displace}, change its row, and call {@link #place}.
  *
  * <p>A ready row is in the {@link ReadyList} of its group, or of its priority if it has no group; a delayed row with a
- * group in the heap of that group; a row in flight in a list by lease; a dead row in a list by death. All rows are in
- * the index by number, and those with a deadline in the heap of deadlines.
+ * group in the heap of that group; a row in flight in a list by lease; a dead row in a list by dead-letter number. All
+ * rows are in the index by number, and those with a deadline in the heap of deadlines.
  */
 final class ShardState {
 
-    /** Rows are moved together when there are more free rows than used ones plus this number. */
+    /** Rows are compacted when free rows outnumber used ones by more than this. */
     private static final int ROOM_MAX = 64;
 
     private static final int MOVED_AT_ONCE = 2;
@@ -32,7 +33,10 @@ final class ShardState {
 
     private static final int INDEX_HEAP_BYTES = 8;
 
-    /** The messages of a group that are being buried: those with numbers above {@code after}, up to {@code upTo}. */
+    /**
+     * The messages of a group that are being dead-lettered: those with numbers above {@code after}, up to {@code
+     * upTo}.
+     */
     record Burial(long after, long upTo) {}
 
     final Shard shard;
@@ -44,6 +48,9 @@ final class ShardState {
     long version;
     QueueSettings settings = QueueSettings.DEFAULT;
 
+    /** Whether the shard follows the rules of feature level 4. Otherwise it must behave like earlier releases. */
+    boolean revised;
+
     final MessageSlab slab = new MessageSlab();
     final MessageIndex index = new MessageIndex(slab);
     final RowHeap deadlines = new RowHeap(slab.byDue());
@@ -53,6 +60,7 @@ final class ShardState {
     final RowList dead = new RowList(slab);
     final BacklogPaging paging;
     final Deduplication deduplication;
+    final PendingIds pendingIds = new PendingIds(this);
     final RecentSettlements settled = new RecentSettlements();
     /**
      * Set during recovery. Rows that are not in their list or heap yet must not be moved, because nothing would point
@@ -66,11 +74,14 @@ final class ShardState {
     @Nullable
     RedriveTask redrive;
 
+    @Nullable
+    EndedRedrive lastRedrive;
+
     long bytes;
     int ungrouped;
     int delayed;
     int grouped;
-    /** Number of deaths so far, which is the number of the last one. */
+    /** The number of dead letters so far, which is also the number of the latest. */
     long deaths;
     /** Whether the next message comes from a group, if both groups and messages without one are ready. */
     boolean groupsTurn;
@@ -83,7 +94,7 @@ final class ShardState {
     private int fresh;
 
     int dropped;
-    /** How many more messages may be buried with their groups in this step. */
+    /** How many more messages may be dead-lettered with their groups in this step. */
     int burialsLeft = QueueLimits.SWEEP_MAX;
 
     private boolean open = true;
@@ -126,7 +137,7 @@ final class ShardState {
     }
 
     private long share(long limit) {
-        return (limit + settings.shards() - 1) / settings.shards();
+        return revised ? settings.share(limit, shard.number()) : Math.ceilDiv(limit, settings.shards());
     }
 
     /** Approximate heap use in bytes. */
@@ -251,7 +262,7 @@ final class ShardState {
         return heldUp ? MessageSlab.NONE : row;
     }
 
-    /** Frees the row, and moves other rows together if many are free. */
+    /** Frees the row, and compacts the others if many are free. */
     void free(int row) {
         index.remove(slab.number(row));
         slab.free(row);
@@ -289,8 +300,8 @@ final class ShardState {
     }
 
     /**
-     * How many receives of one message each can succeed: one for each ready message without a group, and for each group
-     * with a turn.
+     * How many receives of one message each can succeed: one for each ready message without a group, and for each
+     * group in the rotation.
      */
     int claimable() {
         return ungrouped + groups.turns.size();
@@ -318,7 +329,7 @@ final class ShardState {
         paging.settle();
     }
 
-    /** Ends recovery: sets what is otherwise set at the end of a step. */
+    /** Completes recovery by initializing the fields that are normally updated at the end of a step. */
     void settle() {
         open = isOpen();
         fresh = 0;
@@ -328,10 +339,22 @@ final class ShardState {
     long nextDue() {
         int first = deadlines.first();
         long next = Math.min(pauseEnds, first == MessageSlab.NONE ? MessageSlab.NEVER : slab.due(first));
+        next = Math.min(next, oldestDeadLetterDue());
         if (redrive != null) {
             next = Math.min(next, redrive.nextMillis);
         }
         return burials.isEmpty() ? next : 0;
+    }
+
+    /**
+     * When the oldest dead letter is deleted, according to the current setting. Under the rules before feature level 4
+     * each has its own deadline.
+     */
+    long oldestDeadLetterDue() {
+        int oldest = dead.first();
+        return revised && oldest != MessageSlab.NONE && settings.deadMillis() > 0
+                ? slab.since(oldest) + settings.deadMillis()
+                : MessageSlab.NEVER;
     }
 
     /** Whether the message is in flight under this lease. */

@@ -6,7 +6,7 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a shard in the key-value store: headers, payloads, failure notes and deduplication ids. A key is the
+ * The entries of a shard in the key-value store: headers, payloads, failure notes, extras and deduplication ids. A key is the
  * id of the shard, a letter for the kind and a number, so that a shard is one range of keys, and each kind is sorted by
  * number.
  */
@@ -16,6 +16,8 @@ final class ShardStorage {
     private static final byte PAYLOAD = 'p';
     private static final byte NOTE = 'n';
     private static final byte DEDUPLICATION = 'd';
+    private static final byte EXTRAS = 'x';
+    private static final byte PENDING_ID = 'i';
     private static final int LETTER = 8;
     private static final int NUMBER = 9;
     private static final int KEY_SIZE = 17;
@@ -80,6 +82,31 @@ final class ShardStorage {
         }
     }
 
+    void putExtras(long number, MessageExtras extras) {
+        keyValueStore.put(key(EXTRAS, number), extras.pack());
+    }
+
+    MessageExtras extras(long number) {
+        var bytes = keyValueStore.get(key(EXTRAS, number));
+        return bytes == null ? MessageExtras.NONE : MessageExtras.unpack(bytes);
+    }
+
+    void removeExtras(long number) {
+        keyValueStore.remove(key(EXTRAS, number));
+    }
+
+    void putPendingId(long hash, byte[] entry) {
+        keyValueStore.put(key(PENDING_ID, hash), entry);
+    }
+
+    byte @Nullable [] pendingId(long hash) {
+        return keyValueStore.get(key(PENDING_ID, hash));
+    }
+
+    void removePendingId(long hash) {
+        keyValueStore.remove(key(PENDING_ID, hash));
+    }
+
     void putDeduplication(long number, byte[] entry) {
         keyValueStore.put(key(DEDUPLICATION, number), entry);
     }
@@ -118,7 +145,7 @@ final class ShardStorage {
         });
     }
 
-    /** Copies everything of this shard to another one, and adds to the times in it. */
+    /** Copies all entries of this shard to another one, shifting their timestamps. */
     void copyTo(ShardStorage other, long laterMillis) {
         keyValueStore.scan(prefix(id), prefix(id + 1), (key, value) -> {
             var row = value.clone();

@@ -1,5 +1,7 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.Envelope;
+import io.holdfast.queue.service.OutgoingMessage;
 import io.holdfast.web.HeaderText;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
@@ -68,13 +70,13 @@ final class CloudEvents {
 
     static Envelope structured(JsonNode event, JsonMapper mapper) {
         if (!event.isObject()) {
-            throw ProblemException.badRequest("a CloudEvent is a JSON object");
+            throw ProblemException.badRequest("a CloudEvent must be a JSON object");
         }
         var attributes = new TreeMap<String, String>();
         event.propertyStream().forEach(field -> {
             switch (field.getKey()) {
                 case DATA, BINARY_DATA, CONTENT_TYPE -> {
-                    // they become the body
+                    // handled below as the message body
                 }
                 default -> note(field, attributes);
             }
@@ -98,7 +100,7 @@ final class CloudEvents {
         if (event.hasNonNull(BINARY_DATA)) {
             if (event.hasNonNull(DATA)) {
                 throw ProblemException.badRequest(
-                        "a CloudEvent has \"" + DATA + "\" or \"" + BINARY_DATA + "\"; leave one of them out");
+                        "a CloudEvent cannot have both \"" + DATA + "\" and \"" + BINARY_DATA + "\"; omit one of them");
             }
             try {
                 return Base64.getDecoder().decode(event.path(BINARY_DATA).asString(""));
@@ -135,7 +137,7 @@ final class CloudEvents {
                 + event.attributes().get(PREFIX + "id");
         var group = event.attributes().get(PREFIX + "partitionkey");
         return new OutgoingMessage(
-                sendOptions.group() == null ? group : sendOptions.group(),
+                sendOptions.group() == null ? SendOptions.group(group) : sendOptions.group(),
                 sendOptions.deduplicationId() == null ? shortened(id) : sendOptions.deduplicationId(),
                 sendOptions.priority(),
                 sendOptions.delayMillis(),

@@ -55,8 +55,8 @@ final class ContentTypes {
     }
 
     /**
-     * Encodes text as a header value: percent-encodes everything but visible ASCII, the percent sign and the quotation
-     * mark included.
+     * Encodes text as a header value: percent-encodes the percent sign, the quotation mark and everything outside
+     * visible ASCII.
      */
     static String headerValue(String text) {
         var value = new StringBuilder();

@@ -23,45 +23,55 @@ record DefineQueueRequest(
         @Nullable
         String visibility,
 
-        @Schema(description = "Failures after which a message is dead: 1 to 10,000, by default 5") @Nullable
+        @Schema(description = "Failures after which a message is dead-lettered: 1 to 10,000, by default 5") @Nullable
         Integer failuresMax,
 
-        @Schema(description = "Deliveries after which a message is dead: 1 to 10,000, by default 100") @Nullable
+        @Schema(description = "Deliveries after which a message is dead-lettered: 1 to 10,000, by default 100")
+        @Nullable
         Integer attemptsMax,
 
         @Schema(description = "Delay after a failure, doubled with each further one: by default 1s") @Nullable
         String backoff,
 
-        @Schema(description = "Maximum delay after a failure: up to 24h, by default 5m") @Nullable
+        @Schema(description = "Maximum delay after a failure: up to 24h, by default 5m, or `backoff` if that is longer")
+        @Nullable
         String backoffMax,
 
-        @Schema(description = "Time to live from when a message can be received; 0s, the default, for no expiry")
+        @Schema(description = "Time to live, starting when a message becomes available; 0s, the default, for no expiry")
         @Nullable
         String ttl,
 
         @Schema(description = "What happens to an expired message: drop, the default, or bury") @Nullable
         String onExpiry,
 
-        @Schema(description = "For how long a deduplication id is remembered: 0s to 24h, by default 10m") @Nullable
+        @Schema(description = "How long a deduplication id is remembered: 0s to 24h, by default 10m") @Nullable
         String deduplication,
 
-        @Schema(description = "Limit of messages in the queue, dead ones included: by default 10,000,000") @Nullable
+        @Schema(description = "Maximum number of messages in the queue, dead ones included: by default 10,000,000")
+        @Nullable
         Long messagesMax,
 
-        @Schema(description = "Limit of payload bytes in the queue: by default 64 GiB") @Nullable
+        @Schema(description = "Maximum payload bytes in the queue: by default 64 GiB") @Nullable
         Long bytesMax,
 
-        @Schema(description = "Limit of messages in flight: by default 20,000") @Nullable
+        @Schema(description = "Maximum number of messages in flight: by default 20,000") @Nullable
         Integer inFlightMax,
 
         @Schema(
                 description =
-                        "What happens to a group after a message of it failed: block, the default, skip or bury-group")
+                        "What happens to a group after one of its messages fails: block, the default, skip or bury-group")
         @Nullable
         String onFailure,
 
         @Schema(description = "How long a dead message is kept; 0s, the default, for no limit") @Nullable
-        String keepDead) {
+        String keepDead,
+
+        @Schema(
+                description =
+                        "How long a deduplication id is retained. `window` (default): for the `deduplication` period."
+                                + " `pending`: until its message is acknowledged, cancelled, purged, expired or dead-lettered")
+        @Nullable
+        String deduplicationMode) {
 
     private static final String AUTO = "auto";
 
@@ -69,21 +79,47 @@ record DefineQueueRequest(
     QueueSettings parse(int groups, int shardsOtherwise) {
         var other = QueueSettings.DEFAULT;
         int parts = shards(groups, shardsOtherwise);
-        return RequestInput.valid(() -> new QueueSettings(
+        var mode = RequestInput.choice("deduplicationMode", deduplicationMode, other.deduplicationMode());
+        long backoffMillis = Durations.millis("backoff", backoff, other.backoffMillis());
+        var settings = RequestInput.valid(() -> new QueueSettings(
                 parts,
                 Durations.millis("visibility", visibility, other.visibilityMillis()),
                 or(failuresMax, other.failuresMax()),
                 or(attemptsMax, other.attemptsMax()),
-                Durations.millis("backoff", backoff, other.backoffMillis()),
-                Durations.millis("backoffMax", backoffMax, other.backoffMillisMax()),
+                backoffMillis,
+                Durations.millis("backoffMax", backoffMax, Math.max(backoffMillis, other.backoffMillisMax())),
                 Durations.millis("ttl", ttl, other.ttlMillis()),
                 RequestInput.choice("onExpiry", onExpiry, other.expiry()),
-                Durations.millis("deduplication", deduplication, other.deduplicationMillis()),
+                window(mode),
                 messagesMax == null ? other.messagesMax() : messagesMax,
                 bytesMax == null ? other.bytesMax() : bytesMax,
                 or(inFlightMax, other.inFlightMax()),
                 RequestInput.choice("onFailure", onFailure, other.onFailure()),
-                Durations.millis("keepDead", keepDead, other.deadMillis())));
+                Durations.millis("keepDead", keepDead, other.deadMillis()),
+                mode));
+        checkDivisible("inFlightMax", settings.inFlightMax(), parts);
+        checkDivisible("messagesMax", settings.messagesMax(), parts);
+        return settings;
+    }
+
+    private long window(QueueSettings.DeduplicationMode mode) {
+        if (mode == QueueSettings.DeduplicationMode.WINDOW) {
+            return Durations.millis("deduplication", deduplication, QueueSettings.DEFAULT.deduplicationMillis());
+        }
+        if (Durations.millis("deduplication", deduplication, 0) != 0) {
+            throw ProblemException.badRequest(
+                    "\"deduplication\" sets a time window, which \"deduplicationMode\" pending does not"
+                            + " use; omit one of them");
+        }
+        return 0;
+    }
+
+    private static void checkDivisible(String field, long limit, int shards) {
+        if (limit < shards) {
+            throw ProblemException.badRequest(
+                    "\"" + field + "\" is divided among the " + shards + " shards, so it must be at least " + shards
+                            + ", not " + limit + "; raise it, or create a queue with fewer shards");
+        }
     }
 
     private int shards(int groups, int otherwise) {

@@ -1,8 +1,11 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.MessageSender;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.BatchView;
 import io.holdfast.queue.web.MessageResponses.SentView;
 import io.holdfast.web.Api;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
@@ -42,7 +45,7 @@ class MessageController {
 
     @PostMapping
     @Operation(operationId = "sendMessage", summary = "Send a message", description = """
-            The request body is the message body, whatever it is, and keeps its `Content-Type`. Options are headers, \
+            The request body is the message body, in any format, and keeps its `Content-Type`. Options are headers, \
             or the query parameters in brackets: `Holdfast-Group` (group), `Holdfast-Deduplication-Id` \
             (deduplicationId), `Holdfast-Priority` (priority, 0 to 9), `Holdfast-Delay` (delay) or \
             `Holdfast-Deliver-At` (deliverAt, RFC 3339), `Holdfast-Ttl` (ttl), and any `Holdfast-Attribute-NAME` \
@@ -62,7 +65,7 @@ class MessageController {
     @Parameter(
             name = SendOptions.PRIORITY,
             in = ParameterIn.HEADER,
-            description = "0 to 9, higher ones first; not for a message of a group")
+            description = "0 to 9, highest first; not allowed for a message in a group")
     @Parameter(
             name = SendOptions.DELAY,
             in = ParameterIn.HEADER,
@@ -70,20 +73,25 @@ class MessageController {
     @Parameter(
             name = SendOptions.DELIVER_AT,
             in = ParameterIn.HEADER,
-            description = "Or the time from which it can be received, such as 2030-01-31T08:00:00Z")
+            description = "Alternative to a delay: the time from which the message can be received, such as"
+                    + " 2030-01-31T08:00:00Z")
     @Parameter(
             name = SendOptions.TTL,
             in = ParameterIn.HEADER,
-            description = "Time to live from when the message can be received, such as 1d")
+            description = "Time to live, starting when the message becomes available, such as 1d")
+    @Parameter(name = SendOptions.ATTRIBUTE, in = ParameterIn.HEADER, hidden = true)
     @RequestBody(
-            description = "The body of the message: anything",
+            description = "The message body, in any format",
             content = @Content(mediaType = "application/json", schema = @Schema(implementation = MessageBody.class)))
     ResponseEntity<Object> send(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(hidden = true) SendOptions.Query query,
-            DataGroupMutation mutation) {
+            @PathVariable String queue, @Parameter(hidden = true) SendOptions.Query query, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
         if (ContentTypes.is(String.valueOf(mutation.request().getContentType()), CloudEvents.BATCH)) {
+            if (!SendOptions.of(mutation, query).equals(SendOptions.NONE)
+                    || !SendOptions.attributes(mutation, query).isEmpty()) {
+                throw ProblemException.badRequest(
+                        "a batch of CloudEvents takes no options or attributes in headers or in the query; send the events one by one");
+            }
             return events(messageSender.sendAll(found, messageParser.many(mutation), mutation), mutation);
         }
         var sendResult = messageSender.send(found, messageParser.one(mutation, query), mutation);
@@ -112,7 +120,7 @@ class MessageController {
 
     @PostMapping("/batch")
     @Operation(operationId = "sendMessages", summary = "Send several messages", description = """
-            Up to 100 messages, 2 MiB together: `{"messages": [...]}`, or one JSON message a line \
+            Up to 100 messages, 2 MiB in total: `{"messages": [...]}`, or one JSON message per line \
             (`application/x-ndjson`), or a batch of CloudEvents (`application/cloudevents-batch+json`). Each message \
             is accepted or rejected on its own; the response has a status for each. If some have 503 or 504, repeat \
             the whole request under the same idempotency key: nothing is sent twice.""")
@@ -121,9 +129,7 @@ class MessageController {
                     @Content(
                             mediaType = "application/json",
                             schema = @Schema(implementation = MessageParser.BatchRequest.class)))
-    ResponseEntity<Object> sendAll(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            DataGroupMutation mutation) {
+    ResponseEntity<Object> sendAll(@PathVariable String queue, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
         return ResponseEntity.ok(BatchView.of(messageSender.sendAll(found, messageParser.many(mutation), mutation)));
     }

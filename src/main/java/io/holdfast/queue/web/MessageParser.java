@@ -3,7 +3,9 @@ package io.holdfast.queue.web;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import io.holdfast.queue.QueueLimits;
-import io.holdfast.web.Problem;
+import io.holdfast.queue.service.Envelope;
+import io.holdfast.queue.service.OutgoingMessage;
+import io.holdfast.queue.service.ParsedMessage;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
@@ -11,7 +13,6 @@ import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -32,19 +33,6 @@ final class MessageParser {
     /** A {@link BatchRequest} whose messages are still unparsed, so that an invalid one does not reject the others. */
     private record Batch(@Nullable List<JsonNode> messages) {}
 
-    /** A message of a batch, or the problem with it. */
-    record ParsedMessage(
-            @Nullable OutgoingMessage message, @Nullable Problem problem) {
-
-        private static ParsedMessage of(Supplier<OutgoingMessage> parser) {
-            try {
-                return new ParsedMessage(parser.get(), null);
-            } catch (ProblemException e) {
-                return new ParsedMessage(null, e.problem());
-            }
-        }
-    }
-
     private final JsonMapper mapper;
     private final JsonInput json;
 
@@ -60,6 +48,11 @@ final class MessageParser {
         var type = given == null ? Envelope.OCTETS : given;
         mutation.addToFingerprint("content-type:" + type);
         var sendOptions = SendOptions.of(mutation, query);
+        var attributes = SendOptions.attributes(mutation, query);
+        if (!attributes.isEmpty() && (ContentTypes.is(type, CloudEvents.STRUCTURED) || CloudEvents.isBinary(request))) {
+            throw ProblemException.badRequest("a CloudEvent has attributes of its own; send "
+                    + String.join(", ", attributes.keySet()) + " as extension attributes of the event");
+        }
         if (ContentTypes.is(type, CloudEvents.STRUCTURED)) {
             return CloudEvents.outgoingMessage(
                     CloudEvents.structured(mutation.json(JsonNode.class), mapper), sendOptions);
@@ -69,7 +62,6 @@ final class MessageParser {
             mutation.addToFingerprint(event.attributes().toString());
             return CloudEvents.outgoingMessage(event, sendOptions);
         }
-        var attributes = SendOptions.attributes(mutation, query);
         mutation.addToFingerprint(attributes.toString());
         return sendOptions.outgoingMessage(RequestInput.valid(() -> Envelope.of(type, attributes, mutation.body())));
     }
@@ -90,14 +82,14 @@ final class MessageParser {
         }
         if (all.isEmpty() || all.size() > QueueLimits.BATCH_MAX) {
             throw ProblemException.badRequest(
-                    "a batch has 1 to " + QueueLimits.BATCH_MAX + " messages, not " + all.size());
+                    "a batch must have 1 to " + QueueLimits.BATCH_MAX + " messages, not " + all.size());
         }
         return all;
     }
 
     private List<ParsedMessage> events(JsonNode events) {
         if (!events.isArray()) {
-            throw ProblemException.badRequest("a batch of CloudEvents is a JSON array");
+            throw ProblemException.badRequest("a batch of CloudEvents must be a JSON array");
         }
         return events.valueStream()
                 .map(event -> ParsedMessage.of(() -> CloudEvents.outgoingMessage(

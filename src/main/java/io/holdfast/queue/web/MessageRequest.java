@@ -1,6 +1,8 @@
 package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.queue.service.Envelope;
+import io.holdfast.queue.service.OutgoingMessage;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -20,10 +22,10 @@ record MessageRequest(
         @Schema(description = "The body as a JSON value of any kind", implementation = Object.class) @Nullable
         JsonNode body,
 
-        @Schema(description = "Or the body as text") @Nullable
+        @Schema(description = "The body as text, instead of `body`") @Nullable
         String text,
 
-        @Schema(description = "Or the body in base64") @Nullable
+        @Schema(description = "The body in base64, instead of `body`") @Nullable
         String base64,
 
         @Schema(
@@ -44,19 +46,19 @@ record MessageRequest(
         @Nullable
         String deduplicationId,
 
-        @Schema(description = "0 to 9, higher ones first; not for a message of a group") @Nullable
+        @Schema(description = "0 to 9, highest first; not allowed for a message in a group") @Nullable
         Integer priority,
 
         @Schema(description = "Delay before the message can be received", example = "30s") @Nullable
         String delay,
 
         @Schema(
-                description = "Or the time from which it can be received, in RFC 3339",
+                description = "Alternative to a delay: the time from which the message can be received, in RFC 3339",
                 example = "2030-01-31T08:00:00Z")
         @Nullable
         String deliverAt,
 
-        @Schema(description = "Time to live from when the message can be received", example = "1d") @Nullable
+        @Schema(description = "Time to live, starting when the message becomes available", example = "1d") @Nullable
         String ttl) {
 
     private record Content(String type, byte[] bytes) {}
@@ -78,7 +80,8 @@ record MessageRequest(
     private Content content(JsonMapper mapper) {
         int given = (body == null ? 0 : 1) + (text == null ? 0 : 1) + (base64 == null ? 0 : 1);
         if (given != 1) {
-            throw ProblemException.badRequest("a message has one of \"body\", \"text\" and \"base64\", not " + given);
+            throw ProblemException.badRequest(
+                    "a message must have exactly one of \"body\", \"text\" and \"base64\", not " + given);
         }
         if (text != null) {
             return new Content("text/plain;charset=utf-8", text.getBytes(StandardCharsets.UTF_8));

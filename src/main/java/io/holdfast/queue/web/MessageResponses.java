@@ -4,6 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueQueryResult;
+import io.holdfast.queue.service.Envelope;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.MessageSender;
+import io.holdfast.queue.service.MessageSettler;
+import io.holdfast.queue.service.ReceivedMessage;
 import io.holdfast.web.Problem;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -36,7 +41,7 @@ final class MessageResponses {
     @Schema(name = "BatchMessage")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record BatchItemView(
-            @Schema(description = "The status that the message would have got on its own")
+            @Schema(description = "The status that the message would have if sent individually")
             int status,
 
             @Nullable String id,
@@ -85,7 +90,7 @@ final class MessageResponses {
     record ReceivedView(
             String id,
 
-            @Schema(description = "Settles this delivery of the message, and no other")
+            @Schema(description = "The receipt for settling this delivery of the message")
             String receipt,
 
             @Schema(description = "Number of deliveries, this one included")
@@ -110,7 +115,7 @@ final class MessageResponses {
 
             long ageMillis,
 
-            @Schema(description = "For how long it is hidden from other consumers")
+            @Schema(description = "How long it is hidden from other consumers")
             long visibilityMillis) {}
 
     /** Received messages. */
@@ -131,14 +136,16 @@ final class MessageResponses {
     record OutcomeView(
             String receipt,
 
-            @Schema(description = "done, already, stale, unavailable or unknown")
+            @Schema(description = "done, already, stale, invalid, unavailable or unknown")
             String outcome) {}
 
     /** The results of a settlement, and the next messages. */
     @Schema(name = "Settled")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record SettledView(
-            @Schema(description = "In the order acks, fails, releases, extends, dead, and of the request within each")
+            @Schema(
+                    description =
+                            "Ordered by list (acks, fails, releases, extends, dead), then by position in the list")
             List<OutcomeView> outcomes,
 
             @Schema(description = "The next messages, if the request has `receive`") @Nullable
@@ -152,10 +159,11 @@ final class MessageResponses {
                 MessageSettler.Settlements settled,
                 @Nullable List<ReceivedView> messages) {
             var outcomes = new ArrayList<OutcomeView>();
-            for (int i = 0; i < named.size(); i++) {
+            var decided = settled.outcomes().iterator();
+            for (var one : named) {
                 outcomes.add(new OutcomeView(
-                        named.get(i).receipt(),
-                        RequestInput.word(settled.outcomes().get(i))));
+                        one.receipt(),
+                        RequestInput.word(one.decision() == null ? MessageSettler.Outcome.INVALID : decided.next())));
             }
             @Nullable Problem problem = settled.problem();
             return new SettledView(
@@ -184,10 +192,10 @@ final class MessageResponses {
             @Schema(description = "Time until it expires") @Nullable
             Long ttlRemainingMillis,
 
-            @Schema(description = "The consumer that has it") @Nullable
+            @Schema(description = "The consumer that holds the message") @Nullable
             String consumer,
 
-            @Schema(description = "Why it is dead") @Nullable
+            @Schema(description = "Why the message was dead-lettered") @Nullable
             String reason,
 
             @Schema(description = "Reason of the last failure") @Nullable
@@ -218,13 +226,13 @@ final class MessageResponses {
 
             @Schema(
                     description =
-                            "Pass it to get the next page; null after the last. A page may be empty and not the last")
+                            "Cursor for the next page; null on the last page. An empty page is not necessarily the last")
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             String cursor) {}
 
     /** A body as a JSON value, and how it is encoded. */
-    private record Shown(Object value, String encoding) {}
+    private record EncodedBody(Object value, String encoding) {}
 
     private final JsonMapper mapper;
 
@@ -286,15 +294,15 @@ final class MessageResponses {
     }
 
     /**
-     * Encodes a body by its content type: JSON as JSON, text as text, everything else in base64, also invalid JSON and
-     * text.
+     * Encodes a body by its content type: JSON as JSON, text as text, and everything else, including invalid JSON or
+     * text, as base64.
      */
-    private Shown shown(Envelope envelope) {
+    private EncodedBody shown(Envelope envelope) {
         var bytes = envelope.body();
         var type = envelope.contentType();
         if (ContentTypes.isJson(type) && bytes.length > 0) {
             try {
-                return new Shown(
+                return new EncodedBody(
                         mapper.reader()
                                 .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                                 .readTree(bytes),
@@ -306,9 +314,9 @@ final class MessageResponses {
         return ContentTypes.isText(type) ? text(bytes) : octets(bytes);
     }
 
-    private static Shown text(byte[] bytes) {
+    private static EncodedBody text(byte[] bytes) {
         try {
-            return new Shown(
+            return new EncodedBody(
                     StandardCharsets.UTF_8
                             .newDecoder()
                             .decode(ByteBuffer.wrap(bytes))
@@ -319,7 +327,7 @@ final class MessageResponses {
         }
     }
 
-    private static Shown octets(byte[] bytes) {
-        return new Shown(Base64.getEncoder().encodeToString(bytes), "base64");
+    private static EncodedBody octets(byte[] bytes) {
+        return new EncodedBody(Base64.getEncoder().encodeToString(bytes), "base64");
     }
 }

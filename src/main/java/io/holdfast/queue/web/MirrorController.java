@@ -3,6 +3,7 @@ package io.holdfast.queue.web;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.cluster.QueueMirrorControl.Refusal;
+import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.web.MirrorResponses.MirrorView;
 import io.holdfast.web.Api;
 import io.holdfast.web.ProblemException;
@@ -35,8 +36,8 @@ class MirrorController {
 
     @GetMapping
     @Operation(operationId = "getMirror", summary = "Get the state of the queue mirror", description = """
-            As this node sees it: each node writes the shards that it leads. `foreign` means that the mirror has the \
-            queues of another cluster; it is not changed until they are restored or discarded.""")
+            Returns this node's view; each node mirrors the shards that it leads. `foreign` means that the mirror \
+            has the queues of another cluster; it is not changed until they are restored or discarded.""")
     MirrorView view() {
         return MirrorView.of(coordinationGroup.node(), queueMirrorControl.view());
     }
@@ -53,8 +54,8 @@ class MirrorController {
 
     @DeleteMapping
     @Operation(operationId = "discardMirror", summary = "Discard the queues of another cluster", description = """
-            Deletes them from the mirror, which follows this cluster from then on. The queues of this cluster are \
-            never discarded.""")
+            Deletes the other cluster's queues from the mirror and starts mirroring this cluster. The queues of this \
+            cluster are never discarded.""")
     ResponseEntity<Object> discard() {
         return answer(HttpStatus.OK, queueMirrorControl.discard());
     }

@@ -13,7 +13,7 @@ final class MirrorResponses {
 
     @Schema(name = "Mirror")
     record MirrorView(
-            @Schema(description = "The node that answers", example = "n1")
+            @Schema(description = "The responding node", example = "n1")
             String node,
 
             @Schema(
@@ -22,13 +22,13 @@ final class MirrorResponses {
                     example = "keeping")
             String state,
 
-            @Schema(description = "The cluster whose queues it has; empty if unknown")
+            @Schema(description = "The cluster whose queues the mirror contains; empty if unknown")
             String cluster,
 
-            @Schema(description = "Messages this node has written to it since it started")
+            @Schema(description = "Messages this node has written to the mirror since startup")
             long added,
 
-            @Schema(description = "Messages this node has removed from it since it started")
+            @Schema(description = "Messages this node has removed from the mirror since startup")
             long removed,
 
             @Schema(description = "The last restore of this node, if there was one") @Nullable
@@ -48,7 +48,9 @@ final class MirrorResponses {
 
     @Schema(name = "Restore")
     record RestoreView(
-            @Schema(description = "Whether it is complete") boolean done,
+            @Schema(description = "Whether the restore is complete")
+            boolean done,
+
             @Schema(description = "Restored queues") long queues,
             @Schema(description = "Restored messages") long messages,
 
@@ -58,7 +60,7 @@ final class MirrorResponses {
             @Schema(description = "Messages that had expired")
             long expired,
 
-            @Schema(description = "Why it ended early; empty if it did not")
+            @Schema(description = "Why the restore stopped early; otherwise empty")
             String failure) {
 
         static RestoreView of(Restored restored) {

@@ -10,6 +10,10 @@ import io.holdfast.queue.QueueQuery.Peek;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.QueueProblems;
+import io.holdfast.queue.service.ShardKey;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.MessagePageView;
 import io.holdfast.queue.web.MessageResponses.MessageView;
 import io.holdfast.queue.web.MessageResponses.StateView;
@@ -42,7 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Queues")
 class PeekController {
 
-    /** Limit of messages on a page with bodies, which are large and all in memory. */
+    /** Maximum number of messages on a page with bodies, which are large and all in memory. */
     private static final int BODIES_MAX = 10;
 
     /** Value of {@code state} for all states. */
@@ -56,16 +60,17 @@ class PeekController {
             String delay,
 
             @Schema(
-                    description = "Or the time from which it can be received, in RFC 3339",
+                    description =
+                            "Alternative to a delay: the time from which the message can be received, in RFC 3339",
                     example = "2030-01-31T08:00:00Z")
             @Nullable
             String deliverAt,
 
-            @Schema(description = "0 to 9, higher ones first; not for a message of a group") @Nullable
+            @Schema(description = "0 to 9, highest first; not allowed for a message in a group") @Nullable
             Integer priority) {}
 
     /** The filter of a page. */
-    private record Look(
+    private record PeekFilter(
             @Nullable MessageState state, @Nullable String group, boolean bodies, int limit) {}
 
     /** Keeps the delay or the priority as it is. */
@@ -81,36 +86,41 @@ class PeekController {
 
     @GetMapping
     @Operation(operationId = "peekMessages", summary = "Browse the messages of a queue", description = """
-            In the order in which they were sent, shard by shard, page by page, without receiving them. A page shows \
-            the messages that are there when it is read. A request scans some thousands of messages at most, so a \
-            page can be short, even empty, without being the last: continue while there is a `cursor`.""")
+            Lists messages by shard, in send order, without receiving them. A page shows the messages that are there \
+            when it is read. A request scans at most a few thousand messages, so a page can be short, even empty, \
+            without being the last: continue while there is a `cursor`.""")
     MessagePageView peek(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @Parameter(description = "ready, in-flight, delayed or dead; by default all")
                     @RequestParam(required = false)
                     @Nullable
                     String state,
-            @Parameter(description = "Only of this group") @RequestParam(required = false) @Nullable String group,
-            @Parameter(description = "Whether to include the bodies; a page has 10 messages at most then")
+            @Parameter(description = "Only messages of this group") @RequestParam(required = false) @Nullable
+                    String group,
+            @Parameter(description = "Whether to include the bodies; limits the page to 10 messages")
                     @RequestParam(required = false)
                     @Nullable
                     String bodies,
-            @Parameter(description = "How many rows a page has, at most: 1 to 100, by default 100")
+            @Parameter(description = "Maximum number of rows per page: 1 to 100, by default 100")
                     @RequestParam(required = false)
                     @Nullable
                     String limit,
-            @Parameter(description = "Where the page before ended") @RequestParam(required = false) @Nullable
+            @Parameter(description = "The `cursor` returned with the previous page")
+                    @RequestParam(required = false)
+                    @Nullable
                     String cursor) {
         var found = shardRouter.existing(queue);
         boolean withBodies = RequestInput.flag("bodies", bodies);
-        var look = new Look(state(state), group, withBodies, limit(limit, withBodies));
+        var look = new PeekFilter(state(state), SendOptions.group(group), withBodies, limit(limit, withBodies));
         var row = Page.rowBefore(cursor);
         var after = row == null ? null : MessageId.cursor(row);
-        var of = group == null ? ShardRouter.of(found) : List.of(ShardRouter.of(found, ShardKey.ofGroup(group)));
+        var of = group == null
+                ? ShardRouter.of(found)
+                : List.of(ShardRouter.of(found, ShardKey.ofGroup(RequestInput.normal(group))));
         return page(of, after, look);
     }
 
-    private MessagePageView page(List<Shard> of, @Nullable MessageId after, Look look) {
+    private MessagePageView page(List<Shard> of, @Nullable MessageId after, PeekFilter look) {
         var views = new ArrayList<MessageView>();
         for (var shard : of) {
             if (after != null && shard.number() < after.shard()) {
@@ -146,9 +156,9 @@ class PeekController {
 
     @GetMapping("/{id}")
     @Operation(operationId = "getMessage", summary = "Get a message", description = """
-            With its body, without receiving it. Linearizable on every node.""")
+            Returns the message with its body, without receiving it. Linearizable on every node.""")
     MessageView get(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.MESSAGE) @PathVariable String id) {
         var message = MessageId.parse(id);
         var found = shardRouter
@@ -165,7 +175,7 @@ class PeekController {
             Deletes a message that is ready, delayed or dead. A message in flight can only be settled, with its \
             receipt: 409 `message-in-flight`.""")
     ResponseEntity<Object> cancel(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.LATER) @PathVariable String id,
             DataGroupMutation mutation) {
         var message = MessageId.parse(id);
@@ -177,7 +187,7 @@ class PeekController {
             Changes the delay or the priority of a message that is ready or delayed. A message of a group keeps its \
             place in the group, and has no priority. A message that is in flight or dead is not changed.""")
     ResponseEntity<Object> reschedule(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.LATER) @PathVariable String id,
             @RequestBody RescheduleRequest body,
             DataGroupMutation mutation) {

@@ -1,18 +1,22 @@
 package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.QueuePurge;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.PauseView;
 import io.holdfast.queue.web.QueueStatsResponses.PurgedView;
 import io.holdfast.web.Api;
 import io.holdfast.web.Durations;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -43,10 +47,35 @@ class QueueAdminController {
             @Schema(description = "Only messages sent at least this long ago", example = "1h") @Nullable
             String olderThan,
 
-            @Schema(description = "The `upTo` of a response with `more`, to continue that purge") @Nullable
+            @Schema(description = "To continue a purge, the `upTo` of its previous response") @Nullable
             List<String> upTo) {
 
         static final PurgeRequest DEFAULT = new PurgeRequest(null, null, null);
+
+        private static final List<MessageState> DEFAULT_STATES =
+                List.of(MessageState.READY, MessageState.DELAYED, MessageState.DEAD);
+
+        List<MessageState> parseStates() {
+            return states == null
+                    ? DEFAULT_STATES
+                    : RequestInput.elements("states", states).stream()
+                            .map(state -> RequestInput.choice("states", state, MessageState.READY))
+                            .toList();
+        }
+
+        List<MessageId> parseUpTo() {
+            if (upTo == null) {
+                return List.of();
+            }
+            var ids = RequestInput.elements("upTo", upTo).stream()
+                    .map(MessageId::parse)
+                    .toList();
+            if (ids.stream().map(MessageId::shard).distinct().count() < ids.size()) {
+                throw ProblemException.badRequest(
+                        "\"upTo\" names a shard twice; pass the value from the previous purge response unchanged");
+            }
+            return ids;
+        }
     }
 
     /** What to pause, and for how long. */
@@ -58,7 +87,7 @@ class QueueAdminController {
             @Schema(description = "Whether to pause receiving; by default true unless only send is given") @Nullable
             Boolean receive,
 
-            @Schema(description = "After this time the queue resumes by itself; by default it does not")
+            @Schema(description = "Duration of the pause; by default, until the queue is resumed")
             @JsonProperty("for")
             @Nullable
             String time) {
@@ -90,12 +119,17 @@ class QueueAdminController {
             is true, the time limit was reached: repeat the request under another idempotency key, with the `upTo` \
             of the response, to continue.""")
     ResponseEntity<Object> purge(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @RequestBody(required = false) @Nullable PurgeRequest body,
             DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
         var asked = body == null ? PurgeRequest.DEFAULT : body;
-        var purged = queuePurge.purge(found, asked, mutation);
+        var purged = queuePurge.purge(
+                found,
+                asked.parseStates(),
+                Durations.millis("olderThan", asked.olderThan(), 0),
+                asked.parseUpTo(),
+                mutation);
         return ResponseEntity.ok(PurgedView.of(queue, purged));
     }
 
@@ -104,7 +138,7 @@ class QueueAdminController {
             Stops sending, receiving or both: such requests get 409 `queue-paused`. Messages in flight can still be \
             settled.""")
     ResponseEntity<Object> pause(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @RequestBody(required = false) @Nullable PauseRequest body,
             DataGroupMutation mutation) {
         var asked = body == null ? PauseRequest.DEFAULT : body;
@@ -114,9 +148,7 @@ class QueueAdminController {
     @PostMapping("/resume")
     @Operation(operationId = "resumeQueue", summary = "Resume a queue", description = """
             Allows sending and receiving again. If the queue is not paused, nothing changes.""")
-    ResponseEntity<Object> resume(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            DataGroupMutation mutation) {
+    ResponseEntity<Object> resume(@PathVariable String queue, DataGroupMutation mutation) {
         return paused(shardRouter.queue(queue), new PauseRequest(false, false, null), mutation);
     }
 

@@ -1,10 +1,9 @@
 package io.holdfast.queue.web;
 
-import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOGUE;
+import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Command;
-import io.holdfast.queue.QueueCommand.Configure;
 import io.holdfast.queue.QueueCommand.Drop;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
@@ -15,6 +14,8 @@ import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
 import io.holdfast.queue.catalog.QueueCatalogResult.Deleted;
 import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.QueueProblems;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueResponses.DeletedView;
 import io.holdfast.queue.web.QueueResponses.QueuePageView;
 import io.holdfast.queue.web.QueueResponses.QueueView;
@@ -24,6 +25,7 @@ import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
+import io.holdfast.web.Results;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -68,7 +70,7 @@ class QueueController {
             is left out, and cannot change. With `If-None-Match: *` the request only creates; with `If-Match` and \
             the ETag of an earlier response it only updates that version. All shards get the settings before the \
             response, except those in `pendingShards`, which could not be reached: they get them later, and a new \
-            shard accepts nothing before.""")
+            shard accepts no messages until then.""")
     ResponseEntity<Object> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "jobs") @PathVariable
                     String queue,
@@ -90,13 +92,13 @@ class QueueController {
             case Defined defined ->
                 defined(new QueueDefinition(name, settings, defined.birth(), defined.version()), defined);
             case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
-            case Deleted deleted -> throw new IllegalStateException("no answer to a definition: " + deleted);
+            case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
 
     private ResponseEntity<Object> defined(QueueDefinition queue, Defined defined) {
-        var pending = shardRouter.submitIdempotent(
-                ShardRouter.of(queue), shard -> new Configure(shard, queue.birth(), queue.version(), queue.settings()));
+        var pending =
+                shardRouter.submitIdempotent(ShardRouter.of(queue), shard -> shardRouter.configuration(queue, shard));
         var answer = defined.created()
                 ? ResponseEntity.created(ResourcePath.of("queues", queue.queue()))
                 : ResponseEntity.ok();
@@ -109,10 +111,7 @@ class QueueController {
         return known == null ? QueueSettings.DEFAULT.shards() : known.settings().shards();
     }
 
-    /**
-     * The version that the queue must have. If any is right and there is no queue, it is the greatest version, which no
-     * queue ever has, so the condition fails.
-     */
+    /** The required version. For {@code If-Match: *} on a missing queue, returns a version that never matches. */
     private long ifVersion(QueueName queue, @Nullable String ifMatch, @Nullable String ifNoneMatch) {
         long version = Precondition.of(ifMatch, ifNoneMatch);
         if (version != Command.SOME_VERSION) {
@@ -125,9 +124,9 @@ class QueueController {
     @DeleteMapping("/{queue}")
     @Operation(operationId = "deleteQueue", summary = "Delete a queue and its messages", description = """
             Messages are deleted whether they are ready, delayed, in flight or dead. A queue that is created later \
-            under the same name is another one, and begins empty.""")
+            under the same name is a new queue and starts empty.""")
     ResponseEntity<Object> delete(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @Parameter(description = "The ETag that the queue must have")
                     @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
                     @Nullable
@@ -143,31 +142,31 @@ class QueueController {
                 yield ResponseEntity.ok(new DeletedView(queue, "DELETED"));
             }
             case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
-            case Defined defined -> throw new IllegalStateException("no answer to a deletion: " + defined);
+            case Defined defined -> throw Results.unexpected(defined);
         };
     }
 
     @GetMapping("/{queue}")
     @Operation(operationId = "getQueue", summary = "Get the settings of a queue", description = """
             Linearizable on every node. For its messages and counters see `stats`.""")
-    ResponseEntity<Object> get(@Parameter(description = "The queue", example = "jobs") @PathVariable String queue) {
+    ResponseEntity<Object> get(@PathVariable String queue) {
         var found = shardRouter.current(name(queue));
         return ResponseEntity.ok().eTag(etag(found)).body(QueueView.of(found, null));
     }
 
     @GetMapping
     @Operation(operationId = "listQueues", summary = "List the queues", description = """
-            In order of name, page by page: pass the `cursor` of one page to get the next. With `stats`, each queue has \
-            its figures, summed from the copies of the responding node, which may lag a little behind.""")
+            Ordered by name and paginated: pass the `cursor` of one page to get the next. With `stats`, each queue \
+            includes statistics, summed from the replicas on the responding node, which may lag slightly.""")
     QueuePageView list(
             @ParameterObject ListQuery query,
-            @Parameter(description = "Whether each row has figures; a page then has 50 rows at most")
+            @Parameter(description = "Whether to include statistics; limits the page to 50 rows")
                     @RequestParam(defaultValue = "false")
                     boolean stats) {
         var prefix = query.start();
         var after = query.after(QueueName::new);
         int rows = stats ? query.rowsWithStats() : query.rows();
-        var page = coordinationGroup.read(CATALOGUE, (catalog, _) -> catalog.list(prefix, after, rows));
+        var page = coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list(prefix, after, rows));
         return new QueuePageView(
                 page.stream()
                         .map(queue -> QueueView.of(queue, null, stats ? summaries.of(queue) : null))

@@ -5,6 +5,7 @@ import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueCatalogEvent;
+import io.holdfast.queue.service.MessageId;
 import io.holdfast.web.event.ApiEvent;
 import io.holdfast.web.event.EventMapping;
 import java.util.List;

@@ -19,10 +19,10 @@ final class QueueResponses {
     record QueueView(
             String queue,
 
-            @Schema(description = "Changes with the settings; also as the ETag")
+            @Schema(description = "Changes with the settings; also returned as the ETag")
             String version,
 
-            @Schema(description = "The version at which it was created")
+            @Schema(description = "The version at which the queue was created")
             String birth,
 
             int shards,
@@ -36,6 +36,7 @@ final class QueueResponses {
 
             String onExpiry,
             long deduplicationMillis,
+            String deduplicationMode,
             long messagesMax,
             long bytesMax,
             int inFlightMax,
@@ -44,13 +45,12 @@ final class QueueResponses {
             @Schema(description = "0 for no limit") long keepDeadMillis,
 
             @Schema(
-                    description =
-                            "Shards that could not be reached; they get the settings later, and a new shard accepts nothing"
-                                    + " before")
+                    description = "Shards that could not be reached; they get the settings later, and a new shard"
+                            + " accepts no messages until then")
             @Nullable
             List<Integer> pendingShards,
 
-            @Schema(description = "Only in lists, with `stats`") @Nullable
+            @Schema(description = "Present only in lists requested with `stats`") @Nullable
             SummaryView stats) {
 
         static QueueView of(QueueDefinition queue, @Nullable List<Integer> pending) {
@@ -72,6 +72,7 @@ final class QueueResponses {
                     settings.ttlMillis(),
                     RequestInput.word(settings.expiry()),
                     settings.deduplicationMillis(),
+                    RequestInput.word(settings.deduplicationMode()),
                     settings.messagesMax(),
                     settings.bytesMax(),
                     settings.inFlightMax(),
@@ -87,7 +88,7 @@ final class QueueResponses {
     record QueuePageView(
             List<QueueView> queues,
 
-            @Schema(description = "Pass it to get the next page; null after the last")
+            @Schema(description = "Cursor for the next page; null on the last page")
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             String cursor) {}

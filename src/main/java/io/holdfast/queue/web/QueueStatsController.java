@@ -8,6 +8,8 @@ import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueQueryResult.GroupViews;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.ReceiveWaiters;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.GroupPageView;
 import io.holdfast.queue.web.QueueStatsResponses.GroupView;
 import io.holdfast.queue.web.QueueStatsResponses.ShardStatus;
@@ -52,9 +54,9 @@ class QueueStatsController {
 
     @GetMapping("/stats")
     @Operation(operationId = "getQueueStats", summary = "Get the statistics of a queue", description = """
-            Sums over its shards, and the figures of each shard; linearizable for each shard. `oldestReadyMillis` is \
-            the age to watch: it grows when consumers do not keep up.""")
-    StatsView stats(@Parameter(description = "The queue", example = "jobs") @PathVariable String queue) {
+            Returns totals and per-shard statistics; each shard is read linearizably. Monitor `oldestReadyMillis`: \
+            it grows when consumers fall behind.""")
+    StatsView stats(@PathVariable String queue) {
         var found = shardRouter.existing(queue);
         var replies = shardRouter.each(ShardRouter.of(found), this::ask);
         var seen = new ArrayList<ShardStatus>();
@@ -86,15 +88,17 @@ class QueueStatsController {
 
     @GetMapping("/groups")
     @Operation(operationId = "listQueueGroups", summary = "List the message groups of a queue", description = """
-            Groups that have messages, in order of name, page by page. A group is blocked while one of its messages \
+            Groups that have messages, ordered by name and paginated. A group is blocked while one of its messages \
             is in flight or waits for its next attempt.""")
     GroupPageView groups(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(description = "How many rows a page has, at most: 1 to 100, by default 100")
+            @PathVariable String queue,
+            @Parameter(description = "Maximum number of rows per page: 1 to 100, by default 100")
                     @RequestParam(required = false)
                     @Nullable
                     String limit,
-            @Parameter(description = "Where the page before ended") @RequestParam(required = false) @Nullable
+            @Parameter(description = "The `cursor` returned with the previous page")
+                    @RequestParam(required = false)
+                    @Nullable
                     String cursor) {
         var found = shardRouter.existing(queue);
         var row = Page.rowBefore(cursor);

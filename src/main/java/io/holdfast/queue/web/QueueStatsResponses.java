@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.RedriveView;
 import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.QueuePurge;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.function.Predicate;
@@ -40,7 +42,10 @@ final class QueueStatsResponses {
 
             long redriven,
             long cancelled,
-            long purged) {
+            long purged,
+
+            @Schema(description = "Dead letters that were deleted after `keepDead`")
+            long deadExpired) {
 
         static CountsView of(List<Counts> all) {
             return new CountsView(
@@ -57,7 +62,8 @@ final class QueueStatsResponses {
                     sum(all, Counts::buried),
                     sum(all, Counts::redriven),
                     sum(all, Counts::cancelled),
-                    sum(all, Counts::purged));
+                    sum(all, Counts::purged),
+                    sum(all, Counts::deadExpired));
         }
 
         private static long sum(List<Counts> all, ToLongFunction<Counts> count) {
@@ -105,7 +111,9 @@ final class QueueStatsResponses {
     record StatsView(
             String queue,
 
-            @Schema(description = "Messages that can be received, or wait behind others of their group that can")
+            @Schema(
+                    description =
+                            "Messages that can be received, or are queued behind a receivable message of their group")
             long ready,
 
             long inFlight,
@@ -123,13 +131,13 @@ final class QueueStatsResponses {
             @Schema(description = "Message groups that have messages")
             long groups,
 
-            @Schema(description = "Message groups of which no message can be received now")
+            @Schema(description = "Message groups from which no message can be received now")
             long blockedGroups,
 
             boolean sendingPaused,
             boolean receivingPaused,
 
-            @Schema(description = "Time until the pause ends; 0 for a pause without an end, or if there is none")
+            @Schema(description = "Time until the pause ends; 0 if the queue is paused indefinitely or not paused")
             long pauseRemainingMillis,
 
             @Schema(description = "Receives that are waiting on this node")
@@ -184,7 +192,7 @@ final class QueueStatsResponses {
             long inFlight,
             long delayed,
 
-            @Schema(description = "Whether no message of it can be received now")
+            @Schema(description = "Whether delivery from the group is currently blocked")
             boolean blocked,
 
             int shard) {}
@@ -194,7 +202,7 @@ final class QueueStatsResponses {
     record GroupPageView(
             List<GroupView> groups,
 
-            @Schema(description = "Pass it to get the next page; null after the last")
+            @Schema(description = "Cursor for the next page; null on the last page")
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             String cursor) {}
@@ -208,13 +216,11 @@ final class QueueStatsResponses {
             @Schema(description = "Number of deleted messages")
             long purged,
 
-            @Schema(
-                    description =
-                            "Whether the time limit was reached: repeat the request under another key, with `upTo`")
+            @Schema(description = "Whether the time limit was reached; continue with `upTo` and a new idempotency key")
             boolean more,
 
             @Schema(
-                    description = "With `more`: where to continue in each shard that is not complete",
+                    description = "If `more` is true, the position to resume at in each unfinished shard",
                     example = "[\"0-1f40400\"]")
             @Nullable
             List<String> upTo) {
@@ -238,16 +244,17 @@ final class QueueStatsResponses {
     record RedriveStatusView(
             String task,
 
-            @Schema(description = "Messages that were dead when it started, in the shards where it is still running")
+            @Schema(description = "Dead letters when the redrive started; without `task`, only unfinished shards count")
             long total,
 
-            @Schema(description = "Messages that it has checked")
+            @Schema(description = "Dead letters checked so far")
             long seen,
 
-            @Schema(description = "Messages that it has returned to the queue")
+            @Schema(description = "Messages returned to the queue so far")
             long redriven,
 
-            @Schema(description = "RUNNING or CANCELLED") String state) {
+            @Schema(description = "RUNNING, CANCELLED or COMPLETED")
+            String state) {
 
         static RedriveStatusView of(String task, List<RedriveView> all, String state) {
             return new RedriveStatusView(

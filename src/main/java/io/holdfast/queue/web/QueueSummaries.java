@@ -1,24 +1,20 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.cluster.ClusterException;
-import io.holdfast.cluster.DataGroup;
-import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.QueueQueryResult.ShardView;
-import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.CountsView;
+import io.holdfast.web.LocalViews;
 import io.swagger.v3.oas.annotations.media.Schema;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Sums up the shards of queues from this node's copies, without asking another node. */
+/** Aggregates queue statistics from this node's replicas, without contacting other nodes. */
 @Component
 final class QueueSummaries {
 
-    /** The figures of a queue in a list. */
+    /** The statistics of a queue in a list. */
     @Schema(name = "QueueSummary")
     record SummaryView(
             long ready,
@@ -39,7 +35,7 @@ final class QueueSummaries {
 
             @Schema(
                     description =
-                            "Data groups with shards of the queue of which the responding node has no copy; the sums do not include them")
+                            "The queue's data groups with no replica on the responding node; the sums do not include them")
             List<String> unavailableGroups) {}
 
     private final ShardRouter shardRouter;
@@ -49,18 +45,8 @@ final class QueueSummaries {
     }
 
     SummaryView of(QueueDefinition queue) {
-        var views = new ArrayList<ShardView>();
-        var unavailable = new TreeSet<String>();
-        for (var shard : ShardRouter.of(queue)) {
-            var group = shardRouter.groupOf(shard);
-            var view = view(group, shard);
-            if (view == null) {
-                unavailable.add(group.name());
-            } else if (view.birth() >= queue.birth()) {
-                // Otherwise the shard belongs to an earlier queue of this name, and is about to be dropped.
-                views.add(view);
-            }
-        }
+        var local = LocalViews.read(shardRouter.statsSources(queue), view -> view.birth() >= queue.birth());
+        var views = local.views();
         return new SummaryView(
                 QueueStatsResponses.sum(views, ShardView::ready),
                 QueueStatsResponses.sum(views, ShardView::inFlight),
@@ -72,14 +58,6 @@ final class QueueSummaries {
                 views.stream().anyMatch(ShardView::sendingPaused),
                 views.stream().anyMatch(ShardView::receivingPaused),
                 CountsView.of(views.stream().map(ShardView::counts).toList()),
-                List.copyOf(unavailable));
-    }
-
-    private static @Nullable ShardView view(DataGroup group, Shard shard) {
-        try {
-            return group.askLocal(new OfShard(shard));
-        } catch (ClusterException _) {
-            return null;
-        }
+                List.copyOf(new TreeSet<>(local.unavailableGroups())));
     }
 }

@@ -1,10 +1,8 @@
 package io.holdfast.queue.web;
 
-import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.queue.QueueLimits;
-import io.holdfast.queue.catalog.QueueCatalogMachine;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
+import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.queue.web.MessageResponses.BatchView;
 import io.holdfast.queue.web.MessageResponses.MessagePageView;
@@ -25,29 +23,22 @@ import io.holdfast.queue.web.QueueStatsResponses.RedriveStartedView;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStatusView;
 import io.holdfast.queue.web.QueueStatsResponses.StatsView;
 import io.holdfast.web.Api;
-import io.holdfast.web.StateMeters;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
 import io.holdfast.web.routing.AnyNodeCollection;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.event.ContextClosedEvent;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(QueueProperties.class)
 class QueueWebConfiguration {
 
-    /** Limit of a batch request, with waiters for JSON and base64 around the payloads. */
+    /** Size limit of a batch request, with room for JSON and base64 around the payloads. */
     private static final int BATCH_BYTES_MAX = 3 << 20;
 
     @Bean
     QueueCatalogPrimitive queueCatalogPrimitive() {
-        return QueueCatalogPrimitive.CATALOGUE;
+        return QueueCatalogPrimitive.CATALOG;
     }
 
     @Bean
@@ -61,17 +52,6 @@ class QueueWebConfiguration {
         return new AnyNodeCollection(
                 Api.V1 + "/queues",
                 Map.of("messages", QueueLimits.PAYLOAD_BYTES_MAX, "messages/batch", BATCH_BYTES_MAX));
-    }
-
-    @Bean
-    ReceiveWaiters receiveWaiters(ShardRouter shardRouter, QueueProperties properties) {
-        return new ReceiveWaiters(shardRouter::groupOf, properties.waitersMax());
-    }
-
-    /** Waiting receives are answered before the server stops accepting requests. */
-    @Bean
-    ApplicationListener<ContextClosedEvent> closingReceiveWaiters(ReceiveWaiters waiters) {
-        return _ -> waiters.close();
     }
 
     /** The operations on queues, their messages and their mirror in the OpenAPI document. */
@@ -109,28 +89,7 @@ class QueueWebConfiguration {
                         .removes()
                         .anywhere(),
                 OperationDocs.of("getMirror", MirrorView.class).needsNoMajority(),
-                OperationDocs.of("restoreMirror", MirrorView.class),
-                OperationDocs.of("discardMirror", MirrorView.class).removes());
-    }
-
-    @Bean
-    PeriodicTask shardReconciler(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
-        return new PeriodicTask(
-                "shard-reconciler", ShardReconciler.PAUSE, new ShardReconciler(coordinationGroup, shardRouter)::tick);
-    }
-
-    @Bean
-    PeriodicTask queueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters) {
-        return new PeriodicTask(
-                "queue-meters", QueueMeters.PAUSE, new QueueMeters(coordinationGroup, shardRouter, meters)::measure);
-    }
-
-    @Bean
-    MeterBinder queueCatalogMeters(CoordinationGroup coordinationGroup, ReceiveWaiters waiters) {
-        return meters -> {
-            new StateMeters(meters, coordinationGroup)
-                    .gauge("holdfast.queues", "Queues", QueueCatalogPrimitive.CATALOGUE, QueueCatalogMachine::count);
-            meters.gauge("holdfast.queue.waiters", waiters, ReceiveWaiters::count);
-        };
+                OperationDocs.of("restoreMirror", MirrorView.class).unfenced(),
+                OperationDocs.of("discardMirror", MirrorView.class).unfenced().removes());
     }
 }

@@ -2,9 +2,14 @@ package io.holdfast.queue.web;
 
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
+import io.holdfast.queue.service.MessageId;
+import io.holdfast.queue.service.MessageReceipt;
+import io.holdfast.queue.service.MessageSettler;
+import io.holdfast.queue.service.MessageSettler.Decision;
+import io.holdfast.queue.service.MessageSettler.Outcome;
+import io.holdfast.queue.service.QueueProblems;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.ReceiptView;
-import io.holdfast.queue.web.MessageSettler.Decision;
-import io.holdfast.queue.web.MessageSettler.Outcome;
 import io.holdfast.queue.web.SettleRequest.DeadRequest;
 import io.holdfast.queue.web.SettleRequest.ExtendRequest;
 import io.holdfast.queue.web.SettleRequest.FailRequest;
@@ -43,11 +48,11 @@ class ReceiptController {
 
     @DeleteMapping
     @Operation(operationId = "acknowledgeMessage", summary = "Acknowledge a message", description = """
-            The message is processed and is deleted. 204, also if this receipt had acknowledged it before; 410 \
-            `stale-receipt` if the receipt is not the current one any more.""")
+            Marks the message as processed and deletes it. Returns 204, even if this receipt has already \
+            acknowledged it; 410 `stale-receipt` if the receipt is not the current one any more.""")
     ResponseEntity<Object> acknowledge(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(description = "The receipt that came with the message", example = QueueExamples.RECEIPT)
+            @PathVariable String queue,
+            @Parameter(description = "The receipt returned with the message", example = QueueExamples.RECEIPT)
                     @PathVariable
                     String receipt,
             DataGroupMutation mutation) {
@@ -57,11 +62,10 @@ class ReceiptController {
 
     @PatchMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "extendMessage", summary = "Extend the visibility timeout of a message", description = """
-            It stays hidden from other consumers for `visibility` from now, or for longer if it was hidden for \
-            longer already.""")
+            Hides the message from other consumers for `visibility` from now. The timeout is never shortened.""")
     ResponseEntity<Object> extend(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(description = "The receipt that came with the message", example = QueueExamples.RECEIPT)
+            @PathVariable String queue,
+            @Parameter(description = "The receipt returned with the message", example = QueueExamples.RECEIPT)
                     @PathVariable
                     String receipt,
             @RequestBody ExtendRequest body,
@@ -71,11 +75,11 @@ class ReceiptController {
 
     @PostMapping("/fail")
     @Operation(operationId = "failMessage", summary = "Report that a message failed", description = """
-            It returns to the queue after `delay`, or after the queue's back-off. After as many failures as the \
+            The message returns to the queue after `delay`, or after the queue's back-off. After as many failures as the \
             queue allows it becomes a dead letter.""")
     ResponseEntity<Object> fail(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(description = "The receipt that came with the message", example = QueueExamples.FAILED)
+            @PathVariable String queue,
+            @Parameter(description = "The receipt returned with the message", example = QueueExamples.FAILED)
                     @PathVariable
                     String receipt,
             @RequestBody(required = false) @Nullable FailRequest body,
@@ -85,10 +89,10 @@ class ReceiptController {
 
     @PostMapping("/release")
     @Operation(operationId = "releaseMessage", summary = "Release a message", description = """
-            Returns it to the queue at once, or after `delay`. This is not a failure.""")
+            Returns the message to the queue immediately, or after `delay`. This does not count as a failure.""")
     ResponseEntity<Object> release(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(description = "The receipt that came with the message", example = QueueExamples.RELEASED)
+            @PathVariable String queue,
+            @Parameter(description = "The receipt returned with the message", example = QueueExamples.RELEASED)
                     @PathVariable
                     String receipt,
             @RequestBody(required = false) @Nullable ReleaseRequest body,
@@ -98,10 +102,10 @@ class ReceiptController {
 
     @PostMapping("/dead")
     @Operation(operationId = "buryMessage", summary = "Make a message a dead letter", description = """
-            It is kept with its reason and not delivered, until it is redriven, cancelled or purged.""")
+            The message is kept with the reason and not delivered, until it is redriven, cancelled or purged.""")
     ResponseEntity<Object> bury(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @Parameter(description = "The receipt that came with the message", example = QueueExamples.BURIED)
+            @PathVariable String queue,
+            @Parameter(description = "The receipt returned with the message", example = QueueExamples.BURIED)
                     @PathVariable
                     String receipt,
             @RequestBody(required = false) @Nullable DeadRequest body,

@@ -1,5 +1,8 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.MessageReceiver;
+import io.holdfast.queue.service.MessageSettler;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.ReceivedPageView;
 import io.holdfast.queue.web.MessageResponses.SettledView;
 import io.holdfast.web.Api;
@@ -10,7 +13,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -48,20 +51,33 @@ class ReceiveController {
     @Operation(operationId = "receiveMessages", summary = "Receive messages", description = """
             Each message is hidden from other consumers for `visibility`, and comes with a receipt to settle it. A \
             message that is not settled in time returns to the queue, which counts as a failure. 204 if there is no \
-            message, after `wait` if given; waiting puts no load on the cluster. The query can have the fields that \
-            the body leaves out. With `Accept: application/x-ndjson` the response has one message a line; with \
-            `raw=true` it is the body of one message with its own content type, and everything else is in headers.""")
+            message, after `wait` if given; waiting puts no load on the cluster. Fields omitted from the body can be \
+            passed as query parameters. With `Accept: application/x-ndjson` the response has one message per line; \
+            with `raw=true` it is the body of one message with its own content type, and everything else is in \
+            headers.""")
     @Nullable
     ResponseEntity<Object> receive(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @Parameter(description = "Whether the response is the body of one message")
                     @RequestParam(required = false)
                     @Nullable
                     String raw,
-            @Parameter(description = "As in the body") @RequestParam(required = false) @Nullable String max,
-            @Parameter(description = "As in the body") @RequestParam(required = false) @Nullable String wait,
-            @Parameter(description = "As in the body") @RequestParam(required = false) @Nullable String visibility,
-            @Parameter(description = "As in the body") @RequestParam(required = false) @Nullable String consumer,
+            @Parameter(description = "Alternative to the body field of the same name")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String max,
+            @Parameter(description = "Alternative to the body field of the same name")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String wait,
+            @Parameter(description = "Alternative to the body field of the same name")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String visibility,
+            @Parameter(description = "Alternative to the body field of the same name")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String consumer,
             @RequestBody(required = false) @Nullable ReceiveRequest body,
             DataGroupMutation mutation)
             throws IOException {
@@ -93,24 +109,25 @@ class ReceiveController {
     }
 
     @PostMapping(path = "/settle", consumes = MediaType.APPLICATION_JSON_VALUE)
-    @Operation(operationId = "settleMessages", summary = "Settle messages, and receive the next", description = """
+    @Operation(operationId = "settleMessages", summary = "Settle messages and receive more", description = """
             Settles each message by its receipt: `acks` acknowledges it, and it is deleted; `fails` reports a \
             failure, and it returns after `delay` or the queue's back-off, until it becomes a dead letter; \
             `releases` returns it without a failure; `extends` hides it for longer; `dead` makes it a dead letter at \
-            once. The outcome for each receipt is `done`, `already` if it had been settled so before, or `stale` if \
-            the message was delivered again or no longer exists. With `receive` the next messages come in the same \
-            round trip. Up to 100 receipts.""")
+            once. The outcome for each receipt is `done`, `already` if it was already settled in the same way, or \
+            `stale` if the message was delivered again or no longer exists; `invalid` if it is not a receipt of this \
+            queue. With `receive` the next messages come in the same round trip. Up to 100 receipts.""")
     @Nullable
     ResponseEntity<Object> settle(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            @RequestBody SettleRequest body,
-            DataGroupMutation mutation)
+            @PathVariable String queue, @RequestBody SettleRequest body, DataGroupMutation mutation)
             throws IOException {
-        var named = body.parse();
+        var found = shardRouter.queue(queue);
+        var named = body.parse(found.settings().shards());
         var receiveOptions = body.receive() == null ? null : body.receive().parse();
-        var decisions = new ArrayList<MessageSettler.Decision>(named.size());
-        named.forEach(one -> decisions.add(one.decision()));
-        var settled = messageSettler.settle(shardRouter.queue(queue), decisions, receiveOptions, mutation);
+        var decisions = named.stream()
+                .map(SettleRequest.Named::decision)
+                .filter(Objects::nonNull)
+                .toList();
+        var settled = messageSettler.settle(found, decisions, receiveOptions, mutation);
         var messages = receiveOptions == null ? null : receiveReply.views(settled.grants());
         receiveReply.json(SettledView.of(named, settled, messages), settled.grants(), mutation);
         return null;

@@ -1,11 +1,18 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.Envelope;
+import io.holdfast.queue.service.MessageReceiver;
+import io.holdfast.queue.service.QueueProblems;
+import io.holdfast.queue.service.ReceivedMessage;
 import io.holdfast.queue.web.MessageResponses.ReceivedView;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class ReceiveReply {
 
     private static final String HEADER = "Holdfast-";
+
+    /** The share of the 16 KB of response headers that attributes may use. */
+    private static final int ATTRIBUTE_BYTES_MAX = 12 * 1_024;
 
     private final MessageResponses answers;
     private final MessageReceiver messageReceiver;
@@ -50,6 +60,16 @@ final class ReceiveReply {
 
     /** Writes the unchanged body of a message, and everything else about it in headers. */
     void raw(ReceivedMessage receivedMessage, DataGroupMutation mutation) throws IOException {
+        var attributes = attributeHeaders(receivedMessage.envelope());
+        if (attributes.entrySet().stream()
+                        .mapToInt(header ->
+                                header.getKey().length() + header.getValue().length() + ": \r\n".length())
+                        .sum()
+                > ATTRIBUTE_BYTES_MAX) {
+            // No other request can deliver the message: a retry of this one is refused too.
+            messageReceiver.release(List.of(receivedMessage));
+            throw new ProblemException(QueueProblems.headersTooLarge(receivedMessage.id()));
+        }
         var response = mutation.response();
         var lease = receivedMessage.lease();
         response.setHeader(HEADER + "Message-Id", receivedMessage.id().toString());
@@ -63,15 +83,21 @@ final class ReceiveReply {
         if (lease.group() != null) {
             response.setHeader(SendOptions.GROUP, ContentTypes.headerValue(lease.group()));
         }
-        receivedMessage.envelope().attributes().forEach((name, value) -> {
-            boolean ofEvent = name.startsWith(Envelope.CLOUD_EVENT);
-            response.setHeader(ofEvent ? name : SendOptions.ATTRIBUTE + name, ContentTypes.headerValue(value));
-        });
+        attributes.forEach(response::setHeader);
         write(
                 receivedMessage.envelope().contentType(),
                 receivedMessage.envelope().body(),
                 List.of(receivedMessage),
                 mutation);
+    }
+
+    private static Map<String, String> attributeHeaders(Envelope envelope) {
+        var headers = new TreeMap<String, String>();
+        envelope.attributes()
+                .forEach((name, value) -> headers.put(
+                        name.startsWith(Envelope.CLOUD_EVENT) ? name : SendOptions.ATTRIBUTE + name,
+                        ContentTypes.headerValue(value)));
+        return headers;
     }
 
     private void write(
@@ -80,7 +106,7 @@ final class ReceiveReply {
         var response = mutation.response();
         try {
             if (!receivedMessages.isEmpty() && !mutation.isClientThere()) {
-                throw new EOFException("the client has gone");
+                throw new EOFException("the client has disconnected");
             }
             response.setContentType(contentType);
             response.setContentLength(body.length);

@@ -2,6 +2,7 @@ package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.service.ReceiveOptions;
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
@@ -51,7 +52,7 @@ record ReceiveRequest(
                 shard);
     }
 
-    /** Adds the fields of the query that the body leaves out. */
+    /** Fills in fields missing from the body with the query parameters. */
     ReceiveRequest or(ReceiveRequest query) {
         return new ReceiveRequest(
                 max == null ? query.max : max,

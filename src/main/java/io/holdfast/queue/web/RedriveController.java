@@ -9,6 +9,9 @@ import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.queue.service.QueueProblems;
+import io.holdfast.queue.service.ShardKey;
+import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStartedView;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStatusView;
 import io.holdfast.web.Api;
@@ -33,6 +36,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Starts, shows and cancels the redrive of dead messages. */
@@ -49,7 +53,8 @@ class RedriveController {
             @Schema(description = "Only messages of this group") @Nullable
             String group,
 
-            @Schema(description = "Only messages whose reason has this prefix", example = "failures") @Nullable
+            @Schema(description = "Only messages whose reason or last failure has this prefix", example = "failures")
+            @Nullable
             String reason,
 
             @Schema(description = "Messages per second; by default no limit", example = "100") @Nullable
@@ -70,7 +75,7 @@ class RedriveController {
             to 0. The redrive runs in the background; the same path shows its progress and cancels it. A queue has \
             one redrive at a time.""")
     ResponseEntity<Object> begin(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
+            @PathVariable String queue,
             @RequestBody(required = false) @Nullable RedriveRequest body,
             DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
@@ -78,7 +83,7 @@ class RedriveController {
         mutation.check();
         var of = asked.group() == null
                 ? ShardRouter.of(found)
-                : List.of(ShardRouter.of(found, ShardKey.ofGroup(asked.group())));
+                : List.of(ShardRouter.of(found, ShardKey.ofGroup(RequestInput.normal(asked.group()))));
         var task = DataGroupMutation.digest(mutation.key()).substring(0, TASK_LENGTH);
         var commands =
                 of.stream().map(shard -> command(shard, task, asked, of.size())).toList();
@@ -97,15 +102,17 @@ class RedriveController {
                 .body(new RedriveStartedView(queue, task, "RUNNING"));
     }
 
-    private static Redrive command(Shard shard, String task, RedriveRequest asked, int shards) {
+    private Redrive command(Shard shard, String task, RedriveRequest asked, int shards) {
         int asFastAsCanBe = 0;
         int all = asked.perSecond() == null ? asFastAsCanBe : asked.perSecond();
         if (all < asFastAsCanBe) {
             throw ProblemException.badRequest(
                     "\"perSecond\" must be between 1 and " + QueueLimits.REDRIVE_PER_SECOND_MAX + ", not " + all);
         }
-        int perSecond = Math.ceilDiv(all, shards);
-        return RequestInput.valid(() -> new Redrive(shard, task, asked.group(), asked.reason(), perSecond));
+        var group = SendOptions.group(asked.group());
+        return RequestInput.valid(() -> shardRouter.hasRevisedRules()
+                ? new Redrive(shard, task, group, asked.reason(), all, shards)
+                : new Redrive(shard, task, group, asked.reason(), Math.ceilDiv(all, shards)));
     }
 
     /** The running tasks and their progress in each shard; at most one, unless two started at the same time. */
@@ -122,9 +129,18 @@ class RedriveController {
 
     @GetMapping
     @Operation(operationId = "getRedrive", summary = "Get the progress of a redrive", description = """
-            404 `redrive-unknown` if none is running: it has ended, or was never started.""")
-    RedriveStatusView get(@Parameter(description = "The queue", example = "jobs") @PathVariable String queue) {
+            Without `task`, returns the running redrive, or 404 `redrive-unknown` if there is none. With `task`, \
+            returns that redrive; a finished redrive remains available until the next one finishes.""")
+    RedriveStatusView get(
+            @PathVariable String queue,
+            @Parameter(description = "The `task` returned when the redrive was started")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String task) {
         var found = shardRouter.existing(queue);
+        if (task != null) {
+            return status(found, task);
+        }
         var tasks = tasks(found);
         if (tasks.isEmpty()) {
             throw new ProblemException(QueueProblems.refused(found.queue(), Reason.NO_REDRIVE));
@@ -133,12 +149,31 @@ class RedriveController {
         return RedriveStatusView.of(first.getKey(), first.getValue(), "RUNNING");
     }
 
+    private RedriveStatusView status(QueueDefinition queue, String task) {
+        var parts = new ArrayList<RedriveView>();
+        boolean running = false;
+        boolean cancelled = false;
+        for (var view : shardRouter.each(ShardRouter.of(queue), shard -> shardRouter.ask(new OfShard(shard)))) {
+            var current = view.redrive();
+            var ended = view.lastRedrive();
+            if (current != null && current.task().equals(task)) {
+                parts.add(current);
+                running = true;
+            } else if (ended != null && ended.progress().task().equals(task)) {
+                parts.add(ended.progress());
+                cancelled |= ended.cancelled();
+            }
+        }
+        if (parts.isEmpty()) {
+            throw new ProblemException(QueueProblems.unknownRedrive(task));
+        }
+        return RedriveStatusView.of(task, parts, running ? "RUNNING" : cancelled ? "CANCELLED" : "COMPLETED");
+    }
+
     @DeleteMapping
     @Operation(operationId = "cancelRedrive", summary = "Cancel a redrive", description = """
-            Messages that it has returned to the queue stay there; the rest stays dead.""")
-    ResponseEntity<Object> cancel(
-            @Parameter(description = "The queue", example = "jobs") @PathVariable String queue,
-            DataGroupMutation mutation) {
+            Messages that were already redriven stay in the queue; the others remain dead letters.""")
+    ResponseEntity<Object> cancel(@PathVariable String queue, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
         mutation.check();
         var tasks = tasks(found);

@@ -2,6 +2,8 @@ package io.holdfast.queue.web;
 
 import io.holdfast.core.Bounds;
 import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.service.Envelope;
+import io.holdfast.queue.service.OutgoingMessage;
 import io.holdfast.web.Durations;
 import io.holdfast.web.Instants;
 import io.holdfast.web.ProblemException;
@@ -17,12 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The options of a message, besides its content. */
 record SendOptions(
         @Nullable String group, @Nullable String deduplicationId, int priority, long delayMillis, long ttlMillis) {
-
-    /** Time to live of a message without one: the queue's setting applies. */
-    static final long OF_THE_QUEUE = 0;
-
-    /** Time to live of a message that is never to expire. */
-    static final long WITHOUT_END = -1;
 
     static final SendOptions NONE = new SendOptions(null, null, 0, 0, 0);
 
@@ -67,9 +63,18 @@ record SendOptions(
             int priority,
             long delayMillis,
             @Nullable String ttl) {
-        long ttlMillis = Durations.millis("ttl", ttl, OF_THE_QUEUE);
+        long ttlMillis = Durations.millis("ttl", ttl, OutgoingMessage.TTL_QUEUE_DEFAULT);
         return new SendOptions(
-                group, deduplicationId, priority, delayMillis, ttl != null && ttlMillis == 0 ? WITHOUT_END : ttlMillis);
+                group(group),
+                deduplicationId,
+                priority,
+                delayMillis,
+                ttl != null && ttlMillis == 0 ? OutgoingMessage.TTL_UNLIMITED : ttlMillis);
+    }
+
+    /** The name of a message group in Unicode's normal form C, so that names which look the same are one group. */
+    static @Nullable String group(@Nullable String given) {
+        return given == null ? null : RequestInput.normal(given);
     }
 
     /** Parses a delay, or an instant, which is converted to a delay because the cluster has its own clock. */
@@ -78,7 +83,7 @@ record SendOptions(
             return Durations.millis("delay", delay, 0);
         }
         if (delay != null) {
-            throw ProblemException.badRequest("\"delay\" and \"deliverAt\" say the same; send one of them");
+            throw ProblemException.badRequest("\"delay\" and \"deliverAt\" are mutually exclusive; send one of them");
         }
         var until = Duration.between(Instant.now(), Instants.read("deliverAt", deliverAt));
         if (until.toMillis() > QueueLimits.DELAY_MILLIS_MAX) {

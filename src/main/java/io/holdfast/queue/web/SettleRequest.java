@@ -4,13 +4,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
-import io.holdfast.queue.web.MessageSettler.Decision;
+import io.holdfast.queue.service.MessageReceipt;
+import io.holdfast.queue.service.MessageSettler.Decision;
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Receipts to settle by verdict, and options to receive the next messages. */
@@ -25,10 +27,10 @@ record SettleRequest(
         @Schema(description = "Messages to return to the queue without a failure") @Nullable
         List<ReleaseRequest> releases,
 
-        @JsonProperty("extends") @Schema(description = "Messages to hide for longer") @Nullable
+        @JsonProperty("extends") @Schema(description = "Messages that need a longer visibility timeout") @Nullable
         List<ExtendRequest> extensions,
 
-        @Schema(description = "Messages to make dead letters") @Nullable
+        @Schema(description = "Messages to dead-letter") @Nullable
         List<DeadRequest> dead,
 
         @Schema(description = "Options to receive the next messages in the same round trip") @Nullable
@@ -37,7 +39,7 @@ record SettleRequest(
     /** A message that failed. */
     @Schema(name = "FailRequest")
     record FailRequest(
-            @Schema(description = "The receipt; left out if it is in the path") @Nullable
+            @Schema(description = "The receipt; omitted if it is in the path") @Nullable
             String receipt,
 
             @Schema(description = "Delay before the next attempt; by default the queue's back-off", example = "30s")
@@ -49,19 +51,19 @@ record SettleRequest(
 
         static final FailRequest DEFAULT = new FailRequest(null, null, null);
 
-        Decision parse(String named) {
-            return Decision.of(
-                    MessageReceipt.parse(named),
-                    Verdict.FAIL,
-                    Durations.millis("delay", delay, Settlement.BY_QUEUE),
-                    reason);
+        Decision parse(String inPath) {
+            return decision(agreed(inPath, receipt));
+        }
+
+        private Decision decision(MessageReceipt parsed) {
+            return Decision.of(parsed, Verdict.FAIL, Durations.millis("delay", delay, Settlement.BY_QUEUE), reason);
         }
     }
 
     /** A message to return to the queue. */
     @Schema(name = "ReleaseMessageRequest")
     record ReleaseRequest(
-            @Schema(description = "The receipt; left out if it is in the path") @Nullable
+            @Schema(description = "The receipt; omitted if it is in the path") @Nullable
             String receipt,
 
             @Schema(description = "Delay before it can be received again; by default none", example = "5s") @Nullable
@@ -69,33 +71,41 @@ record SettleRequest(
 
         static final ReleaseRequest DEFAULT = new ReleaseRequest(null, null);
 
-        Decision parse(String named) {
-            return Decision.of(MessageReceipt.parse(named), Verdict.RELEASE, Durations.millis("delay", delay, 0), null);
+        Decision parse(String inPath) {
+            return decision(agreed(inPath, receipt));
+        }
+
+        private Decision decision(MessageReceipt parsed) {
+            return Decision.of(parsed, Verdict.RELEASE, Durations.millis("delay", delay, 0), null);
         }
     }
 
-    /** A message to hide for longer. */
+    /** A message whose visibility timeout is to be extended. */
     @Schema(name = "ExtendMessageRequest")
     record ExtendRequest(
-            @Schema(description = "The receipt; left out if it is in the path") @Nullable
+            @Schema(description = "The receipt; omitted if it is in the path") @Nullable
             String receipt,
 
             @Schema(description = "Visibility timeout from now: 1s to 12h", example = "1m") @Nullable
             String visibility) {
 
-        Decision parse(String named) {
+        Decision parse(String inPath) {
+            return decision(agreed(inPath, receipt));
+        }
+
+        private Decision decision(MessageReceipt parsed) {
             return Decision.of(
-                    MessageReceipt.parse(named),
+                    parsed,
                     Verdict.EXTEND,
                     Durations.millis("visibility", RequestInput.required("visibility", visibility)),
                     null);
         }
     }
 
-    /** A message to make a dead letter. */
+    /** A message to dead-letter. */
     @Schema(name = "DeadRequest")
     record DeadRequest(
-            @Schema(description = "The receipt; left out if it is in the path") @Nullable
+            @Schema(description = "The receipt; omitted if it is in the path") @Nullable
             String receipt,
 
             @Schema(description = "The reason", example = "not an order") @Nullable
@@ -103,36 +113,42 @@ record SettleRequest(
 
         static final DeadRequest DEFAULT = new DeadRequest(null, null);
 
-        Decision parse(String named) {
-            return Decision.of(MessageReceipt.parse(named), Verdict.BURY, Settlement.BY_QUEUE, reason);
+        Decision parse(String inPath) {
+            return decision(agreed(inPath, receipt));
+        }
+
+        private Decision decision(MessageReceipt parsed) {
+            return Decision.of(parsed, Verdict.BURY, Settlement.BY_QUEUE, reason);
         }
     }
 
-    /** A decision with the text of its receipt. */
-    record Named(String receipt, Decision decision) {}
+    /**
+     * A decision with the text of its receipt.
+     *
+     * @param decision null if the text is not a receipt of the queue
+     */
+    record Named(String receipt, @Nullable Decision decision) {
+
+        private static Named of(@Nullable String given, int shards, Function<MessageReceipt, Decision> decision) {
+            var text = RequestInput.required("receipt", given);
+            var receipt = MessageReceipt.read(text);
+            return new Named(text, receipt == null || receipt.shard() >= shards ? null : decision.apply(receipt));
+        }
+    }
 
     /** Parses all decisions, in the order of the response. */
-    List<Named> parse() {
+    List<Named> parse(int shards) {
         var all = new ArrayList<Named>();
-        for (var receipt : some("acks", acks)) {
-            all.add(new Named(
-                    receipt, Decision.of(MessageReceipt.parse(receipt), Verdict.ACK, Settlement.BY_QUEUE, null)));
-        }
-        for (var one : some("fails", fails)) {
-            all.add(new Named(named(one.receipt), one.parse(named(one.receipt))));
-        }
-        for (var one : some("releases", releases)) {
-            all.add(new Named(named(one.receipt), one.parse(named(one.receipt))));
-        }
-        for (var one : some("extends", extensions)) {
-            all.add(new Named(named(one.receipt), one.parse(named(one.receipt))));
-        }
-        for (var one : some("dead", dead)) {
-            all.add(new Named(named(one.receipt), one.parse(named(one.receipt))));
-        }
+        some("acks", acks)
+                .forEach(receipt -> all.add(Named.of(
+                        receipt, shards, parsed -> Decision.of(parsed, Verdict.ACK, Settlement.BY_QUEUE, null))));
+        some("fails", fails).forEach(one -> all.add(Named.of(one.receipt, shards, one::decision)));
+        some("releases", releases).forEach(one -> all.add(Named.of(one.receipt, shards, one::decision)));
+        some("extends", extensions).forEach(one -> all.add(Named.of(one.receipt, shards, one::decision)));
+        some("dead", dead).forEach(one -> all.add(Named.of(one.receipt, shards, one::decision)));
         if (all.size() > QueueLimits.BATCH_MAX) {
             throw ProblemException.badRequest(
-                    "a request has at most " + QueueLimits.BATCH_MAX + " receipts, not " + all.size());
+                    "a request must have at most " + QueueLimits.BATCH_MAX + " receipts, not " + all.size());
         }
         if (all.isEmpty() && receive == null) {
             throw ProblemException.badRequest("the request has no receipts to settle and no \"receive\"");
@@ -140,8 +156,11 @@ record SettleRequest(
         return all;
     }
 
-    private static String named(@Nullable String receipt) {
-        return RequestInput.required("receipt", receipt);
+    private static MessageReceipt agreed(String inPath, @Nullable String inBody) {
+        if (inBody != null && !inBody.equals(inPath)) {
+            throw ProblemException.badRequest("\"receipt\" differs from the receipt in the path; leave it out");
+        }
+        return MessageReceipt.parse(inPath);
     }
 
     private static <T> List<T> some(String field, @Nullable List<T> list) {

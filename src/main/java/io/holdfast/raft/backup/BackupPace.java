@@ -5,27 +5,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how fast a backup is read, because it shares processors, network and disks with requests. Where the client is the
- * slower one, it costs no time.
+ * Limits how fast a backup is read, because it shares processors, network and disks with requests. The limit adds no
+ * delay if the client is slower.
  */
 public final class BackupPace {
 
-    /** For each processor of this node. */
-    private static final long BYTES_A_SECOND = 8_000_000;
+    /** The rate limit per processor of this node. */
+    private static final long BYTES_PER_SECOND = 8_000_000;
 
     private final long bytesASecond;
     private final LongSupplier nanos;
     private final Sleep sleep;
     private long nextNanos;
 
-    /** Waits for some time. */
+    /** Sleeps for a given duration. */
     interface Sleep {
         void nanos(long nanos) throws InterruptedException;
     }
 
     public BackupPace() {
         this(
-                BYTES_A_SECOND * Runtime.getRuntime().availableProcessors(),
+                BYTES_PER_SECOND * Runtime.getRuntime().availableProcessors(),
                 System::nanoTime,
                 nanos -> Thread.sleep(Duration.ofNanos(nanos)));
     }

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forms a cluster from a backup. Every founder reads the same archive, and writes the first snapshot of each group from
- * it; then they open the groups as after a restart. The node's identity is written last, so a node that is stopped on
- * the way begins again.
+ * Forms a cluster from a backup. Every founder reads the same archive, and writes the first snapshot of each group
+ * from it; then they open the groups as after a restart. The node's identity is written last, so a node that is
+ * stopped midway starts over.
  */
 public final class ClusterRestore {
 
@@ -46,7 +46,7 @@ public final class ClusterRestore {
     private final PeerDirectory members;
     private final List<Primitive<?, ?>> primitives;
 
-    /** A node that joins a cluster gets the state from there, so it restores nothing. */
+    /** A joining node receives its state from the cluster, so it does not restore the archive. */
     public ClusterRestore(NodeSetup setup, DataDirectory data) {
         this.members = setup.members();
         this.file = members.joins() ? null : setup.groups().restore();
@@ -101,17 +101,17 @@ public final class ClusterRestore {
             var taken = Instant.parse(verified.description().taken());
             if (taken.isAfter(Instant.now())) {
                 throw new ConfigurationRefusedException(archive + " was saved at " + taken
-                        + ", which is in the future for the clock of this node; nothing was changed. Set the clock: the"
-                        + " tokens of the new cluster begin by it");
+                        + ", which is in the future according to the clock of this node; nothing was changed. Set the clock: the"
+                        + " tokens of the new cluster are derived from it");
             }
             int saved = verified.description().dataGroups();
             if (saved > 0 && dataGroups == 0) {
                 throw new ConfigurationRefusedException("holdfast.data-groups is 0, and " + archive
-                        + " may have queues and caches, which need a data group; nothing was changed. Write"
+                        + " may have queues and caches, which need a data group; nothing was changed. Set"
                         + " holdfast.data-groups=" + saved + " or another number on all nodes");
             }
             if (!groups.equals(new TreeSet<>(LocalGroups.names(saved)))) {
-                throw new DamagedArchiveException("it has the groups " + groups + " instead of all");
+                throw new DamagedArchiveException("it is incomplete and contains only the groups " + groups);
             }
             return verified;
         } catch (IOException e) {
@@ -122,7 +122,7 @@ public final class ClusterRestore {
     private static SnapshotHeader header(String name, InputStream content) throws IOException {
         var header = SnapshotFile.header(content);
         if (header == null) {
-            throw new DamagedArchiveException(name + " does not begin as a snapshot does");
+            throw new DamagedArchiveException(name + " has no valid snapshot header");
         }
         return header;
     }
@@ -130,8 +130,8 @@ public final class ClusterRestore {
     private static void checkLevel(SnapshotHeader header) throws IOException {
         if (header.featureLevel() > FeatureBound.CURRENT) {
             throw new DamagedArchiveException(
-                    "it has feature level " + header.featureLevel() + ", and this version knows " + FeatureBound.CURRENT
-                            + "; restore it with the version that saved it, or a later one");
+                    "it has feature level " + header.featureLevel() + ", but this version supports up to "
+                            + FeatureBound.CURRENT + "; restore it with the version that saved it, or a later one");
         }
     }
 
@@ -142,14 +142,14 @@ public final class ClusterRestore {
                         + " to a backup that this user can read, or remove it if the cluster was restored before";
     }
 
-    /** Whether this founder begins with an archive. */
+    /** Whether this founder restores an archive. */
     public boolean isFor(Identity founder) {
         return file != null && RestoreMark.of(founder.birth()) != null;
     }
 
     /**
-     * Writes the first snapshot of each group, if this founder begins with an archive. Returns why that was impossible;
-     * null if nothing is left to do.
+     * Writes the first snapshot of each group, if this founder restores an archive. Returns the reason for a failure,
+     * or null on success.
      */
     public @Nullable String install(Identity founder) {
         var archiveFile = file;
@@ -182,15 +182,18 @@ public final class ClusterRestore {
             return null;
         } catch (IOException | RuntimeException e) {
             LOG.debug("the archive could not be restored", e);
-            return file + " could not be restored (" + e + "); see to the cause, and start this node again";
+            return file + " could not be restored (" + e + "); fix the cause and restart this node";
         }
     }
 
-    /** Archives that were altered have been refused before, but a name decides where a file is written. */
+    /**
+     * Altered archives have already been rejected, but the name is checked anyway because it determines the target
+     * path.
+     */
     private static void unpack(Path staged, String name, InputStream content) throws IOException {
         var target = staged.resolve(name).normalize();
         if (!target.startsWith(staged)) {
-            throw new DamagedArchiveException("it has a file " + name);
+            throw new DamagedArchiveException("it contains the unexpected file " + name);
         }
         Files.createDirectories(target.getParent());
         Files.copy(content, target);

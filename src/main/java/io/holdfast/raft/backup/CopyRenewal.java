@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Renews the copies of a backup now and then while one of them is being read. A long backup would otherwise find that the
- * last ones were given up.
+ * Periodically renews all snapshot copies of a backup while one is being read, so that the later ones do not expire
+ * during a long backup.
  */
 public final class CopyRenewal {
 
-    /** Several times within {@link SnapshotCopies#IDLE}. */
+    /** The renewal period, a fraction of {@link SnapshotCopies#IDLE}. */
     static final Duration PERIOD = SnapshotCopies.IDLE.dividedBy(5);
 
     private final Runnable renew;

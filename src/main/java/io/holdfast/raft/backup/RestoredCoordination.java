@@ -15,15 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The state with which the coordination group of a restored cluster begins: that of the backup, without what belonged
- * to the old cluster alone.
+ * The initial state of a restored coordination group: the state in the backup, minus data specific to the old cluster.
  *
  * <ul>
- *   <li>All sessions have expired. After the backup a holder may have released its lock and another one taken it, and a
- *       client that keeps its session alive would hold a lock that it knows nothing of.
- *   <li>No answers are remembered. A repeated request for a lock is decided anew, and does not get a grant that has
- *       expired.
- *   <li>The registry of nodes is empty; each founder registers itself.
+ * <li>All sessions have expired. After the backup a holder may have released its lock and another one taken it, and a
+ * client that keeps its session alive would hold a lock that it knows nothing of.
+ * <li>Stored results are discarded, so a retried lock request is executed again instead of returning an expired grant.
+ * <li>The registry of nodes is empty; each founder registers itself.
  * </ul>
  */
 final class RestoredCoordination {
@@ -31,7 +29,7 @@ final class RestoredCoordination {
     private RestoredCoordination() {}
 
     /**
-     * Replaces the snapshot of a backup by the one that the group begins with. Every founder writes the same.
+     * Replaces the snapshot of a backup with the group's initial snapshot, which is identical on all founders.
      *
      * @param position where the group continues
      */
@@ -40,7 +38,7 @@ final class RestoredCoordination {
         var replica = new Replica(primitives, codec);
         replica.restore(new Stamp(position.sequence(), position.millis()));
         for (var section : SnapshotFile.read(snapshot).sections()) {
-            if (section.number() != NodePrimitive.ROSTER.number() && section.number() != Replica.IDEMPOTENCY_SECTION) {
+            if (section.number() != NodePrimitive.NODES.number() && section.number() < Replica.IDEMPOTENCY_SECTION) {
                 var rows = codec.rowSource(new ByteArrayInputStream(section.bytes()));
                 replica.load(section.number(), section.version(), rows);
             }

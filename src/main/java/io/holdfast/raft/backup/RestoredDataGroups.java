@@ -38,16 +38,16 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The data groups of a restored cluster that has another number of them than the old one. The snapshots of the old
- * groups are read one after another, each primitive moves its state to where it belongs now, and a snapshot of each new
- * group is written. All founders get the same state.
+ * The data groups of a restored cluster whose number of data groups differs from the backup's. The snapshots of the
+ * old groups are read one after another, each primitive moves its state to where it belongs now, and a snapshot of
+ * each new group is written. All founders get the same state.
  *
- * <p>A request that is repeated may belong to any of the new groups, so each remembers the answers of all old ones, as
- * far as there is room.
+ * <p>A retry may be routed to any new group, so each one keeps the stored results of all old groups, up to its
+ * capacity.
  */
 final class RestoredDataGroups implements AutoCloseable {
 
-    /** A name from which {@link StoreFiles} knows the directory of the database files. */
+    /** A name from which {@link StoreFiles} derives the directory of the database files. */
     private static final String SNAPSHOT = "snapshot.saved";
 
     private final Path directory;
@@ -112,7 +112,7 @@ final class RestoredDataGroups implements AutoCloseable {
      *
      * @param saved the number of old groups
      * @param count the number of new groups
-     * @param primitives those of data groups
+     * @param primitives the primitives that run in data groups
      */
     static void replace(Path staged, int saved, int count, List<Primitive<?, ?>> primitives, Codec codec)
             throws IOException {
@@ -143,7 +143,7 @@ final class RestoredDataGroups implements AutoCloseable {
         }
     }
 
-    /** The position from which every new group can continue. */
+    /** The log position from which every new group can continue. */
     private static SnapshotHeader furthest(List<SnapshotHeader> old) {
         var furthest = new SnapshotHeader(SnapshotFile.FORMAT, 0, 1, 0, FeatureBound.FIRST, 0);
         for (var header : old) {
@@ -173,7 +173,8 @@ final class RestoredDataGroups implements AutoCloseable {
                 var rows = codec.rowSource(new ByteArrayInputStream(section.bytes()));
                 if (section.number() == Replica.IDEMPOTENCY_SECTION) {
                     remember(rows, laterMillis);
-                } else if (section.number() != SessionPrimitive.SESSIONS.number()) {
+                } else if (section.number() != SessionPrimitive.SESSIONS.number()
+                        && section.number() < Replica.IDEMPOTENCY_SECTION) {
                     var old = new OldGroup(at, laterMillis, stored.of(section.number()));
                     redistribution(section).add(old, rows, section.version());
                 }
@@ -207,7 +208,10 @@ final class RestoredDataGroups implements AutoCloseable {
                 .clear();
     }
 
-    /** The answers that a group has room for. Of those that several old groups gave under one key, the last is kept. */
+    /**
+     * The stored results that fit into one group. If several old groups have a result for the same key, the last one
+     * is kept.
+     */
     private IdempotencyTable newestAnswers() {
         var byKey = new LinkedHashMap<IdempotencyKey, Answered>();
         answers.forEach(answer -> byKey.putLast(answer.key(), answer));
@@ -248,7 +252,7 @@ final class RestoredDataGroups implements AutoCloseable {
                         (number, version) -> codec.rowSink(sections.section(number, version), sections::needs)));
     }
 
-    /** Rows on their way from one machine to another. */
+    /** Buffers rows that are transferred from one state machine to another. */
     private static final class Rows implements RowSink, RowSource {
 
         private final ArrayDeque<Record> rows = new ArrayDeque<>();

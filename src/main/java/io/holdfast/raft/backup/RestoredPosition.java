@@ -5,22 +5,23 @@ import io.holdfast.session.SessionLimits;
 import io.holdfast.store.SnapshotHeader;
 
 /**
- * Where the groups of a restored cluster continue: above every log index and every sequence that any earlier cluster
- * has handed out, also after the backup was taken, and also after an earlier restore of the same archive. Fencing
- * tokens, versions, terms of elections and ids of messages are made from the sequence, ids of events from the index.
+ * The starting position of a restored cluster's groups. It must exceed every log index and sequence number issued by
+ * any earlier cluster, including those issued after the backup or after an earlier restore of the same archive.
+ * Fencing tokens, versions, election terms and message ids derive from the sequence number, and event ids from the
+ * index.
  *
- * <p>A number that follows the clock does that without any knowledge of the earlier clusters, as long as none of them
- * makes more than a million changes a second for as long as it runs. Only a cluster that has loaded queues from their
- * mirror may be ahead of the clock for some days; the clock then counts from there.
+ * <p>Deriving the position from the wall clock achieves this without knowing the earlier clusters, provided that none
+ * of them averaged more than a million changes per second. Only a cluster that restored queues from a mirror may be
+ * ahead of the clock, for some days; the elapsed time is then added to its position.
  */
 final class RestoredPosition {
 
-    /** 2026-01-01T00:00:00Z, before the first version. */
+    /** 2026-01-01T00:00:00Z, before release 2b42174. */
     private static final long EPOCH_MILLIS = 1_767_225_600_000L;
 
     private static final long PER_MILLI = 1_000;
 
-    /** The distance from the archive where the clock does not help. */
+    /** The minimum distance from the archive's position, for when the clock is not ahead of it. */
     private static final long GAP = 1L << 40;
 
     private RestoredPosition() {}
@@ -44,7 +45,7 @@ final class RestoredPosition {
         boolean isClockAhead = saved <= byClock(savedMillis) && savedMillis <= restoredMillis;
         long next = isClockAhead ? now : saved + GAP + now;
         if (next > SessionLimits.SEQUENCE_MAX) {
-            throw new ConfigurationRefusedException("the clock of a founder says " + restoredMillis
+            throw new ConfigurationRefusedException("the clock of a founding node reads " + restoredMillis
                     + " ms since 1970, which leaves no room for further tokens; set the clocks, and start the nodes again"
                     + " with empty data directories");
         }

@@ -21,27 +21,27 @@ import org.slf4j.LoggerFactory;
 /** Copies of this node's snapshots, which a backup reads part by part, on this node or another. */
 public final class SnapshotCopies {
 
-    /** How long a snapshot may take to be written. */
-    public static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The timeout for writing a snapshot. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** A backup that reads nothing for this long has been abandoned. */
     static final Duration IDLE = Duration.ofMinutes(5);
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
+    private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(30);
 
-    /** Below half of the smallest region of G1, which would keep a larger array in regions of its own. */
+    /** Less than half of the smallest G1 region, to avoid humongous allocations. */
     private static final int PART_BYTES = 256 << 10;
 
-    /** A snapshot can be replaced between its end and its copy; not so often in a row. */
+    /** The number of attempts to copy a snapshot, which a newer one can replace before it is copied. */
     private static final int ATTEMPTS = 5;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCopies.class);
 
-    private static final class Held {
+    private static final class OpenCopy {
         private final SnapshotCopy copy;
         private volatile long readNanos = System.nanoTime();
 
-        private Held(SnapshotCopy copy) {
+        private OpenCopy(SnapshotCopy copy) {
             this.copy = copy;
         }
 
@@ -52,7 +52,7 @@ public final class SnapshotCopies {
 
     private final Path directory;
     private final Function<LocalGroup, ReplicaStateMachine> machines;
-    private final Map<String, Held> held = new ConcurrentHashMap<>();
+    private final Map<String, OpenCopy> held = new ConcurrentHashMap<>();
 
     /**
      * @param directory for the copies; those of an earlier run of this node are deleted
@@ -64,9 +64,9 @@ public final class SnapshotCopies {
         SnapshotCopy.deleteAll(directory);
     }
 
-    /** Copies a snapshot that has everything that was acknowledged before the call. */
+    /** Copies a snapshot that includes all changes acknowledged before the call. */
     public PeerResponse copy(LocalGroup group) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         group.awaitFresh();
         long index = group.state().index();
         for (int attempt = 1; ; attempt++) {
@@ -74,7 +74,7 @@ public final class SnapshotCopies {
             var id = UUID.randomUUID().toString();
             try {
                 var copy = SnapshotCopy.of(snapshot, directory.resolve(id));
-                held.put(id, new Held(copy));
+                held.put(id, new OpenCopy(copy));
                 Thread.ofVirtual().name("backup-" + id).start(() -> dropWhenAbandoned(id));
                 return new PeerResponse.SnapshotCopied(id, copy.files());
             } catch (IOException | UncheckedIOException e) {
@@ -111,10 +111,10 @@ public final class SnapshotCopies {
         try {
             for (var found = held.get(id); found != null; found = held.get(id)) {
                 if (found.isAbandoned()) {
-                    LOG.warn("an abandoned backup was given up: {}", id);
+                    LOG.warn("discarded the snapshot copy of an abandoned backup: {}", id);
                     drop(id);
                 } else {
-                    Thread.sleep(LOOK_AGAIN);
+                    Thread.sleep(IDLE_CHECK_INTERVAL);
                 }
             }
         } catch (InterruptedException e) {

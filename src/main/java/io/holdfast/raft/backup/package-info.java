@@ -1,6 +1,4 @@
-/**
- * The snapshots that a backup reads, and a new cluster from a backup. Begin with {@link ClusterRestore}.
- */
+/** Copies snapshots for backups, and restores a new cluster from a backup. Start with {@link ClusterRestore}. */
 @NullMarked
 package io.holdfast.raft.backup;
 

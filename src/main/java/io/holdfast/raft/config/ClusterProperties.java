@@ -9,14 +9,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The cluster that this node belongs to.
  *
- * @param name keeps clusters apart that could reach one another by mistake
- * @param members {@code ID/PEER_HOST:PEER_PORT/CLIENT_URL} each, this node included; none is a cluster of this node
- *     alone. Where nodes cannot reach each other's client URL, another for them follows: {@code CLIENT_URL|NODE_URL}
+ * @param name the cluster name, which prevents nodes from joining the wrong cluster
+ * @param members {@code ID/PEER_HOST:PEER_PORT/CLIENT_URL} each, this node included; empty for a single-node cluster.
+ *     Where nodes cannot reach each other's client URL, append an internal URL: {@code CLIENT_URL|NODE_URL}
  * @param join {@code PEER_HOST:PEER_PORT} of some members of an existing cluster; {@code members} then names this node
  *     alone
  * @param voters how many nodes have a vote in the coordination group, and may have data groups; any further ones are
  *     spare
- * @param replaceAfter how long a voter may be unreachable before a spare node replaces it; zero is never
+ * @param replaceAfter how long a voter may be unreachable before a spare node replaces it; zero disables replacement
  */
 @ConfigurationProperties("holdfast.cluster")
 public record ClusterProperties(
@@ -35,16 +35,16 @@ public record ClusterProperties(
         members = List.copyOf(members);
         join = List.copyOf(join);
         if (voters < 1 || voters > VOTERS_MAX) {
-            throw new ConfigurationRefusedException("holdfast.cluster.voters is " + voters + "; write 1 to "
-                    + VOTERS_MAX + ", better an odd number, the same on all nodes, for example 5");
+            throw new ConfigurationRefusedException("holdfast.cluster.voters is " + voters + "; use 1 to " + VOTERS_MAX
+                    + ", preferably an odd number, the same on all nodes, for example 5");
         }
         if (replaceAfter.isNegative()) {
             throw new ConfigurationRefusedException(
-                    "holdfast.cluster.replace-after is " + replaceAfter + "; write a duration, for example 10m, or 0");
+                    "holdfast.cluster.replace-after is " + replaceAfter + "; use a duration, for example 10m, or 0");
         }
     }
 
-    /** A cluster that is formed by its members. */
+    /** The properties of a cluster that is formed by the listed members. */
     public ClusterProperties(String name, List<String> members) {
         this(name, members, List.of(), VOTERS_DEFAULT, REPLACE_AFTER_DEFAULT);
     }

@@ -2,9 +2,7 @@ package io.holdfast.raft.config;
 
 import org.springframework.boot.ExitCodeGenerator;
 
-/**
- * An invalid configuration property; the message says what to write instead. The process ends with {@link #EXIT_CODE}.
- */
+/** An invalid configuration property; the message suggests a valid value. The process exits with {@link #EXIT_CODE}. */
 public final class ConfigurationRefusedException extends IllegalArgumentException implements ExitCodeGenerator {
 
     public static final int EXIT_CODE = 78;

@@ -9,13 +9,13 @@ import org.springframework.util.unit.DataSize;
 /**
  * Tuning of Raft. The defaults suit a local network.
  *
- * @param electionTimeoutMin a follower that hears of no leader for about this long stands for election
+ * @param electionTimeoutMin a follower that has no contact with a leader for about this long starts an election
  * @param readTimeout how long a read waits for a majority to confirm it before it is refused
  * @param snapshotThreshold log entries between snapshots
  * @param snapshotSize maximum bytes of log between snapshots: what has to be applied again after a crash
  * @param purgeGap minimum number of log entries purged at once, unless they take much space
- * @param logSize bytes of log that all groups of a node keep together; null for a default by the volume's size
- * @param diskReserve bytes of the volume that are kept free; null for a default by the volume's size
+ * @param logSize bytes of log that all groups of a node keep together; null for a default based on the volume's size
+ * @param diskReserve bytes of the volume that are kept free; null for a default based on the volume's size
  */
 @ConfigurationProperties("holdfast.raft")
 public record ConsensusProperties(
@@ -35,9 +35,9 @@ public record ConsensusProperties(
 
     public ConsensusProperties {
         if (electionTimeoutMin.toMillis() < 50 || electionTimeoutMax.compareTo(electionTimeoutMin) <= 0) {
-            throw new ConfigurationRefusedException("holdfast.raft.election-timeout-min is " + electionTimeoutMin
-                    + " and -max is " + electionTimeoutMax
-                    + "; write a minimum of at least 50ms and a greater maximum, for example 500ms and 1s");
+            throw new ConfigurationRefusedException(
+                    "holdfast.raft.election-timeout-min is " + electionTimeoutMin + " and -max is " + electionTimeoutMax
+                            + "; use a minimum of at least 50ms and a greater maximum, for example 500ms and 1s");
         }
         if (readTimeout.toMillis() < 100) {
             throw new ConfigurationRefusedException("holdfast.raft.read-timeout must be at least 100ms");
@@ -55,11 +55,11 @@ public record ConsensusProperties(
         }
         if (logSize != null && logSize.compareTo(LOG_SIZE_MIN) < 0) {
             throw new ConfigurationRefusedException("holdfast.raft.log-size is " + logSize
-                    + "; write at least 2MB, or better leave it out: it then suits the volume");
+                    + "; use at least 2MB, or omit it to derive the size from the volume");
         }
         if (diskReserve != null && diskReserve.isNegative()) {
             throw new ConfigurationRefusedException("holdfast.raft.disk-reserve is " + diskReserve
-                    + "; write a size, for example 512MB, or 0 to fill the volume up");
+                    + "; use a size, for example 512MB, or 0 for no reserve");
         }
     }
 }

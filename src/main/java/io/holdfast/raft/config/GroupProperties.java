@@ -8,9 +8,9 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How many groups there are, what they begin with, and how long requests to them wait.
+ * The number of groups, their initial state, and their request timeouts.
  *
- * @param dataGroups the number of groups beside the coordination group; fixed when the cluster is formed
+ * @param dataGroups the number of groups besides the coordination group; fixed when the cluster is formed
  * @param dataReplicas how many nodes have a replica of each data group; if there are no more nodes than that, all have
  *     one
  * @param requestTimeout how long a change waits to be committed before its outcome is reported as unknown
@@ -32,12 +32,12 @@ public record GroupProperties(
     @ConstructorBinding
     public GroupProperties {
         if (dataGroups < 0 || dataGroups > DATA_GROUPS_MAX) {
-            throw new ConfigurationRefusedException("holdfast.data-groups is " + dataGroups + "; write 0 to "
+            throw new ConfigurationRefusedException("holdfast.data-groups is " + dataGroups + "; use 0 to "
                     + DATA_GROUPS_MAX + ", the same on all nodes, for example 3");
         }
         if (dataReplicas < 1 || dataReplicas > DATA_REPLICAS_MAX) {
-            throw new ConfigurationRefusedException("holdfast.data-replicas is " + dataReplicas + "; write 1 to "
-                    + DATA_REPLICAS_MAX + ", better an odd number, the same on all nodes, for example 3");
+            throw new ConfigurationRefusedException("holdfast.data-replicas is " + dataReplicas + "; use 1 to "
+                    + DATA_REPLICAS_MAX + ", preferably an odd number, the same on all nodes, for example 3");
         }
     }
 

@@ -13,8 +13,8 @@ public record MemoryProperties(
         @DefaultValue("" + MemoryProperties.PERCENT_DEFAULT) int statePercent) {
 
     /**
-     * How much of the heap the state may take by default. The rest is for the program itself, the end of the log,
-     * requests in flight, and what the garbage collector needs to keep up.
+     * The default share of the heap for replicated state. The rest is for the application, the log tail, requests in
+     * flight and garbage collector headroom.
      */
     public static final int PERCENT_DEFAULT = 50;
 
@@ -22,7 +22,7 @@ public record MemoryProperties(
 
     public MemoryProperties {
         if (statePercent < 1 || statePercent > PERCENT_MAX) {
-            throw new ConfigurationRefusedException("holdfast.memory.state-percent is " + statePercent + "; write 1 to "
+            throw new ConfigurationRefusedException("holdfast.memory.state-percent is " + statePercent + "; use 1 to "
                     + PERCENT_MAX + ", for example " + PERCENT_DEFAULT);
         }
     }

@@ -1,6 +1,4 @@
-/**
- * The properties of a node and its cluster, and how a wrong one is refused.
- */
+/** The properties of a node and its cluster, and their validation. */
 @NullMarked
 package io.holdfast.raft.config;
 

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApplyStallDetector {
 
-    static final long PATIENCE_MILLIS = 5_000;
-    private static final long LOOK_MILLIS = 1_000;
+    static final long TIMEOUT_MILLIS = 5_000;
+    private static final long TICK_MILLIS = 1_000;
 
     private long applied = Long.MIN_VALUE;
     private long movedMillis;
-    private long nextLookMillis = Long.MIN_VALUE;
+    private long nextTickMillis = Long.MIN_VALUE;
     private volatile boolean standing;
 
     /** Checks the group about once a second; does nothing if it is null because this node has no replica of it. */
@@ -35,15 +35,15 @@ final class ApplyStallDetector {
      * @param committed the highest index that is known to be committed
      */
     void tick(long appliedNow, LongSupplier committed, long nowMillis) {
-        if (nowMillis < nextLookMillis) {
+        if (nowMillis < nextTickMillis) {
             return;
         }
-        nextLookMillis = nowMillis + LOOK_MILLIS;
+        nextTickMillis = nowMillis + TICK_MILLIS;
         if (appliedNow != applied || committed.getAsLong() <= appliedNow) {
             applied = appliedNow;
             movedMillis = nowMillis;
         }
-        standing = nowMillis - movedMillis >= PATIENCE_MILLIS;
+        standing = nowMillis - movedMillis >= TIMEOUT_MILLIS;
     }
 
     boolean isStalled() {

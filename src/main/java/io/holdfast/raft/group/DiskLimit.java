@@ -1,6 +1,7 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.NoRoomException;
+import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits what a node stores to the size of its volume. When little space is left, the logs are kept short. A node
- * without room for its log shuts down while it still can in good order, and the others go on as long as they are a
+ * without room for its log shuts down cleanly while it still can, and the others continue as long as they are a
  * majority.
  *
  * <p>To preserve that majority, a leader refuses requests that add data as soon as less than a majority has room for
@@ -30,11 +32,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskLimit {
 
-    private static final long LOOK_MILLIS = 100;
-    private static final long LOOK_MILLIS_MAX = 500;
+    private static final long TICK_MILLIS = 100;
+    private static final long TICK_MILLIS_MAX = 500;
 
-    /** 4 GB a second: before a disk that is written so fast is full, the next look is due. */
-    private static final long BYTES_A_MILLI = 4 << 20;
+    /** The highest assumed write rate, 4 GB/s. The next check runs before the disk could fill up at this rate. */
+    private static final long BYTES_PER_MILLI = 4 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskLimit.class);
 
@@ -44,9 +46,9 @@ public final class DiskLimit {
     private final SharedStorage sharedStorage;
     private final MetadataRepair files;
     private final Supplier<MemoryLimit> memoryLimit;
+    private final PeriodicTask watch = PeriodicTask.selfPaced("disk-watch", Duration.ofMillis(TICK_MILLIS), this::tick);
     private Supplier<List<LocalGroup>> groups = List::of;
     private Predicate<String> isAlive = _ -> false;
-    private volatile boolean closed;
 
     /**
      * @param dataDir an existing directory
@@ -67,20 +69,21 @@ public final class DiskLimit {
     }
 
     private static long usable(Path directory) {
-        // Reads the table of mounts only to tell a full disk from an error.
+        // Reads the mount table only to distinguish a full disk from an error.
         long bytes = directory.toFile().getUsableSpace();
         try {
             return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
         } catch (IOException e) {
-            // Writes to the directory fail with the same error, and are where it is handled.
-            LOG.debug("cannot tell how much room is left in {}", directory, e);
+            // Writes to the directory fail with the same error, which is handled there.
+            LOG.debug("cannot determine the free space in {}", directory, e);
             return Long.MAX_VALUE;
         }
     }
 
     /**
-     * Watches the disk until the process ends, or this is closed: a node that shuts down for lack of space needs it
-     * most. Call this after leftover files are removed, because the first check may end the node.
+     * Monitors the disk until this object is closed or the process exits; monitoring must continue while the node
+     * shuts down for lack of space. Call this after leftover files are removed, because the first check may stop the
+     * node.
      *
      * @param here this node's replicas
      * @param there whether another member is alive, by its peer id
@@ -89,29 +92,16 @@ public final class DiskLimit {
         groups = here;
         isAlive = there;
         files.prepare();
-        Thread.ofPlatform().daemon().name("disk-watch").start(this::watch);
+        watch.start();
     }
 
-    private void watch() {
-        while (!closed) {
-            try {
-                tick();
-                Thread.sleep(pauseMillis());
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) {
-                LOG.warn("the check of the disk failed and is repeated", e);
-            }
-        }
-    }
-
-    /** The more space is free, the longer it lasts. */
+    /** The delay until the next check, which grows with the free space. */
     private long pauseMillis() {
         long spare = space.leftBytes() - space.reserveBytes();
-        return Math.clamp(spare / BYTES_A_MILLI, LOOK_MILLIS, LOOK_MILLIS_MAX);
+        return Math.clamp(spare / BYTES_PER_MILLI, TICK_MILLIS, TICK_MILLIS_MAX);
     }
 
-    private void tick() {
+    private Duration tick() {
         var before = space.room();
         var now = space.measure();
         files.tick(MetadataRepair.of(groups.get()));
@@ -121,19 +111,20 @@ public final class DiskLimit {
         } else if (now != before) {
             logRoom(now);
         }
+        return Duration.ofMillis(pauseMillis());
     }
 
-    /** Replaces the measurement of free space; to be called before the node starts. */
+    /** Replaces the measurement of free space; must be called before the node starts. */
     public void measure(DiskSpace other) {
         space = other;
     }
 
-    /** What this node's disk has room for. */
+    /** The free-space level of this node's disk. */
     public Room room() {
         return space.room();
     }
 
-    /** What was free at the last look; {@link Long#MAX_VALUE} if that is unknown. */
+    /** The free bytes at the last check; {@link Long#MAX_VALUE} if that is unknown. */
     public long freeBytes() {
         return space.leftBytes();
     }
@@ -153,7 +144,7 @@ public final class DiskLimit {
             return;
         }
         var full = full(group, LocalGroups.isCoordination(group) ? Room.SCARCE : Room.LOW);
-        // A request that was answered before gets the same answer, and adds nothing.
+        // A retry gets its stored result and adds no data.
         if (full.isEmpty() || group.state().read(replica -> replica.isAnswered(request))) {
             return;
         }
@@ -166,9 +157,9 @@ public final class DiskLimit {
     }
 
     /**
-     * The members whose disks are full, if the others are no majority; else none.
+     * The members whose disks are full, if the others do not form a majority; otherwise empty.
      *
-     * @param least the level from which on a disk counts as full
+     * @param least the level at which a disk counts as full
      */
     private List<String> full(LocalGroup group, Room least) {
         var here = group.division();
@@ -197,22 +188,21 @@ public final class DiskLimit {
     private UncheckedIOException full() {
         var message =
                 "the disk of " + dataDir.toAbsolutePath().normalize() + " is full: " + megabytes(space.leftBytes())
-                        + " are left; make room beside the data directory, or give it a larger disk, and start the node again";
+                        + " are left; free space outside the data directory or enlarge the disk, then restart the node";
         return new UncheckedIOException(message, new IOException(message));
     }
 
     private void logRoom(Room now) {
-        var left = megabytes(space.leftBytes()) + " of the disk are left, and " + megabytes(space.reserveBytes())
-                + " are kept free";
+        var left = megabytes(space.leftBytes()) + " of disk space are left, and " + megabytes(space.reserveBytes())
+                + " are reserved";
         switch (now) {
             case LOW ->
                 LOG.warn(
-                        "{}: messages and entries are refused when fewer than a majority of the nodes have room", left);
-            case SCARCE ->
-                LOG.warn(
-                        "{}: all that adds something is refused when fewer than a majority of the nodes have room",
+                        "{}: new messages and cache entries are rejected unless a majority of the nodes has space",
                         left);
-            default -> LOG.info("{}: there is room for more again", left);
+            case SCARCE ->
+                LOG.warn("{}: all requests that add state are rejected unless a majority of the nodes has space", left);
+            default -> LOG.info("{}: disk space is sufficient again", left);
         }
     }
 
@@ -220,11 +210,12 @@ public final class DiskLimit {
         return (bytes >> 20) + " MB";
     }
 
-    /** Stops the engine and then the watch; returns with all files intact. */
+    /** Stops the Raft server, repairs emptied metadata files, and then stops the disk checks. */
     public void close(Runnable engine) {
         var open = MetadataRepair.of(groups.get());
         engine.run();
         files.tick(open);
-        closed = true;
+        // An interrupt could abort the repair of a file.
+        watch.finish();
     }
 }

@@ -13,7 +13,7 @@ public final class GroupGates implements ProposalGates {
     @Override
     public void install(String group, ProposalGate gate) {
         if (byGroup.putIfAbsent(group, gate) != null) {
-            throw new IllegalStateException("group " + group + " has a gate already");
+            throw new IllegalStateException("group " + group + " already has a proposal gate");
         }
     }
 

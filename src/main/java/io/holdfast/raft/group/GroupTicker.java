@@ -1,9 +1,10 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.raft.log.LeaderClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,31 +14,33 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupTicker implements AutoCloseable {
 
-    /** A node that leads nothing has no deadlines to keep. Less than a stride of the {@link LeaderClock}. */
-    private static final long FOLLOWER_MILLIS = 200;
+    /**
+     * A node that leads no group has no deadlines, so it ticks less often. Shorter than the maximum step of the {@link
+     * LeaderClock}.
+     */
+    private static final Duration FOLLOWER_PAUSE = Duration.ofMillis(200);
 
+    private static final Duration LEADER_PAUSE = Duration.ofMillis(LeaderClock.TICK_MILLIS);
     private static final Logger LOG = LoggerFactory.getLogger(GroupTicker.class);
 
     private final Supplier<List<LocalGroup>> groups;
-    private @Nullable Thread thread;
+    private final PeriodicTask task = PeriodicTask.selfPaced("pulse", LEADER_PAUSE, this::tickAll);
 
     public GroupTicker(Supplier<List<LocalGroup>> groups) {
         this.groups = groups;
     }
 
     public void start() {
-        thread = Thread.ofPlatform().daemon().name("pulse").start(this::run);
+        task.startAfter(pause());
     }
 
-    private void run() {
-        while (true) {
-            try {
-                Thread.sleep(leads() ? LeaderClock.LOOK_MILLIS : FOLLOWER_MILLIS);
-            } catch (InterruptedException e) {
-                return;
-            }
-            groups.get().forEach(GroupTicker::tick);
-        }
+    private Duration tickAll() {
+        groups.get().forEach(GroupTicker::tick);
+        return pause();
+    }
+
+    private Duration pause() {
+        return leads() ? LEADER_PAUSE : FOLLOWER_PAUSE;
     }
 
     private boolean leads() {
@@ -48,15 +51,12 @@ public final class GroupTicker implements AutoCloseable {
         try {
             group.tick();
         } catch (RuntimeException e) {
-            LOG.warn("the periodic work of group={} failed and is repeated", group.name(), e);
+            LOG.warn("the periodic work of group={} failed and will be retried", group.name(), e);
         }
     }
 
     @Override
     public void close() {
-        var started = thread;
-        if (started != null) {
-            started.interrupt();
-        }
+        task.stop();
     }
 }

@@ -11,30 +11,29 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how much more state the heap has room for, from what was left after the last collection of the old
- * generation. That includes what is not counted otherwise: the end of the log, copies of cache entries, requests in
- * flight. For one thread at a time.
+ * Estimates how much more state the heap has room for, from the old generation's usage after its last collection. That
+ * includes otherwise untracked memory: the log tail, copies of cache entries, requests in flight. Not thread-safe.
  *
- * <p>Such a collection happens when the heap fills up, and so not at all once the load that filled it is gone. So that
- * no request is refused for lack of memory that was freed long ago, a collection is requested if none happens while
- * requests are being refused.
+ * <p>The JVM collects the old generation only when it fills up, so the measurement goes stale when the load drops. To
+ * avoid refusing requests because of a stale measurement, a collection is requested if none happens while requests are
+ * being refused.
  */
 final class HeapMeasurement {
 
     /**
-     * How much of the old generation may be live data; with less room, a collector pauses the program often and for
-     * long.
+     * How much of the old generation may be live data; with less room, a collector pauses the program frequently and
+     * for a long time.
      */
     private static final int LIVE_PERCENT = 85;
 
-    /** How old a measurement may be while requests are refused because of it. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** The maximum age of a measurement while requests are refused because of it. */
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
      * The longest interval between requested collections. They pause the program, so the interval grows as long as they
      * free nothing.
      */
-    private static final long PATIENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+    private static final long INTERVAL_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     private final Supplier<@Nullable MemoryUsage> lastCollection;
     private final Runnable collector;
@@ -42,7 +41,7 @@ final class HeapMeasurement {
     private long left;
     private long stateThen;
     private long measured;
-    private long timeout = PATIENCE_NANOS;
+    private long timeout = INTERVAL_NANOS;
 
     HeapMeasurement() {
         this(ofOldGeneration(), HeapMeasurement::collect, System::nanoTime);
@@ -78,12 +77,13 @@ final class HeapMeasurement {
      */
     long stateBytesMax(long stateBytes, long least, long most) {
         long max = Math.clamp(roomFor(stateBytes), least, most);
-        // A state that only hovers at the limit is full, too: collecting every few seconds would end leaderships.
+        // A state that hovers at the limit also counts as full: a collection every few seconds would cause leader
+        // changes.
         if (stateBytes < max / 10 * 9 || max == most) {
-            timeout = PATIENCE_NANOS;
+            timeout = INTERVAL_NANOS;
         } else if (stateBytes >= max && nanos.getAsLong() - measured >= timeout) {
             measured = nanos.getAsLong();
-            timeout = Math.min(2 * timeout, PATIENCE_NANOS_MAX);
+            timeout = Math.min(2 * timeout, INTERVAL_NANOS_MAX);
             collector.run();
         }
         return max;

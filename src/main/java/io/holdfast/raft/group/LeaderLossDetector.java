@@ -1,6 +1,7 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.PeerNames;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest.AskLeaderLoss;
 import io.holdfast.raft.peer.PeerResponse;
@@ -21,18 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a follower stand for election as soon as the leader's process has died. Ratis waits until it has heard nothing for
- * the election timeout, but the operating system tells at once: the connection breaks, and a new one is refused. A
- * leader that is paused or cut off refuses nothing, so the timeout remains for these cases.
+ * Starts an election on a follower as soon as the leader's process has died. Ratis waits until it has heard nothing
+ * for the election timeout, but the operating system reports it immediately: the connection breaks, and a new one is
+ * refused. A leader that is paused or partitioned does not refuse connections, so these cases still rely on the
+ * timeout.
  *
- * <p>The election is forced, which also a living leader would lose. So a majority of the voters must find the leader
- * gone, and of these only the one with the most entries stands.
+ * <p>The election is forced, and would depose even a live leader. So a majority of the voters must confirm that the
+ * leader is down, and of these only the one with the most entries becomes a candidate.
  */
 public final class LeaderLossDetector {
 
     private static final int CONNECT_MILLIS = 200;
     private static final int LISTEN_MILLIS = 100;
-    private static final long ASK_MILLIS = 300;
+    private static final long RPC_TIMEOUT_MILLIS = 300;
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLossDetector.class);
 
     private final Supplier<List<LocalGroup>> groups;
@@ -54,17 +56,17 @@ public final class LeaderLossDetector {
     }
 
     private void replace(LocalGroup group, ClusterNode leader) {
-        var own = look(group, leader.peer());
+        var own = probe(group, leader.peer());
         var here = group.division();
         if (!own.isLost() || here == null) {
             return;
         }
         var voters = here.getRaftConf().getCurrentPeers();
-        var question = new AskLeaderLoss(group.name(), leader.peer());
+        var request = new AskLeaderLoss(group.name(), leader.peer());
         var asked = voters.stream()
                 .filter(voter -> !voter.getId().equals(here.getId())
                         && !voter.getId().toString().equals(leader.peer()))
-                .map(voter -> peerClients.ask(voter.getAddress(), question, ASK_MILLIS))
+                .map(voter -> peerClients.ask(voter.getAddress(), request, RPC_TIMEOUT_MILLIS))
                 .toList();
         var losses = asked.stream()
                 .map(LeaderLossDetector::lossOf)
@@ -72,7 +74,7 @@ public final class LeaderLossDetector {
                 .toList();
         boolean isMajority = (1 + losses.size()) * 2 > voters.size();
         if (isMajority && losses.stream().allMatch(other -> isAhead(own, other))) {
-            LOG.info("the process of {} has ended: standing for election in group={}", leader.node(), group.name());
+            LOG.info("the process of {} has exited: starting an election in group={}", leader.node(), group.name());
             group.standForElection(own.term());
         }
     }
@@ -82,7 +84,10 @@ public final class LeaderLossDetector {
                 .join();
     }
 
-    /** Whether the first is to stand; of two with the same entries, one of them always is. */
+    /**
+     * Whether the first peer should be the candidate rather than the second. Ties are broken so that exactly one is
+     * chosen.
+     */
     public static boolean isAhead(LeaderLoss one, LeaderLoss other) {
         if (one.term() != other.term()) {
             return one.term() > other.term();
@@ -92,8 +97,8 @@ public final class LeaderLossDetector {
                 : one.peer().compareTo(other.peer()) > 0;
     }
 
-    /** Whether this peer, the group's leader as far as this node knows, is gone, and how much of the log is here. */
-    public LeaderLoss look(LocalGroup group, String peer) {
+    /** Reports whether the given peer, the last known leader, has died, and where the local log ends. */
+    public LeaderLoss probe(LocalGroup group, String peer) {
         var here = group.division();
         var leader = group.leader();
         if (here == null || leader == null || !leader.peer().equals(peer) || !isGone(leader.address())) {
@@ -110,19 +115,19 @@ public final class LeaderLossDetector {
     }
 
     /**
-     * Whether the host is there and nobody listens at the port. A proxy before the node accepts the connection and ends it
-     * at once; a node that is there sends something, or waits for its peer to begin.
+     * Whether the host is up but no process listens on the port. A proxy in front of a dead node accepts the
+     * connection and closes it immediately; a live node sends data or waits for the caller.
      */
     public static boolean isGone(String address) {
         var target = PeerAddress.parse(address);
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(target.host(), target.port()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(PeerNames.of(target.host())[0], target.port()), CONNECT_MILLIS);
             socket.setSoTimeout(LISTEN_MILLIS);
             return isEnded(socket);
         } catch (ConnectException e) {
             return true;
         } catch (IOException e) {
-            LOG.debug("{} does not answer, which does not say that its process has ended", address, e);
+            LOG.debug("{} does not respond, but its process may still be running", address, e);
             return false;
         }
     }
@@ -133,7 +138,7 @@ public final class LeaderLossDetector {
         } catch (SocketTimeoutException e) {
             return false;
         } catch (IOException e) {
-            return true; // reset
+            return true; // connection reset
         }
     }
 }

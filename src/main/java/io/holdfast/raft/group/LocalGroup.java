@@ -5,7 +5,6 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NotLeaderException;
-import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.ProposalGate;
 import io.holdfast.cluster.TermConfirmation;
 import io.holdfast.core.Payload;
@@ -21,6 +20,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,7 +41,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/** This node's replica of one Raft group: its state, and the ways to change, read and watch it. */
+/**
+ * This node's replica of one Raft group: its state, and the ways to change, read and watch it. See
+ * docs/internals/architecture.md.
+ */
 public final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
 
     /** The index of a snapshot taken here, and the hash of its state. */
@@ -65,9 +67,10 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     private final Runnable onChange;
     private final ApplyStallDetector applyStallDetector = new ApplyStallDetector();
     private volatile @Nullable RatisServer ratisServer;
+
     private volatile Digest digest = new Digest(-1, "");
 
-    /** What a group shares with the rest of the node. */
+    /** The node-wide components that a group uses. */
     public record Dependencies(
             PeerDirectory members,
             ConsensusProperties tuning,
@@ -115,8 +118,8 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     }
 
     /**
-     * Sets the engine that is about to open the group. Called before, because this node may lead the group as soon as
-     * it is open.
+     * Sets the Raft server that is about to open the group. Must be called first, because this node may lead the group
+     * as soon as it is open.
      */
     public void attach(RatisServer opening) {
         ratisServer = opening;
@@ -139,7 +142,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
         return responders;
     }
 
-    /** Whether this node has a replica of the group, however far behind. */
+    /** Whether this node has a replica of the group, even a lagging one. */
     public boolean isOpen() {
         return division() != null;
     }
@@ -154,6 +157,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     void tick() {
         leaderTasks.tick();
         proposalBatcher.tick();
+
         applyStallDetector.tick(division(), state.index());
     }
 
@@ -190,10 +194,13 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
         return digest;
     }
 
-    /** Whether this node leads and has applied everything of earlier terms. */
+    /** Whether this node is the leader, has applied all entries of earlier terms, and may serve reads. */
     public boolean leads() {
         var here = division();
-        return here != null && here.getInfo().isLeaderReady() && leaderTasks.isLeading();
+        return here != null
+                && here.getInfo().isLeaderReady()
+                && leaderTasks.isLeading()
+                && state.trust().mayAnswer();
     }
 
     /**
@@ -228,13 +235,13 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     public RequestOutcome submit(Request request) {
         requireToTakeRequests();
         requireRoom(request);
-        return await(proposalBatcher.submit(request));
+        return ProposalBatcher.await(proposalBatcher.submit(request));
     }
 
     /**
      * Waits until the request may be proposed.
      *
-     * @return the gate's pass, which is told what becomes of the request; null if the gate does not track it
+     * @return the gate's pass, which is notified of the request's outcome; null if the gate does not track it
      */
     ProposalGate.@Nullable Pass admit(Request request, Payload note) {
         requireToTakeRequests();
@@ -256,7 +263,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
             }
             throw e;
         }
-        return await(outcome);
+        return ProposalBatcher.await(outcome);
     }
 
     private void requireRoom(Request request) {
@@ -273,19 +280,6 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     private void requireToTakeRequests() {
         if (!takesRequests()) {
             throw whyNotLeader();
-        }
-    }
-
-    private static RequestOutcome await(CompletableFuture<RequestOutcome> outcome) {
-        try {
-            return outcome.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof ClusterException known
-                    ? known
-                    : new OutcomeUnknownException("the request failed unexpectedly: " + e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new OutcomeUnknownException("interrupted while the request was in flight");
         }
     }
 
@@ -311,24 +305,33 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
      * replica has applied everything that was acknowledged before it. As the term is the same before and after, this
      * node led throughout.
      *
-     * @param asker the confirmation that the asking member sent along with its request; null if there is none
+     * @param asker the confirmation that the requesting member sent along with its request; null if there is none
      */
     public long confirmTerm(@Nullable TermConfirmation asker) {
         requireToLead();
-        long term = term();
+        long term = leaderTerm();
         reads.awaitConfirmed(asker);
-        if (!leads() || term() != term) {
+        if (!leads() || leaderTerm() != term) {
             throw whyNotLeader();
         }
         return term;
     }
 
-    /** This node's own confirmation of the term that it is in; null if it has no replica. */
+    /** A confirmation of this node's current term; null if the node has no replica. */
     public @Nullable TermConfirmation ownTermConfirmation() {
         var here = division();
         return here == null
                 ? null
                 : new TermConfirmation(here.getId().toString(), here.getInfo().getCurrentTerm());
+    }
+
+    /** The term in which this node leads; throws a {@link ClusterException} if it does not. */
+    long leaderTerm() {
+        var position = LeaderPosition.of(division());
+        if (position == null) {
+            throw whyNotLeader();
+        }
+        return position.term();
     }
 
     private long term() {
@@ -349,7 +352,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     /**
      * Removes peers of another node, on the leader; returns once that is committed, or throws.
      *
-     * @param isStillDue is checked again when it is this change's turn
+     * @param isStillDue is checked again just before the change starts
      */
     public void removePeers(Predicate<String> peers, BooleanSupplier isStillDue) {
         membershipChanges.removePeers(runningEngine(), this, peers, isStillDue);
@@ -392,7 +395,11 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
 
     @Override
     public void leading() {
-        gates.of(name).leading(term());
+        var position = LeaderPosition.of(division());
+        if (position == null) {
+            return; // deposed since the entry was committed
+        }
+        gates.of(name).leading(position.term());
         leaderTasks.begin();
         onChange.run();
     }

@@ -42,11 +42,12 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     /**
      * A group that is ready to be opened.
      *
-     * @param isOnDisk whether its log was found, and is intact as far as can be told without Ratis
+     * @param isOnDisk whether its log was found, and is intact as far as can be verified without Ratis
      * @param isNew whether this node has never had a replica of it
      * @param lastIndex the last log index on disk; -1 if there is none
+     * @param term the term on disk; 0 if there is none
      */
-    public record Prepared(LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex) {}
+    public record Prepared(LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex, long term) {}
 
     private final NodeSetup setup;
     private final DataDirectory data;
@@ -102,7 +103,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         return List.copyOf(names);
     }
 
-    /** Creates this node's replica of each group; the engine may then open them. */
+    /** Creates this node's replica of each group; the Raft server may then open them. */
     public List<Prepared> prepare(Identity known) {
         var prepared = new ArrayList<Prepared>();
         for (var name : names(known.dataGroups())) {
@@ -117,11 +118,20 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         var diagnosis = data.examine(name, id, durableIndex);
         durableIndexes.put(name, durableIndex);
         boolean isOnDisk = diagnosis != null;
+        long lastIndex =
+                diagnosis == null ? DurableIndex.NONE : Math.max(diagnosis.lastIndex(), diagnosis.snapshotIndex());
+        var group = make(name, id, durableIndex);
+        group.state().trust().awaitComparison(lastIndex);
+        var divergence = data.divergence(name);
+        if (divergence != null) {
+            group.state().trust().revoke(divergence);
+        }
         return new Prepared(
-                make(name, id, durableIndex),
+                group,
                 isOnDisk,
                 !isOnDisk && data.formerMembership(name) == null,
-                diagnosis == null ? DurableIndex.NONE : Math.max(diagnosis.lastIndex(), diagnosis.snapshotIndex()));
+                lastIndex,
+                isOnDisk ? data.storedTerm(id) : 0);
     }
 
     /** Undoes {@link #prepare(Identity)}; no group has been opened since. */
@@ -138,6 +148,9 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         var living = living(scope, setup.primitives());
         var state = new AppliedState(living, groupDependencies.codec(), sharedStorage.of(living));
         var group = new LocalGroup(name, id, state, groupDependencies, onChange);
+        if (scope == Scope.DATA) {
+            group.leaderTasks().countOutages(data.clockFile(name));
+        }
         machines.put(
                 id,
                 new ReplicaStateMachine(
@@ -155,13 +168,14 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     private static UncheckedIOException unwritable(String group, Throwable cause) {
         return new UncheckedIOException(
                 "the log of " + group + " cannot be written: " + cause.getMessage()
-                        + "; see to the disk and start the node again",
+                        + "; fix the disk and restart the node",
                 cause instanceof IOException io ? io : new IOException(cause));
     }
 
     /**
      * Deletes the replica of a group that this node is no longer a member of; the group must be closed. From then on
-     * the group is as on an empty disk, except for this peer's term and vote. If this fails it has to be repeated.
+     * the group is in the same state as on an empty disk, except for this peer's term and vote. If this fails it has
+     * to be repeated.
      */
     public synchronized void deleteReplica(LocalGroup group, long term, long index) {
         group.close();
@@ -182,14 +196,15 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         } else {
             var durableIndex = durableIndex(group);
             long enough = data.comeBack(group.name(), group.id(), durableIndex, admission.term(), admission.index());
-            // Once the group counts on this node, a crash must not let it take the replica for one that never counted.
+            // Once the group relies on this node, the replica must not look as if it were still catching up after a
+            // crash.
             durableIndex.storeAtOnceUntil(enough);
             returning.put(group.id().toByteString(), () -> durableIndex.value() < enough);
             group.reopen(ratisServer);
         }
     }
 
-    /** Whether this node has rejoined the group and does not have as much of the log yet as when it left. */
+    /** Whether this node has rejoined the group but has not yet caught up to the log index at which it left. */
     public boolean isHeldBack(ByteString id) {
         var enough = returning.get(id);
         return enough != null && enough.getAsBoolean();
@@ -219,7 +234,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         return Objects.requireNonNull(durableIndexes.get(group.name()));
     }
 
-    /** Those of the primitives that live in groups of this scope. */
+    /** The primitives that run in groups of this scope. */
     public static List<Primitive<?, ?>> living(Scope scope, List<Primitive<?, ?>> primitives) {
         return primitives.stream()
                 .filter(primitive -> primitive.scope() == scope)
@@ -230,11 +245,11 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         return (ReplicaStateMachine) machine(group.id());
     }
 
-    /** The state machine of a group; the engine requests it when it opens the group. */
+    /** The state machine of a group; the Raft server requests it when it opens the group. */
     public StateMachine machine(RaftGroupId id) {
         var machine = machines.get(id);
         if (machine == null) {
-            throw new IllegalStateException("the engine has group " + id + ", which this node does not know of");
+            throw new IllegalStateException("the Raft server has the unknown group " + id);
         }
         return machine;
     }

@@ -31,14 +31,14 @@ import org.slf4j.LoggerFactory;
 public final class MemoryLimit implements StateMemory {
 
     /**
-     * The state always gets this fraction of its share, a quarter, even if cache copies, the log and requests fill the
-     * heap: those make room.
+     * The state is guaranteed a quarter of its configured share, even if cached copies, the log and requests fill the
+     * heap, because those can shrink.
      */
-    private static final int GRANTED = 4;
+    private static final int GUARANTEED_DIVISOR = 4;
 
-    private static final long ANSWER_MILLIS = 2_000;
+    private static final long RPC_TIMEOUT_MILLIS = 2_000;
 
-    /** A node that has not answered this many requests in a row counts as away. */
+    /** A node that has not answered this many requests in a row counts as unreachable. */
     private static final int UNANSWERED_MAX = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryLimit.class);
@@ -82,9 +82,9 @@ public final class MemoryLimit implements StateMemory {
         }
 
         /**
-         * The capacity to assume now. A node that is away or lags will have to hold what it does not have yet. How full
-         * it was when it went away no longer matters: it comes back with an empty heap, and is sent the state of that
-         * time.
+         * The node's estimated current capacity. An unreachable or lagging node must have room for the state that it
+         * has yet to receive. Its last reported usage is irrelevant, because it restarts with an empty heap and
+         * receives the current state.
          *
          * @param due the size of the groups that it is a member of
          */
@@ -118,7 +118,7 @@ public final class MemoryLimit implements StateMemory {
         return Runtime.getRuntime().maxMemory() / 100 * heapPercent;
     }
 
-    /** Sets how much the state may take; to be called before the node starts. */
+    /** Sets the memory limit of the state; must be called before the node starts. */
     public void allow(long bytes) {
         share = bytes;
         maxBytes = bytes;
@@ -131,7 +131,7 @@ public final class MemoryLimit implements StateMemory {
             sizes.put(group, group.state().heapBytes());
         }
         usedBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
-        maxBytes = heap.stateBytesMax(usedBytes, share / GRANTED, share);
+        maxBytes = heap.stateBytesMax(usedBytes, share / GUARANTEED_DIVISOR, share);
         var others = peerDirectory.others();
         others.forEach(this::ask);
         reports.keySet().retainAll(others.stream().map(ClusterNode::node).collect(Collectors.toSet()));
@@ -152,7 +152,7 @@ public final class MemoryLimit implements StateMemory {
     private void ask(ClusterNode other) {
         if (asked.add(other.node())) {
             var unused = peerClients
-                    .ask(other.address(), new PeerRequest.AskCapacity(), ANSWER_MILLIS)
+                    .ask(other.address(), new PeerRequest.AskCapacity(), RPC_TIMEOUT_MILLIS)
                     .whenComplete((answer, _) -> {
                         asked.remove(other.node());
                         if (answer instanceof PeerResponse.Capacity capacity
@@ -175,7 +175,7 @@ public final class MemoryLimit implements StateMemory {
         if (capacity.stateBytes() >= capacity.stateBytesMax()) {
             without.put(
                     capacity.node(),
-                    "node %s has no memory for more: what it keeps takes %d MB of its heap, and may take %d MB"
+                    "node %s has no memory for more state: its state uses %d MB of heap, and the limit is %d MB"
                             .formatted(capacity.node(), capacity.stateBytes() >> 20, capacity.stateBytesMax() >> 20));
         }
     }
@@ -183,12 +183,12 @@ public final class MemoryLimit implements StateMemory {
     private void logChanges(Map<String, String> without) {
         for (var node : without.keySet()) {
             if (!full.containsKey(node)) {
-                LOG.warn("{}; what adds to it is refused until something is removed", without.get(node));
+                LOG.warn("{}; requests that add state are rejected until data is removed", without.get(node));
             }
         }
         for (var node : full.keySet()) {
             if (!without.containsKey(node)) {
-                LOG.info("node {} has memory for more again", node);
+                LOG.info("node {} is below its memory limit again", node);
             }
         }
     }
@@ -209,7 +209,7 @@ public final class MemoryLimit implements StateMemory {
         return known == null ? DiskSpace.Room.AMPLE : known.capacity().disk();
     }
 
-    /** Whether another node has reported how much it can hold. */
+    /** Whether another node has reported its capacity. */
     public boolean knows(String node) {
         return reports.containsKey(node);
     }
@@ -224,7 +224,7 @@ public final class MemoryLimit implements StateMemory {
             return;
         }
         var reason = reason(group);
-        // A request that was answered before gets the same answer, and adds nothing.
+        // A retry gets its stored result and adds no data.
         if (reason != null && !group.state().read(replica -> replica.isAnswered(request))) {
             refusals.increment();
             throw new NoRoomException(NoRoomException.Resource.MEMORY, reason);

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores the files with the term, vote and configuration of each group if a full disk has left them empty. Their last
- * contents are known as long as the Ratis server runs; a change that could not be written was not made.
+ * Restores the files with the term, vote and configuration of each group if a full disk has left them empty. Their
+ * last contents are known as long as the Ratis server runs; a change that could not be written never took effect.
  */
 final class MetadataRepair {
 
@@ -72,7 +72,7 @@ final class MetadataRepair {
             return ("term=" + promised.getTerm() + "\nvotedFor=" + promised.getVotedFor() + "\n")
                     .getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new IllegalStateException("it was read when the group was opened", e);
+            throw new IllegalStateException("cannot read the cached term and vote of an open group", e);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.holdfast.raft.group;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's copy of the cluster's roster: the registered nodes, the voters of the coordination group, and which nodes
+ * This node's copy of the node registry: the registered nodes, the voters of the coordination group, and which nodes
  * each data group is assigned to.
  */
 public final class NodeRegistry {
@@ -31,31 +31,34 @@ public final class NodeRegistry {
 
     private final PeerDirectory peerDirectory;
     private final Supplier<@Nullable LocalGroup> coordination;
-    private final boolean hasRoster;
+    private final boolean hasRegistry;
     private final int dataReplicas;
-    /** The version of the roster last read from this node's own replica; 0 is an empty roster, which says nothing. */
+    /**
+     * The version of the node registry last read from this node's own replica; 0 means that it is empty and is
+     * ignored.
+     */
     private long version;
 
     private volatile List<NodeRecord> rows = List.of();
     private volatile List<ReplicaAssignment> replicaAssignments = List.of();
 
     /**
-     * @param hasRoster whether the coordination group has a roster at all
+     * @param hasRegistry whether the coordination group has a node registry at all
      * @param dataReplicas how many nodes have a replica of each data group
      */
     public NodeRegistry(
             PeerDirectory peerDirectory,
             Supplier<@Nullable LocalGroup> coordination,
-            boolean hasRoster,
+            boolean hasRegistry,
             int dataReplicas) {
         this.dataReplicas = dataReplicas;
         this.peerDirectory = peerDirectory;
         this.coordination = coordination;
-        this.hasRoster = hasRoster;
+        this.hasRegistry = hasRegistry;
     }
 
-    public boolean hasRoster() {
-        return hasRoster;
+    public boolean hasRegistry() {
+        return hasRegistry;
     }
 
     /** All nodes that this node knows of, including removed ones. */
@@ -78,29 +81,29 @@ public final class NodeRegistry {
         return row != null && row.isLeaving();
     }
 
-    /** Reads the roster again if it has changed; called several times a second by one thread. */
+    /** Reads the node registry again if it has changed; called several times a second by one thread. */
     public void tick() {
         var group = coordination.get();
-        if (hasRoster && group != null && group.isOpen()) {
+        if (hasRegistry && group != null && group.isOpen()) {
             tick(group.state());
         }
     }
 
     /**
-     * Keeps the last known roster while the state cannot be read, which may be permanent, instead of throwing: the
-     * calling thread has other work to do.
+     * Keeps the last known node registry while the state cannot be read, which may be permanent, instead of throwing:
+     * the calling thread has other work to do.
      */
     void tick(AppliedState state) {
         try {
-            long now = state.read(replica -> replica.machine(ROSTER).version());
+            long now = state.read(replica -> replica.machine(NODES).version());
             if (now != version) {
-                heard(state.read(replica -> replica.machine(ROSTER).list()));
+                heard(state.read(replica -> replica.machine(NODES).list()));
                 replicaAssignments =
-                        state.read(replica -> replica.machine(ROSTER).allotments());
+                        state.read(replica -> replica.machine(NODES).allotments());
                 version = now;
             }
         } catch (NoLeaderException e) {
-            LOG.debug("the roster cannot be read now", e);
+            LOG.debug("the node registry is currently unreadable", e);
         }
     }
 
@@ -130,10 +133,12 @@ public final class NodeRegistry {
      * Whether there are more nodes than replicas of a data group, so that each group must be assigned to some of them.
      */
     public boolean hasSurplusNodes() {
-        return hasRoster && currentVoters().size() > dataReplicas;
+        return hasRegistry && currentVoters().size() > dataReplicas;
     }
 
-    /** How many replicas each data group is to have: fewer than configured if fewer nodes stay in the cluster. */
+    /**
+     * The target number of replicas per data group: the configured number, limited by the number of remaining nodes.
+     */
     public int copies() {
         long staying = currentVoters().stream()
                 .map(PeerDirectory::nodeOf)
@@ -143,15 +148,15 @@ public final class NodeRegistry {
         return (int) Math.min(dataReplicas, staying);
     }
 
-    /** Whether the node, a voter of the coordination group, is to have a replica of the group. */
+    /** Whether the node, a voter of the coordination group, should host a replica of the group. */
     public boolean isAssigned(String group, String node) {
         var nodes = assignedNodes(group);
         return nodes == null ? LocalGroups.numberOf(group) < 0 || !hasSurplusNodes() : nodes.contains(node);
     }
 
     /** Replaces the known nodes with those reported by another node or by this node's own replica. */
-    public void heard(List<NodeRecord> told) {
-        for (var row : told) {
+    public void heard(List<NodeRecord> reported) {
+        for (var row : reported) {
             if (!isKnown(row)) {
                 LOG.info(
                         "node={} peer={} standing={} address={}",
@@ -161,14 +166,14 @@ public final class NodeRegistry {
                         row.place().address());
             }
         }
-        rows = List.copyOf(told);
+        rows = List.copyOf(reported);
         peerDirectory.learn(rows);
     }
 
-    /** Whether nothing but the time differs: a node that was restarted registers again. */
-    private boolean isKnown(NodeRecord told) {
-        var known = row(told.node());
-        return known != null && told.place().equals(known.place()) && told.standing() == known.standing();
+    /** Whether only the timestamp differs: a node that was restarted registers again. */
+    private boolean isKnown(NodeRecord reported) {
+        var known = row(reported.node());
+        return known != null && reported.place().equals(known.place()) && reported.standing() == known.standing();
     }
 
     /** The voters of the coordination group, as far as this node knows; empty if it has no replica of it. */
@@ -190,14 +195,14 @@ public final class NodeRegistry {
     }
 
     /**
-     * Commits a change to the roster, on the leader of the coordination group.
+     * Commits a change to the node registry, on the leader of the coordination group.
      *
      * @throws ClusterException this node does not lead, or the outcome is unknown
      */
     public NodeResult submit(NodeCommand command) {
         var group = coordination.get();
         if (group == null) {
-            throw new NoLeaderException("this node has no copy of the coordination group");
+            throw new NoLeaderException("this node has no replica of the coordination group");
         }
         return (NodeResult) group.submit(new Request(null, 0, null, command)).result();
     }

@@ -6,6 +6,7 @@ import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.NodeProperties;
+import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerTls;
 import java.util.List;
@@ -16,6 +17,7 @@ public record NodeSetup(
         ClusterProperties cluster,
         ConsensusProperties tuning,
         GroupProperties groups,
+        VerifyProperties verify,
         PeerDirectory members,
         PeerTls tls,
         List<Primitive<?, ?>> primitives,

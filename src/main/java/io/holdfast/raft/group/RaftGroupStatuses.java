@@ -35,6 +35,8 @@ public final class RaftGroupStatuses {
             return starting(group.name());
         }
         var info = here.getInfo();
+        // Read the term before the role, so that a deposed leader is not shown as the leader of its successor's term.
+        long term = info.getCurrentTerm();
         var role = roleOf(info);
         var leader = group.leader();
         long committed = committedAnywhere(here);
@@ -45,14 +47,15 @@ public final class RaftGroupStatuses {
                         && leader != null
                         && isMember(here)
                         && committed - applied <= READY_LAG_MAX
-                        && !group.isApplyStalled();
+                        && !group.isApplyStalled()
+                        && group.state().trust().mayAnswer();
         var snapshot = group.digest();
         return new RaftGroupView(
                 group.name(),
                 here.getId().toString(),
                 role,
                 ready,
-                info.getCurrentTerm(),
+                term,
                 leader,
                 committed,
                 applied,
@@ -64,8 +67,8 @@ public final class RaftGroupStatuses {
     }
 
     /**
-     * The highest index that this node or, as far as it knows, another one knows to be committed. Its own log does not
-     * tell what it has yet to receive.
+     * The highest commit index known on this node or reported by another. The local log alone does not show how far
+     * this node lags.
      */
     public static long committedAnywhere(RaftServer.Division here) {
         return here.getCommitInfos().stream()
@@ -75,8 +78,8 @@ public final class RaftGroupStatuses {
     }
 
     /**
-     * Whether this node is a member of the group. A new peer follows the leader and catches up before it is one. Until
-     * then its log may be out of date about this: the peer may have been a member long ago.
+     * Whether this node is a member of the group. A new peer follows the leader and catches up before it becomes a
+     * member. Until then its log may be out of date about this: the peer may have been a member long ago.
      */
     static boolean isMember(RaftServer.Division here) {
         return here.getInfo().getLifeCycleState().isRunning()

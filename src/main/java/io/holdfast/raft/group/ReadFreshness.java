@@ -9,31 +9,34 @@ import org.jspecify.annotations.Nullable;
 /** Waits until this node's replica of a group has applied everything that was acknowledged before a read. */
 final class ReadFreshness {
 
-    private static final long ASK_AGAIN_NANOS = 50_000_000;
+    private static final long RETRY_NANOS = 50_000_000;
 
     private final LocalGroup group;
     private final ReadIndex readIndex;
-    private final long patienceNanos;
+    private final long intervalNanos;
 
     /** @param timeout how long a read may wait */
     ReadFreshness(LocalGroup group, ReadIndex readIndex, Duration timeout) {
         this.group = group;
         this.readIndex = readIndex;
-        this.patienceNanos = timeout.toNanos();
+        this.intervalNanos = timeout.toNanos();
     }
 
-    /** Returns once the replica is up to date. Waits through an election, as long as there is time. */
+    /** Returns once the replica is up to date. Keeps waiting during an election, until the timeout. */
     void await() {
-        long deadline = System.nanoTime() + patienceNanos;
+        long deadline = System.nanoTime() + intervalNanos;
+        var trust = group.state().trust();
         while (true) {
+            trust.requireNotRevoked();
             try {
                 group.state().awaitApplied(readIndex.confirm(), deadline);
+                trust.requireToAnswer();
                 return;
             } catch (NoLeaderException e) {
-                if (deadline - System.nanoTime() < ASK_AGAIN_NANOS) {
+                if (deadline - System.nanoTime() < RETRY_NANOS) {
                     throw e;
                 }
-                LockSupport.parkNanos(ASK_AGAIN_NANOS);
+                LockSupport.parkNanos(RETRY_NANOS);
             }
         }
     }
@@ -44,6 +47,6 @@ final class ReadFreshness {
         group.state()
                 .awaitApplied(
                         known == ReadIndex.UNCONFIRMED ? readIndex.confirm() : known,
-                        System.nanoTime() + patienceNanos);
+                        System.nanoTime() + intervalNanos);
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.cluster.TermConfirmation;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.ratis.LeaderPosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -21,13 +23,14 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes reads of a local replica linearizable, with Raft's ReadIndex technique (a read barrier). The leader records its
- * commit index and asks the other members for their term. If a majority of the configuration (of both, during a change)
- * is still in the leader's term, no newer leader had committed anything before the read: that would have taken a
- * majority in a higher term, terms are persisted and only grow, and majorities intersect. A follower asks the leader
+ * Makes reads of a local replica linearizable, with Raft's ReadIndex technique (a read barrier). The leader records
+ * its commit index and asks the other members for their term. If a majority of the configuration (of both, during a
+ * change) is still in the leader's term, no newer leader had committed anything before the read: that would have taken
+ * a majority in a higher term, terms are persisted and only grow, and majorities intersect. A follower asks the leader
  * for such a confirmed index and waits until it has applied it.
  *
  * <p>Ratis' own linearizable reads are not used: a leader that was paused and deposed answers them from its old state.
+ * See docs/internals/ratis.md.
  *
  * <p>Rounds run one after the other, and each serves all reads that are waiting; a read joins only a round that starts
  * after it arrived.
@@ -36,7 +39,10 @@ public final class ReadIndex implements AutoCloseable {
 
     public static final long UNCONFIRMED = -1;
 
-    /** What a read loses when a member of the last majority has stalled; a few round trips within a data centre. */
+    /**
+     * The extra latency of a read when a member of the last majority has stalled; a few round trips within a data
+     * centre.
+     */
     private static final long HEDGE_MILLIS = 3;
 
     private final LinkedBlockingQueue<CompletableFuture<Long>> arrivals = new LinkedBlockingQueue<>();
@@ -57,10 +63,7 @@ public final class ReadIndex implements AutoCloseable {
         this.groupName = groupName;
         this.peerClients = peerClients;
         this.timeoutMillis = timeoutMillis;
-        this.termPoll = new TermPoll(
-                peer -> peerClients.ask(peer.getAddress(), new PeerRequest.TermOf(groupName), timeoutMillis),
-                HEDGE_MILLIS,
-                timeoutMillis);
+        this.termPoll = new TermPoll(this::askTerm, HEDGE_MILLIS, timeoutMillis);
         this.thread = Thread.ofPlatform().daemon().name("read-barrier").start(this::run);
     }
 
@@ -76,7 +79,7 @@ public final class ReadIndex implements AutoCloseable {
             arrival.completeExceptionally(stopping());
         }
         try {
-            // Without a timeout of its own, since each round has one: a timer would wake another thread twice.
+            // No timeout is needed here, because each round has its own. A timer would cost two extra thread wake-ups.
             return arrival.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ClusterException known ? known : unconfirmed();
@@ -87,7 +90,7 @@ public final class ReadIndex implements AutoCloseable {
     }
 
     private static NoLeaderException unconfirmed() {
-        return new NoLeaderException("no majority of the cluster confirmed in time that the answer is current");
+        return new NoLeaderException("no majority of the cluster confirmed in time that the read is up to date");
     }
 
     private static NoLeaderException stopping() {
@@ -117,18 +120,25 @@ public final class ReadIndex implements AutoCloseable {
         if (here == null) {
             throw new NoLeaderException("this node has not joined the cluster yet");
         }
-        return here.getInfo().isLeaderReady() ? askMajority(here) : askLeader(here);
+        var position = LeaderPosition.of(here);
+        return position == null ? askLeader(here) : askMajority(here.getId(), position);
     }
 
     private long askLeader(RaftServer.Division here) throws InterruptedException {
-        RaftPeerId leader = here.getInfo().getLeaderId();
+        var info = here.getInfo();
+        long term = info.getCurrentTerm();
+        RaftPeerId leader = info.getLeaderId();
         var peer = leader == null || leader.equals(here.getId())
                 ? null
                 : here.getRaftConf().getPeer(leader);
         if (peer == null) {
             throw new NoLeaderException("no leader is known");
         }
-        var answer = await(peerClients.ask(peer.getAddress(), new PeerRequest.ConfirmIndex(groupName), timeoutMillis));
+        // Later reads wait for this round, so it must not wait for a leader that has been replaced.
+        BooleanSupplier isReplaced =
+                () -> info.getCurrentTerm() != term || !peer.getId().equals(info.getLeaderId());
+        var answer = await(
+                peerClients.ask(peer.getAddress(), new PeerRequest.ConfirmIndex(groupName), timeoutMillis, isReplaced));
         return switch (answer) {
             case PeerResponse.Confirmed confirmed -> confirmed.index();
             case PeerResponse.Declined declined -> throw new NoLeaderException(declined.reason());
@@ -151,31 +161,37 @@ public final class ReadIndex implements AutoCloseable {
      */
     public long confirmedBy(TermConfirmation asker) {
         var here = division.get();
-        if (here == null || !here.getInfo().isLeaderReady()) {
+        var position = LeaderPosition.of(here);
+        if (here == null || position == null) {
             return UNCONFIRMED;
         }
-        var termQuorum = termQuorum(here);
-        long committed = here.getRaftLog().getLastCommittedIndex();
+        var termQuorum = termQuorum(here.getId(), position);
         termQuorum.count(new PeerResponse.Term(asker.peer(), asker.term()));
-        return termQuorum.areEnough() ? committed : UNCONFIRMED;
+        return termQuorum.areEnough() ? position.commitIndex() : UNCONFIRMED;
     }
 
-    /** Records the term, which has to happen before the commit index is recorded. */
-    private static TermQuorum termQuorum(RaftServer.Division here) {
-        var configuration = here.getRaftConf();
+    private static TermQuorum termQuorum(RaftPeerId self, LeaderPosition position) {
+        var configuration = position.configuration();
         return new TermQuorum(
-                here.getInfo().getCurrentTerm(),
+                position.term(),
                 List.of(idsOf(configuration.getCurrentPeers()), idsOf(configuration.getPreviousPeers())),
-                here.getId().toString());
+                self.toString());
     }
 
-    private long askMajority(RaftServer.Division here) throws InterruptedException {
-        var termQuorum = termQuorum(here);
-        long committed = here.getRaftLog().getLastCommittedIndex();
-        if (!termPoll.run(termQuorum, others(here.getId(), here.getRaftConf().getAllPeers()))) {
+    private long askMajority(RaftPeerId self, LeaderPosition position) throws InterruptedException {
+        var others = others(self, position.configuration().getAllPeers());
+        BooleanSupplier isDeposed = () -> {
+            var now = LeaderPosition.of(division.get());
+            return now == null || now.term() != position.term();
+        };
+        if (!termPoll.run(termQuorum(self, position), others, isDeposed)) {
             throw unconfirmed();
         }
-        return committed;
+        return position.commitIndex();
+    }
+
+    private CompletableFuture<PeerResponse> askTerm(RaftPeer peer) {
+        return peerClients.ask(peer.getAddress(), new PeerRequest.TermOf(groupName), timeoutMillis);
     }
 
     private static List<String> idsOf(@Nullable Collection<RaftPeer> peers) {

@@ -47,8 +47,8 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
     }
 
     /**
-     * The result of the first responder that answers the request; null if none does, or if the request was answered
-     * before, in which case the state repeats the answer.
+     * The result from the first responder that handles the request; null if none does, or if the request is a retry
+     * with a stored result.
      */
     private @Nullable Result answerFromResponders(Request request) {
         if (group.responders().isEmpty() || group.state().read(replica -> replica.isAnswered(request))) {
@@ -65,8 +65,7 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
 
     @Override
     public long term() {
-        var here = group.division();
-        return here == null ? 0 : here.getInfo().getCurrentTerm();
+        return group.leaderTerm();
     }
 
     @Override
@@ -74,7 +73,10 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
         return answerLocal(remoteQuery);
     }
 
-    /** Checks twice: a majority is asked for confirmation only if there is a result to predict at all. */
+    /**
+     * Predicts the result before and after the read barrier, so that unpredictable requests do not pay for the
+     * barrier.
+     */
     private @Nullable Result answerWithoutLog(Request request) {
         if (!group.leads()) {
             throw group.whyNotLeader();

@@ -1,7 +1,7 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.ratis.PeerContacts;
-import io.holdfast.raft.storage.SnapshotStorage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,22 +13,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects, on a group's leader, followers that are reachable and lag but make no progress, and frees them. Ratis can
- * leave a follower in this state for ever. It may have all entries while the leader does not know, because a response
- * was lost; then an empty entry helps, since it is answered again. Or its next index was computed from a stale match
- * index, or its log appender ended with an error, so that it hears nothing from the leader although its node is
- * reachable; then only another leader helps, so leadership is transferred to a healthy follower.
+ * Detects, on a group's leader, followers that are reachable and lag but make no progress, and unblocks them. Ratis
+ * can leave a follower in this state forever. It may have all entries while the leader does not know, because a
+ * response was lost; then an empty entry helps, since it is answered again. Or its next index was computed from a
+ * stale match index, or its log appender ended with an error, so that it hears nothing from the leader although its
+ * node is reachable; then only another leader helps, so leadership is transferred to a healthy follower.
  */
 public final class ReplicationWatchdog {
 
     static final long NUDGE_MILLIS = 2_000;
     static final long STUCK_MILLIS = 10_000;
     public static final long CONTACT_MILLIS_MAX = 2_000;
-    private static final long REST_MILLIS = 60_000;
+    private static final long COOLDOWN_MILLIS = 60_000;
     private static final long HANDOVER_MILLIS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationWatchdog.class);
 
-    /** The match index of a follower, and since when it has not changed. */
+    /** A follower's match index and the time of its last change. */
     private record Progress(long matchIndex, long sinceMillis) {}
 
     private final Map<String, Progress> progress = new HashMap<>();
@@ -44,7 +44,7 @@ public final class ReplicationWatchdog {
      */
     public void tick(LocalGroup group, Predicate<String> isAlive, long nowMillis) {
         var here = group.division();
-        if (here == null || !group.leads() || isSendingSnapshot(here)) {
+        if (here == null || !group.leads()) {
             progress.clear();
             nudged.clear();
             return;
@@ -52,6 +52,10 @@ public final class ReplicationWatchdog {
         long committed = here.getRaftLog().getLastCommittedIndex();
         var contacts = PeerContacts.ofMembers(here);
         for (var contact : contacts) {
+            if (isReceiving(here, contact.peer())) {
+                progress.remove(contact.peer());
+                continue;
+            }
             long standing = standingMillis(contact, committed, isAlive, nowMillis);
             if (standing >= NUDGE_MILLIS && nudged.add(contact.peer())) {
                 LOG.debug(
@@ -63,9 +67,9 @@ public final class ReplicationWatchdog {
                 group.appendTimeEntry();
             }
             if (standing >= STUCK_MILLIS && nowMillis >= restUntilMillis) {
-                restUntilMillis = nowMillis + REST_MILLIS;
+                restUntilMillis = nowMillis + COOLDOWN_MILLIS;
                 LOG.warn(
-                        "peer={} state=STUCK group={} match={} commit={}: handing leadership over to free it",
+                        "peer={} state=STUCK group={} match={} commit={}: transferring leadership to resume replication",
                         contact.peer(),
                         group.name(),
                         contact.matchIndex(),
@@ -80,13 +84,10 @@ public final class ReplicationWatchdog {
         }
     }
 
-    /**
-     * Whether a snapshot is being sent. Its receiver makes no progress until it is complete, which takes minutes if the
-     * stores are large.
-     */
-    private static boolean isSendingSnapshot(RaftServer.Division here) {
-        return here.getStateMachine().getStateMachineStorage() instanceof SnapshotStorage storage
-                && storage.isSending();
+    /** Whether a snapshot or a large append is on its way to the peer, whose match index moves only at the end. */
+    private static boolean isReceiving(RaftServer.Division here, String peer) {
+        return here.getStateMachine() instanceof ReplicaStateMachine machine
+                && machine.followerTransfers().isInProgress(peer);
     }
 
     /**

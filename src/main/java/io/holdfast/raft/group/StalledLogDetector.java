@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a leader hand over whose disk hangs or is slow. Ratis commits only what the leader itself has forced to disk, so
- * everybody would wait for that disk, although a majority without it is there.
+ * Transfers leadership away from a leader whose disk is stalled or slow. Ratis commits only entries that the leader
+ * itself has synced, so all requests would wait for that disk even though the other members form a majority.
  */
 public final class StalledLogDetector {
 
-    /** The disk has held up commits for 2 of the last 8 seconds. */
+    /** The stall threshold: the disk has delayed commits for 2 of the last 8 seconds. */
     static final int STALLS_MAX = 8;
 
     private static final long HANDOVER_MILLIS = 3_000;
@@ -25,7 +25,7 @@ public final class StalledLogDetector {
     private long flushIndex;
     private boolean wasWaiting;
 
-    /** A bit for each of the last 32 looks, set if the disk had stalled since the one before. */
+    /** A bit for each of the last 32 checks, set if the disk had stalled since the previous check. */
     private int stalls;
 
     /** @param successor chooses the next leader of a group */
@@ -50,7 +50,9 @@ public final class StalledLogDetector {
         }
     }
 
-    /** Whether the disks of others go on, and these are a majority without this node, which cannot even vote now. */
+    /**
+     * Whether the other members are making progress and form a majority without this node, which cannot even vote now.
+     */
     private static boolean isMajorityAhead(RaftServer.Division here, long flushed) {
         long ahead = PeerContacts.ofMembers(here).stream()
                 .filter(contact ->
@@ -60,7 +62,7 @@ public final class StalledLogDetector {
     }
 
     /**
-     * Whether the disk has taken no entry from one look to the next too often.
+     * Whether too many recent checks found that the disk had written nothing.
      *
      * @param isWaiting whether a commit waits for this disk alone
      */
@@ -78,7 +80,7 @@ public final class StalledLogDetector {
 
     private void handOver(LocalGroup group) {
         successor.apply(group).ifPresent(next -> {
-            LOG.warn("the disk holds up commits: handing leadership of group={} to {}", group.name(), next);
+            LOG.warn("the disk is delaying commits: handing leadership of group={} to {}", group.name(), next);
             try {
                 group.handOver(next, HANDOVER_MILLIS);
             } catch (RuntimeException e) {

@@ -58,6 +58,11 @@ final class TermQuorum {
         return verdict.getNow(false);
     }
 
+    /** Whether a majority has agreed, or a member is in a later term. */
+    boolean isDecided() {
+        return verdict.isDone();
+    }
+
     /** The members that have agreed, up to the one that completed the majority. */
     synchronized Set<String> agreeing() {
         return Set.copyOf(agreeing);

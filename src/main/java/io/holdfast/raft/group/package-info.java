@@ -1,6 +1,6 @@
 /**
- * This node's replica of a Raft group: linearizable reads, limits of disk and memory, and the detectors that keep the
- * group moving. Begin with {@link LocalGroup}.
+ * This node's replica of a Raft group: linearizable reads, disk and memory limits, and stall detectors. Start with
+ * {@link LocalGroup}.
  */
 @NullMarked
 package io.holdfast.raft.group;

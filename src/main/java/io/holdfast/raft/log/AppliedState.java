@@ -30,11 +30,12 @@ public final class AppliedState {
     private final Condition advanced = lock.writeLock().newCondition();
     private final TopicWaiters pending = new TopicWaiters();
     private final EventFeed feed = new EventFeed();
+    private final ReplicaTrust trust = new ReplicaTrust();
     private Replica replica;
     /** The time of the last entry; cluster time is read so often that it must not take the lock. */
     private volatile Stamped stamped;
 
-    /** The state was released, and a snapshot that replaces it is being loaded. */
+    /** Whether the state has been released while its replacement snapshot is loading. */
     private boolean isAway;
 
     private int awaiting;
@@ -48,7 +49,7 @@ public final class AppliedState {
         }
     }
 
-    /** A state that is kept on the heap. */
+    /** Creates a state that is stored entirely on the heap. */
     public AppliedState(List<? extends Primitive<?, ?>> primitives, RowCodec codec) {
         this(primitives, codec, GroupStorage.onHeap());
     }
@@ -119,8 +120,12 @@ public final class AppliedState {
         }
     }
 
-    /** Replaces the state with one loaded from a snapshot. */
-    public void replace(Replica loaded, long snapshotIndex) {
+    /**
+     * Replaces the state with one loaded from a snapshot.
+     *
+     * @param lastEvent the last event of the entries in the snapshot
+     */
+    public void replace(Replica loaded, long snapshotIndex, EventFeed.EventId lastEvent) {
         lock.writeLock().lock();
         try {
             replica = loaded;
@@ -130,7 +135,7 @@ public final class AppliedState {
         } finally {
             lock.writeLock().unlock();
         }
-        feed.skipTo(snapshotIndex);
+        feed.skipTo(lastEvent);
         pending.wakeAll();
     }
 
@@ -149,48 +154,52 @@ public final class AppliedState {
         return pending;
     }
 
+    public ReplicaTrust trust() {
+        return trust;
+    }
+
     public EventFeed feed() {
         return feed;
     }
 
-    public <A extends @Nullable Object> A read(Function<Replica, A> question) {
+    public <A extends @Nullable Object> A read(Function<Replica, A> reader) {
         lock.readLock().lock();
         try {
             if (isAway) {
                 throw new NoLeaderException("this node is loading the state of the group");
             }
-            return question.apply(replica);
+            return reader.apply(replica);
         } finally {
             lock.readLock().unlock();
         }
     }
 
     /** Like {@link #read}, but returns null instead of waiting if the state is being changed. */
-    <A> @Nullable A glance(Function<Replica, A> question) {
+    <A> @Nullable A peek(Function<Replica, A> reader) {
         if (!lock.readLock().tryLock()) {
             return null;
         }
         try {
-            return isAway ? null : question.apply(replica);
+            return isAway ? null : reader.apply(replica);
         } finally {
             lock.readLock().unlock();
         }
     }
 
     public Stamp last() {
-        return lookInto(Replica::last);
+        return inspect(Replica::last);
     }
 
     /** An estimate of how much heap the state takes. */
     public long heapBytes() {
-        return lookInto(Replica::heapBytes);
+        return inspect(Replica::heapBytes);
     }
 
     /** Like {@link #read}, but works while the state is being replaced too, on the empty replica. */
-    private <A> A lookInto(Function<Replica, A> question) {
+    private <A> A inspect(Function<Replica, A> reader) {
         lock.readLock().lock();
         try {
-            return question.apply(replica);
+            return reader.apply(replica);
         } finally {
             lock.readLock().unlock();
         }
@@ -205,7 +214,12 @@ public final class AppliedState {
         return known.millis() + (System.nanoTime() - known.nanos()) / 1_000_000;
     }
 
-    /** The state without the lock, for the applying thread only, which is the only one that changes it. */
+    /** Whether an entry with a time has been applied. */
+    public boolean hasTime() {
+        return stamped.millis() > 0;
+    }
+
+    /** Returns the state without locking. Only the applying thread, which is the sole writer, may call this. */
     Replica onApplyThread() {
         return replica;
     }
@@ -221,7 +235,8 @@ public final class AppliedState {
             while (index < wanted) {
                 long left = deadlineNanos - System.nanoTime();
                 if (left <= 0) {
-                    throw new NoLeaderException("this node has applied " + index + " and not yet " + wanted);
+                    throw new NoLeaderException(
+                            "this node has applied index " + index + ", but the read requires index " + wanted);
                 }
                 advanced.awaitNanos(left);
             }

@@ -4,13 +4,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides how long the next log entry waits for the clients that the last one has answered. Busy clients send their next
- * request at once. Without a wait they split into two groups that take turns, and each request takes two commits; with it
- * they share one.
+ * Decides how long the next log entry waits for the clients that were served by the previous one. Busy clients send
+ * their next request at once. Without a wait they split into two groups that take turns, and each request takes two
+ * commits; with it they share one.
  *
- * <p>A single client never waits, and others no longer than the last commit took, unless the node is saturated. Then their
- * requests are still waiting for a processor, and a further entry would only take more time from them. After a wait in vain
- * there is none for some entries. Not thread-safe.
+ * <p>A single client never waits, and multiple clients wait at most as long as the last commit took. A saturated node
+ * waits longer, because requests are still queued for a processor and an extra entry would delay them further. After
+ * an unsuccessful wait, the next few entries do not wait. Not thread-safe.
  */
 final class BatchLinger {
 
@@ -36,7 +36,7 @@ final class BatchLinger {
     /**
      * Called when an entry is no longer in flight.
      *
-     * @param requests those in the entry, and those that wait for the next one
+     * @param requests the number of requests in the entry plus those waiting for the next one
      */
     void entryEnded(int requests, long startedNanos, long nowNanos) {
         expected = skipped > 0 ? 0 : requests;
@@ -45,7 +45,7 @@ final class BatchLinger {
         saturatedEndNanos = nowNanos + SATURATED_NANOS_MAX;
     }
 
-    /** How long so many requests wait for more before this is asked again; 0 if their entry is due. */
+    /** How long a batch of this size should wait for more requests before the next check; 0 if it is due. */
     long leftNanos(int waiting, long nowNanos) {
         if (waiting >= expected) {
             return 0;

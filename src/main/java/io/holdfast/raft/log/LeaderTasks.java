@@ -12,6 +12,7 @@ import io.holdfast.session.SessionCommand.ExpireSession;
 import io.holdfast.session.SessionEvent;
 import io.holdfast.session.SessionLimits;
 import io.holdfast.session.SessionResult;
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,13 +24,13 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
 
     private static final int EXPIRED_AT_ONCE_MAX = 256;
 
-    /** What the tasks need of the group. */
+    /** The group operations that the tasks use. */
     public interface Lead {
 
         /** Returns once it is confirmed that this node still leads, or throws a cluster exception. */
         void confirm();
 
-        /** The reason why this node cannot decide now. */
+        /** The exception to throw when this node cannot act as the leader. */
         ClusterException refusalReason();
     }
 
@@ -57,12 +58,22 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
 
     private CompletableFuture<?> ticking = CompletableFuture.completedFuture(null);
     private volatile boolean closed;
+    private volatile @Nullable OutageClock outageClock;
     private volatile @Nullable Log log;
 
     public LeaderTasks(AppliedState state, LeaderClock clock, Lead lead) {
         this.state = state;
         this.clock = clock;
         this.lead = lead;
+    }
+
+    /**
+     * Makes cluster time include leaderless periods: each term starts at the time of an {@link OutageClock} backed by
+     * this file.
+     */
+    public void countOutages(Path file) {
+        outageClock = new OutageClock(
+                file, System::currentTimeMillis, () -> System.nanoTime() / 1_000_000, state::reckonedMillis);
     }
 
     public void attach(Log through) {
@@ -81,10 +92,11 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         return (turn & 1) == 1;
     }
 
-    /** On the applying thread: the first entry of this node's term has been applied. */
+    /** Called on the applying thread: the first entry of this node's term has been applied. */
     public synchronized void begin() {
         end();
-        clock.start(state.last().millis());
+        var outages = outageClock;
+        clock.start(Math.max(state.last().millis(), outages == null ? 0 : outages.millis()));
         timers.restart(state.onApplyThread().sessions().list("", null, SessionLimits.SESSIONS_MAX), clock.tick());
         turns.incrementAndGet();
     }
@@ -96,7 +108,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         timers.stop();
     }
 
-    /** On the applying thread, after each entry: a request of a session counts as a sign of life. */
+    /** Called on the applying thread after each entry. A session's request also acts as a keepalive. */
     public void applied(LogEntry entry, EntryOutcome entryOutcome) {
         if (!isLeading()) {
             return;
@@ -124,7 +136,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         }
     }
 
-    /** On the applying thread: updates the timer with the session's current generation. */
+    /** Called on the applying thread: updates the timer with the session's current generation. */
     private void note(SessionId session, long now) {
         var view = state.onApplyThread().sessions().find(session);
         if (view == null) {
@@ -134,8 +146,12 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         }
     }
 
-    /** Does what is due now, and never blocks. Called by one thread, every {@value LeaderClock#LOOK_MILLIS} ms. */
+    /** Runs the due tasks, and never blocks. Called by one thread, every {@value LeaderClock#TICK_MILLIS} ms. */
     public void tick() {
+        var outages = outageClock;
+        if (outages != null && state.hasTime()) {
+            outages.store(Thread::startVirtualThread);
+        }
         long now = clock.tick();
         var through = log;
         if (through != null && isLeading() && !closed) {
@@ -156,9 +172,8 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     }
 
     /**
-     * Called after a leadership transfer. If it failed, sessions could not send keep-alives meanwhile, so that time
-     * does not count. They do not get their whole timeout again, or a dead session would live on while every transfer
-     * fails.
+     * Called after a leadership transfer. If it failed, sessions could not send keepalives meanwhile, so that time
+     * does not count. Their timers are not reset, or repeated failed transfers would keep a dead session alive.
      */
     public void endTransfer(long transferStartMillis) {
         if (isLeading()) {
@@ -176,7 +191,7 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
             return;
         }
         // Null while an entry is being applied, which advances the time itself; the next check is soon.
-        var deadline = state.glance(Replica::nextDeadline);
+        var deadline = state.peek(Replica::nextDeadline);
         if (deadline != null && deadline.isPresent() && deadline.getAsLong() <= now) {
             ticking = through.appendTimeEntry();
         }
@@ -205,7 +220,8 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         }
         var renewed = timers.renew(session, clock.tick());
         if (turns.get() != turn) {
-            // The timers were cleared, or are being filled: a session's absence from them means nothing.
+            // The timers were cleared, or are being filled: a session's absence from them does not mean that it has
+            // ended.
             throw lead.refusalReason();
         }
         return renewed;

@@ -62,18 +62,18 @@ public final class ProposalBatch implements Message {
         return call;
     }
 
-    /** The entry that the bytes decode to, so that the proposer need not decode it. */
+    /** The decoded form of the entry, kept so that the proposer need not decode it. */
     LogEntry entry() {
         return entry;
     }
 
-    /** From now on the entry may be in the log; false if its requests were told that it never will be. */
+    /** Marks the entry as possibly appended; returns false if its requests have already been rejected. */
     synchronized boolean markAppended() {
         appended = !withdrawn;
         return appended;
     }
 
-    /** The entry was refused after all, before it was appended. */
+    /** Records that the entry was rejected before it was appended. */
     synchronized void markRefused() {
         appended = false;
     }
@@ -88,13 +88,15 @@ public final class ProposalBatch implements Message {
         return true;
     }
 
-    /** Keeps the entry out of the log for ever, unless it may be there already; returns whether it did. */
+    /**
+     * Prevents the entry from being appended, unless it may be in the log already; returns whether it was prevented.
+     */
     synchronized boolean withdraw() {
         withdrawn = !appended;
         return withdrawn;
     }
 
-    /** Its requests that arrived before this time. */
+    /** The batch's requests that arrived before this time. */
     List<Proposal> olderThan(long nanos) {
         return proposals.stream()
                 .filter(proposal -> proposal.arrivedNanos() - nanos < 0)

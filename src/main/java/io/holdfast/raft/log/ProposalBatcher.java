@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
-    /** The largest request: an entry has a few bytes besides, even if it holds only this request. */
+    /** The maximum size of a request. It leaves room for the overhead of the log entry. */
     private static final int REQUEST_BYTES_MAX = Codec.ENTRY_BYTES_MAX - 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
@@ -72,23 +73,39 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
     /**
      * @param bytes the request as it is encoded in the log
-     * @param pass is told what becomes of the request, unless this method throws; null if there is none
+     * @param pass is notified of the request's outcome, unless this method throws; null if there is none
      */
     public CompletableFuture<RequestOutcome> submit(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
         if (bytes.length > REQUEST_BYTES_MAX) {
-            throw new IllegalArgumentException("a request has at most " + REQUEST_BYTES_MAX + " bytes");
+            throw new IllegalArgumentException("a request must have at most " + REQUEST_BYTES_MAX + " bytes");
         }
         var outcome = new CompletableFuture<RequestOutcome>();
         var proposal = new ProposalBatch.Proposal(request, bytes, outcome, System.nanoTime(), pass);
         if (closed) {
             proposal.withdraw(stopping());
         } else if (!proposalQueue.offer(proposal)) {
-            proposal.withdraw(new OverloadedException("more requests are waiting than can be done soon"));
+            proposal.withdraw(new OverloadedException("too many requests are queued"));
         } else if (closed && proposalQueue.remove(proposal)) {
-            // One that is no longer in the queue may be in the log, so its entry decides.
+            // A request that has left the queue may be in the log, so its outcome is that of its entry.
             proposal.withdraw(stopping());
         }
         return outcome;
+    }
+
+    /**
+     * Waits for the future returned by {@link #submit}; throws a {@link ClusterException} if the request has failed.
+     */
+    public static RequestOutcome await(CompletableFuture<RequestOutcome> outcome) {
+        try {
+            return outcome.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ClusterException known
+                    ? known
+                    : new OutcomeUnknownException("the request failed unexpectedly: " + e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OutcomeUnknownException("interrupted while the request was in flight");
+        }
     }
 
     @Override
@@ -152,7 +169,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
                 }
             });
         } catch (RuntimeException | Error e) {
-            // Not even an error may end the thread that proposes.
+            // The proposer thread must survive even an Error.
             end(batch);
             fail(batch, e);
         }
@@ -192,7 +209,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
     private void fail(ProposalBatch batch, @Nullable Throwable failure) {
         boolean mayHappen = !batch.withdraw();
-        LOG.debug("entry not confirmed, appended={}", mayHappen, failure);
+        LOG.debug("log entry was not confirmed: mayHaveBeenAppended={}", mayHappen, failure);
         batch.fail(
                 mayHappen,
                 mayHappen

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of requests that wait for a log entry, and the rule for when the next entry is due (group commit):
- * if none is in flight, at once or after a short {@link BatchLinger}; otherwise only when enough requests wait to be
- * worth one. An entry costs every node about the same whatever its size, so requests had better share one.
+ * The queue of requests that wait for a log entry, and the rule for when the next entry is due (group commit): if none
+ * is in flight, at once or after a short {@link BatchLinger}; otherwise only when enough requests are waiting to
+ * justify another entry. An entry costs every node about the same whatever its size, so batching pays off.
  */
 final class ProposalQueue {
 
@@ -27,13 +27,13 @@ final class ProposalQueue {
     static final int ENTRY_REQUESTS_MAX = 256;
     static final int ENTRY_BYTES_MAX = 256 * 1_024;
     static final int IN_FLIGHT_MAX = 4;
-    static final int WORTH_REQUESTS = 128;
-    static final int WORTH_BYTES = 32 * 1_024;
+    static final int PIPELINE_REQUESTS_MIN = 128;
+    static final int PIPELINE_BYTES_MIN = 32 * 1_024;
 
     /** If the oldest request has waited for this long, a new one would wait as long, so it is rejected at once. */
     static final long WAIT_NANOS_MAX = 2_000_000_000L;
 
-    /** @param arrivedNanos when the first of its requests arrived, if it has any */
+    /** @param arrivedNanos the arrival time of the entry's first request, if any */
     private record Started(int requests, long arrivedNanos, long startedNanos) {}
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -43,7 +43,7 @@ final class ProposalQueue {
     private long bytes;
     private boolean lingering;
     private boolean closed;
-    /** Entries end in the order in which they began. */
+    /** Entries complete in the order in which they were started. */
     private final ArrayDeque<Started> inFlight = new ArrayDeque<>();
 
     /** @param isSaturated see {@link BatchLinger} */
@@ -52,8 +52,8 @@ final class ProposalQueue {
     }
 
     /**
-     * The limit for one group; four groups together take an eighth of a small heap. The largest request always fits, or
-     * its client would be told to retry for ever.
+     * The limit for one group; four groups together take an eighth of a small heap. The largest request always fits,
+     * or its client would be told to retry forever.
      */
     static long bytesMax(long heapBytes) {
         return Math.clamp(heapBytes / 32, Codec.ENTRY_BYTES_MAX, 32L << 20);
@@ -84,7 +84,7 @@ final class ProposalQueue {
     }
 
     /**
-     * Waits until an entry is due, and starts it with as many of the waiting requests as it holds.
+     * Waits until an entry is due, and starts it with as many of the waiting requests as fit.
      *
      * @return null once the queue is closed
      */
@@ -121,7 +121,7 @@ final class ProposalQueue {
                 var unused = due.awaitNanos(left);
             }
         } catch (InterruptedException _) {
-            // Not passed on: Ratis closes the group if the thread that appends is interrupted.
+            // The interrupt is not restored: Ratis closes the group if the thread that appends is interrupted.
         }
         lingering = false;
         if (waiting.size() <= before) {
@@ -223,7 +223,7 @@ final class ProposalQueue {
     }
 
     private boolean isWorthAnEntry() {
-        return waiting.size() >= WORTH_REQUESTS || bytes >= WORTH_BYTES;
+        return waiting.size() >= PIPELINE_REQUESTS_MIN || bytes >= PIPELINE_BYTES_MIN;
     }
 
     private void signalIfDue() {

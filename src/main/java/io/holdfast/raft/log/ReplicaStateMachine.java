@@ -32,10 +32,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
@@ -45,21 +43,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The Ratis state machine of a replica. Entries are applied synchronously, on the one thread that Ratis has for this,
- * because a snapshot waits for everything that was begun. A broken invariant or an unreadable entry is thrown, which
- * closes the server: a node must not go on with a state that may differ from that of the others.
+ * because a snapshot waits for all entries in progress. A broken invariant or an unreadable entry causes an exception,
+ * which closes the server: a node must not continue with a state that may differ from that of the others. See
+ * docs/internals/ratis.md.
  */
 public final class ReplicaStateMachine extends BaseStateMachine {
 
-    /** Callbacks for what happens in the group. */
+    /** Callbacks for events of the group. */
     public interface Listener {
 
-        /** On the applying thread, after each entry. */
+        /** Called on the applying thread, after each entry. */
         void applied(LogEntry entry, EntryOutcome entryOutcome);
 
-        /** On the applying thread, after the first entry of this node's term was applied. */
+        /** Called on the applying thread, after the first entry of this node's term was applied. */
         void leading();
 
-        /** This node stopped leading. */
+        /** Called when this node stops leading. */
         void steppedDown();
 
         /** The batch that this node proposed with this call; null if another node proposed the entry. */
@@ -69,19 +68,19 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         /** Whether the batch may be appended now. Called while the log is locked, so that the term cannot change. */
         boolean mayAppend(ProposalBatch batch);
 
-        /** Leader, term or membership changed. */
+        /** Called when the leader, term or membership has changed. */
         void changed();
 
         /** Appends an empty entry if this node leads, so that there is something new to take a snapshot of. */
         void appendTimeEntry();
 
-        /** A snapshot was taken here. */
+        /** Called after this node has taken a snapshot. */
         void snapshotTaken(long index, String digest);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaStateMachine.class);
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
-    private static final long LOOK_AGAIN_NANOS = 20_000_000;
+    private static final long POLL_NANOS = 20_000_000;
     private static final long STORE_MILLIS = 200;
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
@@ -93,14 +92,16 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     private final Consumer<Throwable> logFailed;
     private final ReplicaSnapshots snapshots;
     private final BackgroundSnapshots background;
-    private final FastestFollowers<LogAppender> fastestFollowers = new FastestFollowers<>();
+
+    private final FollowerTransfers followerTransfers = new FollowerTransfers();
+    private final ReplicaHashes hashes;
     private @Nullable SnapshotTrigger snapshotTrigger;
 
     /**
      * Settings and callbacks for what the group keeps on disk.
      *
      * @param budget how much disk space the logs of all groups may take
-     * @param logFailed receives the cause when the log cannot be written; the node must then end
+     * @param logFailed receives the cause when the log cannot be written; the node must then exit
      */
     public record Disk(
             ConsensusProperties tuning, LogBudget budget, DurableIndex durableIndex, Consumer<Throwable> logFailed) {}
@@ -112,7 +113,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         this.listener = listener;
         this.logFailed = disk.logFailed();
         this.storage = new SnapshotStorage(state.stores().areOnDisk());
-        this.snapshots = new ReplicaSnapshots(codec, storage);
+        this.snapshots = new ReplicaSnapshots(codec, storage, state.feed()::last);
+        this.hashes = new ReplicaHashes(snapshots, state);
         this.background = new BackgroundSnapshots(
                 snapshots,
                 storage,
@@ -147,7 +149,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Requests a snapshot although no entry arrives. If nothing was applied since the last one, an entry is appended
+     * Requests a snapshot even if the group is idle. If nothing was applied since the last one, an entry is appended
      * first.
      */
     private void wantSnapshot(RaftServer server) {
@@ -162,8 +164,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Returns the file of a snapshot that covers everything up to this index, which has been applied here; takes one if
-     * there is none. On any thread.
+     * Returns the file of a snapshot that covers everything up to this index, which has been applied here; takes one
+     * if there is none. Thread-safe.
      */
     public Path snapshotSince(long index, long deadlineNanos) {
         while (background.last() < index) {
@@ -173,14 +175,25 @@ public final class ReplicaStateMachine extends BaseStateMachine {
             if (!background.isUnderWay()) {
                 wantSnapshot(getServer().join());
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
         return Objects.requireNonNull(storage.getLatestSnapshot()).getFile().getPath();
     }
 
-    /** Shared by the group's log appenders, which Ratis creates, and which know nothing else of Holdfast. */
-    public FastestFollowers<LogAppender> fastestFollowers() {
-        return fastestFollowers;
+    /**
+     * Shared by the group's log appenders, which Ratis creates, and which have no other access to Holdfast's
+     * components.
+     */
+    public FollowerTransfers followerTransfers() {
+        return followerTransfers;
+    }
+
+    public ReplicaHashes hashes() {
+        return hashes;
+    }
+
+    public ReplicaTrust trust() {
+        return state.trust();
     }
 
     private void purge(long index) {
@@ -188,14 +201,15 @@ public final class ReplicaStateMachine extends BaseStateMachine {
             var unused =
                     getServer().join().getDivision(getGroupId()).getRaftLog().purge(index);
         } catch (IOException e) {
-            LOG.debug("the group is closed, and its log is purged another time", e);
+            LOG.debug("the group is closed; its log will be purged later", e);
         }
     }
 
-    /** Called before a snapshot received from the leader replaces the local ones. */
+    /** Called when a snapshot has been received, before Ratis deletes the local ones and purges the log. */
     @Override
     public void pause() {
         background.settle();
+        storage.forceReceived();
         if (getLifeCycleState() == LifeCycle.State.RUNNING) {
             getLifeCycle().transition(LifeCycle.State.PAUSING);
             getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -222,15 +236,16 @@ public final class ReplicaStateMachine extends BaseStateMachine {
             return;
         }
         var file = latest == null ? null : latest.getFile().getPath();
+        hashes.discardFullCheck();
         state.release();
         var opened = stores.open(file);
         var replica = state.newReplica(opened);
         if (file == null) {
             state.begin(replica);
         } else {
-            var at = snapshots.read(file, replica);
-            state.replace(replica, at.getIndex());
-            setLastAppliedTermIndex(at);
+            var loaded = snapshots.read(file, replica);
+            state.replace(replica, loaded.at().getIndex(), loaded.lastEvent());
+            setLastAppliedTermIndex(loaded.at());
         }
         stores.use(opened);
         background.loaded(storage.newestIndex());
@@ -242,23 +257,24 @@ public final class ReplicaStateMachine extends BaseStateMachine {
             snapshotTrigger.close();
         }
         background.close();
+        hashes.discardFullCheck();
         storeDurableIndex();
         state.stores().use(null);
         super.close();
     }
 
     @Override
-    public StateMachineStorage getStateMachineStorage() {
+    public SnapshotStorage getStateMachineStorage() {
         return storage;
     }
 
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         if (!(request.getMessage() instanceof ProposalBatch batch)) {
-            throw new IOException("only this node itself proposes entries");
+            throw new IOException("entries can only be proposed locally");
         }
         if (!batch.markAppended()) {
-            throw new IOException("its requests were refused before it was appended");
+            throw new IOException("the entry's requests were rejected before it was appended");
         }
         return TransactionContext.newBuilder()
                 .setStateMachine(this)
@@ -267,9 +283,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
 
     /**
-     * The last check before the entry is appended in this term: refuses a batch that was admitted in an earlier term of
-     * leadership of this node. So it does while the log is being truncated: Ratis would count the entry as written here,
-     * because an earlier one with its index was.
+     * The last check before the entry is appended in this term: refuses a batch that was admitted in an earlier term
+     * of leadership of this node. It also refuses batches while the log is being truncated: Ratis would consider the
+     * entry flushed, because the truncated entry at the same index had been flushed.
      */
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
@@ -278,7 +294,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
                 && request.getMessage() instanceof ProposalBatch batch
                 && (durableIndex.isTruncating() || !listener.mayAppend(batch))) {
             batch.markRefused();
-            throw new StateMachineException("admitted in an earlier term, or before the log was truncated", false);
+            throw new StateMachineException(
+                    "the entry was admitted in an earlier term, or before the log was truncated", false);
         }
         return transaction;
     }
@@ -298,6 +315,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         }
         state.feed().append(logged.getIndex(), state.onApplyThread().last().millis(), entryOutcome.events());
         state.topicWaiters().wake(entryOutcome.events());
+        hashes.applied(logged, entry, entryOutcome);
         background.applied(
                 state.stores().current(), state.onApplyThread(), getLastAppliedTermIndex(), logged.getSerializedSize());
         return DONE;
@@ -307,6 +325,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
         state.pass(index);
+        hashes.running().pass(index);
     }
 
     /**
@@ -323,9 +342,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Called before the log is synced to disk up to this index. Ratis takes the result of the future after the sync and
-     * before it acknowledges. The durable index must not be raised earlier, because an index ahead of the log would look
-     * like lost entries. Its file follows {@value #STORE_MILLIS} ms later, so that no acknowledgement waits for it.
+     * Called before the log is synced to disk up to this index. Ratis waits for the future after the sync and before
+     * it acknowledges. The durable index must not be raised earlier, because an index ahead of the log would look like
+     * lost entries. Its file is written {@value #STORE_MILLIS} ms later, so that no acknowledgement waits for it.
      */
     @Override
     public CompletableFuture<Void> flush(long index) {
@@ -334,8 +353,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
     /**
      * Called when uncommitted entries are to be truncated in favour of a new leader's; their durability is no longer
-     * promised. Ratis takes the result of the future when the log's files have been truncated, after all earlier
-     * writes.
+     * promised. Ratis waits for the future once the log's files have been truncated, after all earlier writes.
      */
     @Override
     public CompletableFuture<Void> truncate(long index) {
@@ -379,8 +397,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Called when the log cannot be written. Ratis would close it and go on: a leader would still send heartbeats and
-     * prevent the election of one that can write, and a follower would acknowledge entries that it cannot keep.
+     * Called when the log cannot be written. Ratis would close it and continue: a leader would still send heartbeats
+     * and prevent the election of one that can write, and a follower would acknowledge entries that it cannot keep.
      */
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
@@ -397,7 +415,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         listener.steppedDown();
     }
 
-    /** Makes this node's term and vote durable: Ratis replaces their file by a rename, which it does not force. */
+    /** Makes this node's term and vote durable: Ratis replaces their file by a rename, but does not sync the rename. */
     public void forceVote() {
         LogFiles.forceNames(storage.groupDirectory());
     }

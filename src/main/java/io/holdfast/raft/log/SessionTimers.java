@@ -26,8 +26,8 @@ final class SessionTimers {
         private long generation;
         private long untilMillis;
         /**
-         * The leader has started to expire the session; a keep-alive comes too late unless the state machine spares the
-         * session.
+         * The leader has proposed the session's expiry. Keepalives are refused unless the state machine rejects that
+         * expiry.
          */
         private boolean expiring;
 
@@ -42,7 +42,7 @@ final class SessionTimers {
 
     private final Map<SessionId, Timer> timers = new ConcurrentHashMap<>();
 
-    /** No session is due before this time, so that the timers need not be searched. Lowered after a timer was changed. */
+    /** A lower bound on the next session expiry, which avoids scanning the timers. Lowered after a timer changes. */
     private final AtomicLong dueMillis = new AtomicLong(Long.MAX_VALUE);
 
     /** Gives each session a full lease, because this node has just become leader. */
@@ -52,8 +52,7 @@ final class SessionTimers {
     }
 
     /**
-     * Extends all leases by the time since then, in which no keep-alive could arrive; not those of sessions that are
-     * expiring.
+     * Extends all leases by the period in which no keepalive could arrive; except those of sessions that are expiring.
      */
     void prolong(long sinceMillis, long nowMillis) {
         for (var timer : timers.values()) {
@@ -88,9 +87,9 @@ final class SessionTimers {
     }
 
     /**
-     * Updates the session's generation from the state machine after a request of the session. Only if it has advanced
-     * does the request count as a sign of life; one that was answered before, or rejected before its machine saw it,
-     * advances nothing.
+     * Updates the session's generation from the state machine after one of its requests. The request renews the lease
+     * only if the generation has advanced, which is not the case for retries or for requests rejected before they
+     * reach their state machine.
      */
     void touched(SessionId session, long generation, long nowMillis) {
         var timer = timers.get(session);
@@ -132,7 +131,7 @@ final class SessionTimers {
         }
     }
 
-    /** Returns the sessions to expire now, at most {@code limit}; from here on their keep-alives are refused. */
+    /** Returns the sessions to expire now, at most {@code limit}; from here on their keepalives are refused. */
     List<Expired> takeExpired(long nowMillis, int limit) {
         if (nowMillis < dueMillis.get()) {
             return List.of();
@@ -160,7 +159,7 @@ final class SessionTimers {
     }
 
     /**
-     * Called when the proposed expiry failed, or may have failed: it is proposed again, and until then keep-alives are
+     * Called when the proposed expiry failed, or may have failed: it is proposed again, and until then keepalives are
      * still refused.
      */
     void proposeAgain(SessionId session) {

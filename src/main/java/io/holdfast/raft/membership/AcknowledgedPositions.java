@@ -4,33 +4,49 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest.ReportPositions;
+import io.holdfast.raft.peer.PeerResponse.Acknowledged;
+import io.holdfast.raft.peer.PeerResponse.Acknowledgement;
 import io.holdfast.raft.peer.PeerResponse.Position;
 import io.holdfast.raft.peer.PeerResponse.Positions;
+import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.ratis.PeerContacts;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How much of each group's log the other nodes have acknowledged, as far as this node knows: nodes report it to each
- * other every few seconds, a leader knows it of its followers, and these know that a leader has what it has committed.
- * Only committed entries count, since others may be replaced. {@link AcknowledgementCheck} asks for it when a node
- * starts.
+ * other every few seconds, a leader knows its followers' positions, and followers know that the leader has all
+ * committed entries. Only committed entries count, since others may be replaced. {@link AcknowledgementCheck} asks for
+ * it when a node starts.
  */
 public final class AcknowledgedPositions {
 
     private static final long REPORT_MILLIS = 5_000;
-    private static final long PATIENCE_MILLIS = 2_000;
+    private static final long TIMEOUT_MILLIS = 2_000;
+
+    /**
+     * The number of earlier positions to keep. A node whose query is delayed needs the positions from before its
+     * start, and queries within seconds of reconnecting.
+     */
+    private static final int HISTORY = 32;
+
+    private record Observation(long index, long term, long nanos) {}
 
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Supplier<List<LocalGroup>> groups;
 
-    /** What is known of each peer: the log index by group. */
-    private final Map<String, Map<String, Long>> known = new ConcurrentHashMap<>();
+    /** The positions of each peer by group, in ascending order. Guarded by this object. */
+    private final Map<String, Map<String, Deque<Observation>>> known = new HashMap<>();
 
     private long reportedMillis = Long.MIN_VALUE / 2;
 
@@ -40,9 +56,76 @@ public final class AcknowledgedPositions {
         this.groups = groups;
     }
 
-    /** Notes the positions of leaders, and reports this node's own to all others when it is time; called about every second. */
+    /**
+     * Records the peer positions known to the local replicas; called several times a second, because a deposed leader
+     * forgets them.
+     */
+    void observe() {
+        for (var group : groups.get()) {
+            var here = group.division();
+            if (here != null) {
+                observeLeader(group.name(), here);
+                observeFollowers(group.name(), here);
+            }
+        }
+    }
+
+    /** A leader commits only what it has forced to disk itself. */
+    private void observeLeader(String group, RaftServer.Division here) {
+        var info = here.getInfo();
+        long term = info.getCurrentTerm();
+        var leader = info.getLeaderId();
+        long committed = here.getRaftLog().getLastCommittedIndex();
+        if (leader != null
+                && !leader.equals(here.getId())
+                && leader.equals(info.getLeaderId())
+                && term == info.getCurrentTerm()) {
+            note(leader.toString(), group, new Observation(committed, termAt(here, committed), System.nanoTime()));
+        }
+    }
+
+    private void observeFollowers(String group, RaftServer.Division here) {
+        var position = LeaderPosition.of(here);
+        if (position == null) {
+            return;
+        }
+        for (var contact : PeerContacts.of(here)) {
+            long index = Math.min(contact.matchIndex(), position.commitIndex());
+            long heardNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(contact.millis());
+            note(contact.peer(), group, new Observation(index, termAt(here, index), heardNanos));
+        }
+    }
+
+    /** The term of a committed entry; 0 if unknown. */
+    private static long termAt(RaftServer.@Nullable Division here, long index) {
+        if (here == null
+                || index < 0
+                || index > here.getRaftLog().getLastCommittedIndex()
+                || index <= here.getRaftLog().getSnapshotIndex()) {
+            return 0;
+        }
+        var entry = here.getRaftLog().getTermIndex(index);
+        return entry == null ? 0 : entry.getTerm();
+    }
+
+    /**
+     * A node restored from an older disk may report its position before it queries it, so a position never decreases.
+     */
+    private synchronized void note(String peer, String group, Observation learned) {
+        if (learned.index() < 0) {
+            return;
+        }
+        var history = known.computeIfAbsent(peer, _ -> new HashMap<>()).computeIfAbsent(group, _ -> new ArrayDeque<>());
+        if (history.isEmpty() || history.getLast().index() < learned.index()) {
+            history.addLast(learned);
+            if (history.size() > HISTORY) {
+                history.removeFirst();
+            }
+        }
+    }
+
+    /** Reports this node's own positions to all others when a report is due; called about every second. */
     void tick(String peer, long nowMillis) {
-        groups.get().forEach(this::noteLeader);
         if (nowMillis - reportedMillis < REPORT_MILLIS) {
             return;
         }
@@ -58,52 +141,48 @@ public final class AcknowledgedPositions {
         if (!own.isEmpty()) {
             var report = new ReportPositions(peer, own);
             for (var other : peerDirectory.others()) {
-                var unused = peerClients.ask(other.address(), report, PATIENCE_MILLIS);
+                var unused = peerClients.ask(other.address(), report, TIMEOUT_MILLIS);
             }
         }
     }
 
-    /** A leader commits only what it has forced to disk itself. */
-    private void noteLeader(LocalGroup group) {
-        var here = group.division();
-        var leader = here == null ? null : here.getInfo().getLeaderId();
-        if (here == null || leader == null || leader.equals(here.getId())) {
-            return;
-        }
-        long committed = here.getRaftLog().getLastCommittedIndex();
-        if (leader.equals(here.getInfo().getLeaderId())) {
-            known.computeIfAbsent(leader.toString(), _ -> new ConcurrentHashMap<>())
-                    .merge(group.name(), committed, Math::max);
-        }
-    }
-
-    /** A node that has put back an older disk may report before it asks, so a position never goes back. */
+    /** Records a report, and forgets the groups that the peer has left. */
     public void heard(ReportPositions report) {
-        var positions = known.computeIfAbsent(report.peer(), _ -> new ConcurrentHashMap<>());
-        positions
-                .keySet()
-                .retainAll(report.positions().stream().map(Position::group).toList());
-        report.positions().forEach(position -> positions.merge(position.group(), position.index(), Math::max));
+        retain(report.peer(), report.positions().stream().map(Position::group).toList());
+        var divisions = new HashMap<String, RaftServer.@Nullable Division>();
+        groups.get().forEach(group -> divisions.put(group.name(), group.division()));
+        for (var position : report.positions()) {
+            long term = termAt(divisions.get(position.group()), position.index());
+            note(report.peer(), position.group(), new Observation(position.index(), term, System.nanoTime()));
+        }
     }
 
-    /** What this node knows of the peer's positions. */
-    public Positions of(String peer) {
-        groups.get().forEach(this::noteLeader);
-        var positions = new HashMap<>(known.getOrDefault(peer, Map.of()));
-        for (var group : groups.get()) {
-            var here = group.division();
-            if (here == null || !group.leads()) {
-                continue;
-            }
-            long committed = here.getRaftLog().getLastCommittedIndex();
-            for (var contact : PeerContacts.ofMembers(here)) {
-                if (contact.peer().equals(peer)) {
-                    positions.merge(group.name(), Math.min(contact.matchIndex(), committed), Math::max);
-                }
-            }
+    private synchronized void retain(String peer, List<String> names) {
+        known.computeIfAbsent(peer, _ -> new HashMap<>()).keySet().retainAll(names);
+    }
+
+    /** The recorded positions of the peer, with their ages. */
+    public Acknowledged historyOf(String peer) {
+        observe();
+        var all = new ArrayList<Acknowledgement>();
+        synchronized (this) {
+            long now = System.nanoTime();
+            known.getOrDefault(peer, Map.of())
+                    .forEach((group, history) -> history.forEach(learned -> all.add(new Acknowledgement(
+                            group,
+                            learned.index(),
+                            learned.term(),
+                            TimeUnit.NANOSECONDS.toMillis(now - learned.nanos())))));
         }
-        return new Positions(positions.entrySet().stream()
-                .map(entry -> new Position(entry.getKey(), entry.getValue()))
-                .toList());
+        return new Acknowledged(all);
+    }
+
+    /** The peer's latest positions, for a node below feature level 3. */
+    public Positions of(String peer) {
+        var latest = new TreeMap<String, Position>();
+        for (var one : historyOf(peer).acknowledgements()) {
+            latest.put(one.group(), new Position(one.group(), one.index()));
+        }
+        return new Positions(List.copyOf(latest.values()));
     }
 }

@@ -24,29 +24,30 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a node with an empty disk founds the cluster, joins it again under a new peer id, refuses to take
- * part, or waits. Each disk has a birth, a random number drawn when it was first used. A cluster is formed from the
- * births of all its initial members, so it needs them all, empty, at the same time. A member that finds itself listed
- * with another birth has lost its disk; one that finds its own birth is merely late.
+ * part, or waits. Each disk has a random id, its birth, generated when it was first used. A cluster is formed from the
+ * births of all its initial members, so they must all be running at the same time with empty disks. A member that
+ * finds itself listed with another birth has lost its disk; one that finds its own birth is a founder that is starting
+ * late. See docs/internals/membership.md.
  */
 public final class ClusterBootstrap {
 
-    /** What to do with an empty disk. */
+    /** The decision for a node with an empty disk. */
     public sealed interface Verdict {
 
-        /** All initial members are new, or formed the cluster with this very disk: be a founder. */
+        /** All initial members are new, or formed the cluster with this disk: start as a founder. */
         record Found(Identity identity) implements Verdict {}
 
-        /** The cluster exists and this disk is not one that formed it: join under a new peer id. */
+        /** The cluster exists and was not formed with this disk: join under a new peer id. */
         record Rejoin(Identity identity) implements Verdict {}
 
-        /** The cluster exists and contradicts this node's configuration: it cannot take part. */
+        /** The cluster exists but conflicts with this node's configuration: the node cannot join. */
         record Refuse(String reason) implements Verdict {}
 
-        /** Not decided; ask again. */
+        /** Undecided; retry. */
         record Wait(String reason) implements Verdict {}
     }
 
-    private static final long ASK_MILLIS = 1_000;
+    private static final long RPC_TIMEOUT_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
     private final PeerDirectory peerDirectory;
@@ -78,7 +79,7 @@ public final class ClusterBootstrap {
         return new Verdict.Wait(waitsFor);
     }
 
-    /** What a node with an empty disk last waited for; empty if it never had to wait. */
+    /** The latest reason why the bootstrap was waiting; empty if it never had to wait. */
     public String waitsFor() {
         return waitsFor;
     }
@@ -91,14 +92,14 @@ public final class ClusterBootstrap {
             }
         }
         return new Verdict.Wait(
-                "no member of cluster " + clusterName + " answers at " + peerDirectory.contactAddresses());
+                "no member of cluster " + clusterName + " responds at " + peerDirectory.contactAddresses());
     }
 
-    /** The introductions of all reachable nodes whose cluster has this name. */
+    /** The identity responses of all reachable nodes with this cluster name. */
     List<Introduction> introductions(Identity self) {
-        var question = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
+        var request = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
         var answers = peerDirectory.contactAddresses().stream()
-                .map(address -> peerClients.ask(address, question, ASK_MILLIS))
+                .map(address -> peerClients.ask(address, request, RPC_TIMEOUT_MILLIS))
                 .toList();
         var introductions = new ArrayList<Introduction>();
         for (var answer : answers) {
@@ -111,10 +112,10 @@ public final class ClusterBootstrap {
     }
 
     private Verdict askFounders(Identity self) {
-        var question = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
+        var request = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
         var answers = new ArrayList<CompletableFuture<PeerResponse>>();
         for (var other : peerDirectory.others()) {
-            answers.add(peerClients.ask(other.address(), question, ASK_MILLIS));
+            answers.add(peerClients.ask(other.address(), request, RPC_TIMEOUT_MILLIS));
         }
         var births = new TreeMap<>(Map.of(self.node(), self.birth()));
         var silent = new ArrayList<String>();
@@ -137,7 +138,7 @@ public final class ClusterBootstrap {
         }
         if (!different.isEmpty()) {
             return new Verdict.Wait("holdfast.data-groups is " + dataGroups + " here, and "
-                    + String.join(", ", different) + "; write the same number on all nodes");
+                    + String.join(", ", different) + "; set the same number on all nodes");
         }
         if (!unlike.isEmpty()) {
             return new Verdict.Wait("holdfast.restore is not the same backup here and on " + String.join(", ", unlike)
@@ -145,7 +146,8 @@ public final class ClusterBootstrap {
         }
         return silent.isEmpty()
                 ? new Verdict.Found(founder(self, clusterId(clusterName, births), births))
-                : new Verdict.Wait("forming needs every initial member; no answer from " + String.join(", ", silent));
+                : new Verdict.Wait("forming the cluster requires all initial members; no response from "
+                        + String.join(", ", silent));
     }
 
     /** Why a node configured with this number of data groups cannot take part in the cluster; null if it can. */
@@ -153,7 +155,7 @@ public final class ClusterBootstrap {
         return configured == formedWith
                 ? null
                 : "holdfast.data-groups is " + configured + ", but the cluster was formed with " + formedWith
-                        + ", which cannot be changed; write holdfast.data-groups=" + formedWith;
+                        + ", which cannot be changed; set holdfast.data-groups=" + formedWith;
     }
 
     private static @Nullable Introduction introductionOf(CompletableFuture<PeerResponse> answer) {
@@ -176,7 +178,7 @@ public final class ClusterBootstrap {
                     + " exists already and was not restored; nothing was changed. Remove the property to join it, or"
                     + " restore into nodes that all have empty data directories");
         }
-        peerDirectory.learn(known.roster());
+        peerDirectory.learn(known.knownNodes());
         if (self.birth().equals(known.founders().get(self.node()))) {
             return new Verdict.Found(founder(self, known.clusterId(), known.founders()));
         }
@@ -196,8 +198,8 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * The cluster id. It is derived from the births, so that every founder computes the same one without further
-     * messages.
+     * The cluster id. It is derived from the founders' disk ids (births), so that every founder computes the same one
+     * without further messages.
      */
     static String clusterId(String clusterName, Map<String, String> births) {
         return UUID.nameUUIDFromBytes((clusterName + new TreeMap<>(births)).getBytes(StandardCharsets.UTF_8))
@@ -209,11 +211,11 @@ public final class ClusterBootstrap {
      * reached, or why it was declined.
      */
     PeerResponse askAdmission(String group, Identity self, PeerRequest.Part part, long term) {
-        var question = new PeerRequest.Admit(group, peerDirectory.place(self.peer()), part, term);
+        var request = new PeerRequest.Admit(group, peerDirectory.place(self.peer()), part, term);
         var reasons = new ArrayList<String>();
         for (var address : peerDirectory.contactAddresses()) {
             var answer = peerClients
-                    .ask(address, question, MembershipChanges.PATIENCE.toMillis())
+                    .ask(address, request, MembershipChanges.TIMEOUT.toMillis())
                     .handle((value, failure) ->
                             value != null ? value : new PeerResponse.Declined(String.valueOf(failure.getMessage())))
                     .join();

@@ -1,6 +1,6 @@
 package io.holdfast.raft.membership;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeStatus;
@@ -25,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's view of its cluster, and its part in keeping it up: the roster, failure detection, and adding, removing
- * and replacing nodes.
+ * This node's view of its cluster, and its part in maintaining it: the node registry, failure detection, and adding,
+ * removing and replacing nodes. See docs/internals/membership.md.
  */
 public final class ClusterMembership {
 
     private static final String REMOVED =
-            "was removed from the cluster; to have it join again, stop it, delete its data" + " directory and start it";
+            "was removed from the cluster; to rejoin it, stop it, delete its data" + " directory and start it";
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
 
     private final MembershipMaintenance.Node node;
@@ -52,8 +52,8 @@ public final class ClusterMembership {
     private final int voters;
 
     /**
-     * The commit index at the last check that found a leader, to be applied here; {@code Long.MAX_VALUE} if the last
-     * check found none.
+     * The commit index seen at the last check, which this node must apply to be up to date; {@code Long.MAX_VALUE} if
+     * that check found no leader.
      */
     private long committed = Long.MAX_VALUE;
 
@@ -76,7 +76,7 @@ public final class ClusterMembership {
         int dataGroups = setup.groups().dataGroups();
         int dataReplicas = setup.groups().dataReplicas();
         this.nodeRegistry = new NodeRegistry(
-                peerDirectory, this::coordination, setup.primitives().contains(ROSTER), dataReplicas);
+                peerDirectory, this::coordination, setup.primitives().contains(NODES), dataReplicas);
         this.leaderHints = new LeaderHints(peerDirectory);
         this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, peerClients, nodeRegistry);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
@@ -146,14 +146,18 @@ public final class ClusterMembership {
         return new MembershipChanges(nodeRegistry, leaderBalancer, features, voters);
     }
 
-    /** Refreshes the roster and the agreed features; called several times a second. */
+    /** Refreshes the node registry and the agreed features; called several times a second. */
     public void tick() {
+        acknowledgedPositions.observe();
         nodeRegistry.tick();
         features.tick(knowsAllNodes()
-                && (!nodeRegistry.hasRoster() || !nodeRegistry.rows().isEmpty()));
+                && (!nodeRegistry.hasRegistry() || !nodeRegistry.rows().isEmpty()));
     }
 
-    /** Whether this node has applied what was committed at its last check. Until then its roster may lack a node. */
+    /**
+     * Whether this node has applied what was committed at its last check. Until then its node registry may lack a
+     * node.
+     */
     private boolean knowsAllNodes() {
         var group = coordination();
         var here = group == null ? null : group.division();
@@ -209,7 +213,7 @@ public final class ClusterMembership {
         }
         return nodeRegistry.rows().isEmpty()
                 ? "this node has not joined the cluster yet"
-                : "this node waits for a place in the cluster and has no copy of its state";
+                : "this node is a spare and has no replica of the cluster state";
     }
 
     public void logRemoved(Identity identity) {
@@ -217,7 +221,7 @@ public final class ClusterMembership {
     }
 
     /**
-     * Whether this node is being removed from the cluster, or was; if it has not heard so itself, it asks other nodes.
+     * Whether this node is being removed or has been removed; queries other nodes if it has no local record of that.
      */
     public boolean isBeingRemoved() {
         return node.identity().get().removed()

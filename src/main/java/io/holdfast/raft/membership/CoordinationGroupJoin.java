@@ -14,15 +14,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Joins the coordination group. A founder opens it together with the other founders. A node that joins later, or lost
- * its disk, opens it once its older peers are removed, and is then added. If all places are taken, it stays a spare
- * node and asks again.
+ * its disk, opens it once its older peers are removed, and is then added. If the cluster has enough voters, it stays a
+ * spare node and retries.
  */
 public final class CoordinationGroupJoin {
 
-    private static final long ASK_AGAIN_MILLIS = 250;
+    private static final long RETRY_MILLIS = 250;
 
     /** A spare node waits for a rare event, so it asks less often. */
-    private static final long STAND_BY_MILLIS = 1_000;
+    private static final long SPARE_RETRY_MILLIS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinationGroupJoin.class);
 
@@ -48,7 +48,7 @@ public final class CoordinationGroupJoin {
         this.leaving = leaving;
     }
 
-    /** Whether all places were taken when this node last asked for one. */
+    /** Whether the cluster already had enough voters at this node's last join request. */
     public boolean isSpare() {
         return spare;
     }
@@ -79,7 +79,9 @@ public final class CoordinationGroupJoin {
         }
     }
 
-    /** Opens the group on an empty disk. A node that is no founder does so only after its older peers were removed. */
+    /**
+     * Opens the group on an empty disk. A node that is not a founder does so only after its older peers were removed.
+     */
     private void open(RatisServer ratisServer) {
         while (!isFounder() && !isLeaving() && !reached(PeerResponse.Stage.REMOVED, Part.NOTHING)) {
             pause();
@@ -115,8 +117,8 @@ public final class CoordinationGroupJoin {
         var answer = clusterBootstrap.askAdmission(group.name(), identity, part, 0);
         if (answer instanceof PeerResponse.Admission full && full.stage() == PeerResponse.Stage.FULL) {
             spare = true;
-            logReason("all places are taken; this node is a spare");
-            pause(STAND_BY_MILLIS);
+            logReason("the cluster has enough voters; this node is a spare");
+            pause(SPARE_RETRY_MILLIS);
             return false;
         }
         if (answer instanceof PeerResponse.Admission admitted) {
@@ -137,7 +139,7 @@ public final class CoordinationGroupJoin {
     }
 
     static void pause() {
-        pause(ASK_AGAIN_MILLIS);
+        pause(RETRY_MILLIS);
     }
 
     private static void pause(long millis) {

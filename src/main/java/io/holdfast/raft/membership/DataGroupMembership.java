@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins one data group when this node is assigned a replica, and leaves it when the assignment ends. The group's leader
- * decides both; this node's copy of the roster only tells it when to ask.
+ * Joins one data group when this node is assigned a replica, and leaves it when the assignment ends. The group's
+ * leader decides both; this node's copy of the node registry only tells it when to ask.
  *
  * <p>A founder opens the group with the other founders. Any other node opens it without members, once the leader has
  * confirmed that this peer is not in the group, and catches up before it is added. When the assignment ends, the node
@@ -29,19 +29,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataGroupMembership {
 
-    private static final long ASK_AGAIN_MILLIS = 250;
-    private static final long LOOK_AGAIN_MILLIS = 500;
+    private static final long RETRY_MILLIS = 250;
+    private static final long POLL_MILLIS = 500;
 
-    /** A member that hears of no leader for this long may have been removed while it was away. */
+    /** A member that has no contact with a leader for this long may have been removed while it was down. */
     private static final long LEADERLESS_MILLIS = 3_000;
 
     /**
-     * A group that closed by itself, without any leader explaining why, counts as broken after this time and this many
-     * requests.
+     * A group that closed unexpectedly is considered broken if no leader has confirmed this node's removal after this
+     * time and this many requests.
      */
     private static final long CLOSED_MILLIS_MAX = 30_000;
 
-    private static final int CLOSED_QUESTIONS_MIN = 3;
+    private static final int CLOSED_REQUESTS_MIN = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(DataGroupMembership.class);
 
@@ -52,7 +52,7 @@ public final class DataGroupMembership {
     private long openMillis = now();
     private int unanswered;
     private volatile boolean broken;
-    /** The leader's confirmation for the group that is being left; null if it is not being left. */
+    /** The leader's confirmation of this node's removal; null unless this node is leaving the group. */
     private @Nullable Admission unfinished;
 
     private String loggedReason = "";
@@ -89,7 +89,10 @@ public final class DataGroupMembership {
         return name.equals(group);
     }
 
-    /** Whether the group closed here by itself although this node is a member, so that it cannot go on. */
+    /**
+     * Whether the local replica closed unexpectedly while this node is still a member. The node cannot continue in
+     * that case.
+     */
     boolean isBroken() {
         return broken;
     }
@@ -106,7 +109,7 @@ public final class DataGroupMembership {
                 pause(tick(ratisServer));
             } catch (RuntimeException e) {
                 logReason(String.valueOf(e.getMessage()));
-                pause(ASK_AGAIN_MILLIS);
+                pause(RETRY_MILLIS);
             }
         }
     }
@@ -126,13 +129,13 @@ public final class DataGroupMembership {
         return group;
     }
 
-    /** Does what is due, and returns how many milliseconds to wait until the next call. */
+    /** Runs the next step, and returns how many milliseconds to wait until the next call. */
     private long tick(RatisServer ratisServer) {
         var group = group();
         var confirmed = unfinished;
         if (confirmed != null) {
             leave(ratisServer, group, confirmed);
-            return ASK_AGAIN_MILLIS;
+            return RETRY_MILLIS;
         }
         var here = group.division();
         if (here == null) {
@@ -147,7 +150,7 @@ public final class DataGroupMembership {
             leaderMillis = now();
         }
         return isSettled(group)
-                ? LOOK_AGAIN_MILLIS
+                ? POLL_MILLIS
                 : ask(ratisServer, group, here.getInfo().getCurrentTerm());
     }
 
@@ -164,7 +167,7 @@ public final class DataGroupMembership {
 
     private long enter(RatisServer ratisServer, LocalGroup group) {
         if (!context.isVoter().getAsBoolean() || !context.nodeRegistry().isAssigned(name, identity.node())) {
-            return LOOK_AGAIN_MILLIS;
+            return POLL_MILLIS;
         }
         var answer = admission(Part.NOTHING, 0);
         boolean isConfirmed =
@@ -174,7 +177,7 @@ public final class DataGroupMembership {
             context.groups().open(ratisServer, group, answer);
             leaderMillis = now();
         }
-        return ASK_AGAIN_MILLIS;
+        return RETRY_MILLIS;
     }
 
     private long ask(RatisServer ratisServer, LocalGroup group, long term) {
@@ -184,18 +187,18 @@ public final class DataGroupMembership {
             if (!wasMember) {
                 tellJoined();
             }
-            return LOOK_AGAIN_MILLIS;
+            return POLL_MILLIS;
         }
         if (answer != null && answer.stage() == Stage.ELSEWHERE && answer.term() > 0) {
             leave(ratisServer, group, answer);
         }
-        return ASK_AGAIN_MILLIS;
+        return RETRY_MILLIS;
     }
 
     /**
-     * Called when the group has closed by itself. Ratis closes it when the leader tells a candidate that it is no
-     * member, and when something is broken. This node's copy of the roster does not tell which: the node may have been
-     * away when the group was moved.
+     * Called when the group has closed by itself. Ratis closes it when the leader tells a candidate that it is not a
+     * member, and when something is broken. This node's copy of the node registry does not tell which: the node may
+     * have been away when the group was moved.
      */
     private long checkClosed(RatisServer ratisServer, LocalGroup group) {
         if (!isCoordinated()) {
@@ -207,10 +210,10 @@ public final class DataGroupMembership {
         if (answer != null && isOut && answer.term() > 0) {
             leave(ratisServer, group, answer);
         } else if ((answer != null && !isOut)
-                || (unanswered >= CLOSED_QUESTIONS_MIN && now() - openMillis > CLOSED_MILLIS_MAX)) {
+                || (unanswered >= CLOSED_REQUESTS_MIN && now() - openMillis > CLOSED_MILLIS_MAX)) {
             broken = true;
         }
-        return ASK_AGAIN_MILLIS;
+        return RETRY_MILLIS;
     }
 
     /** Whether this node is up to date in the coordination group. */
@@ -224,7 +227,7 @@ public final class DataGroupMembership {
     private void leave(RatisServer ratisServer, LocalGroup group, Admission confirmed) {
         unfinished = confirmed;
         LOG.info(
-                "membership group={} left peer={} term={} index={}: what there is of it here is deleted",
+                "membership group={} left peer={} term={} index={}: deleting the local replica",
                 name,
                 identity.peer(),
                 confirmed.term(),
@@ -233,7 +236,7 @@ public final class DataGroupMembership {
             ratisServer.close(group.id());
         }
         if (context.leaving().getAsBoolean() || Thread.currentThread().isInterrupted()) {
-            // The wait for the group to close may have been cut short. The next start asks again.
+            // The wait for the group to close may have been interrupted. The next start retries.
             return;
         }
         context.groups().deleteReplica(group, confirmed.term(), confirmed.index());

@@ -36,7 +36,7 @@ public final class DataGroupMemberships {
         }
     }
 
-    /** The status to report for a group; a closed group is reported as closed if it is broken. */
+    /** The status to report for a group; a closed group is reported as closed only if it is broken. */
     public RaftGroupView show(RaftGroupView seen) {
         boolean broken = all.stream().anyMatch(each -> each.isBroken() && each.isOf(seen.group()));
         return seen.role() == RaftRole.CLOSED && broken ? seen : placed.apply(seen);

@@ -15,16 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pings every other node about once a second, whatever groups it is in, and says which are alive, suspect or failed.
- * Used for the status, and to choose live nodes for replicas and as replacements ({@link MembershipMaintenance}). Elections
- * do not depend on it, and a group's leader relies on the group's own traffic.
+ * Pings every other node about once a second, whatever groups it is in, and classifies them as alive, suspect or
+ * failed. Used for the status, and to choose live nodes for replicas and as replacements ({@link
+ * MembershipMaintenance}). Elections do not depend on it, and a group's leader relies on the group's own traffic.
  */
 public final class FailureDetector {
 
     static final long SUSPECT_MILLIS = 2_500;
     static final long FAILED_MILLIS = 5_000;
 
-    private static final long PATIENCE_MILLIS = 2_000;
+    private static final long TIMEOUT_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
     /**
@@ -32,7 +32,7 @@ public final class FailureDetector {
      *
      * @param heard when it last answered; {@link #NEVER} if it has not
      */
-    private record Mark(long since, long heard) {
+    private record Contact(long since, long heard) {
 
         static final long NEVER = Long.MIN_VALUE;
 
@@ -43,7 +43,7 @@ public final class FailureDetector {
 
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
-    private final Map<String, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<String, Contact> marks = new ConcurrentHashMap<>();
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
     private final Map<String, PeerState> loggedStates = new ConcurrentHashMap<>();
     private final LeaderHints leaderHints;
@@ -64,7 +64,7 @@ public final class FailureDetector {
         leaderHints.tick(nowMillis);
         var others = peerDirectory.others();
         for (var other : others) {
-            marks.putIfAbsent(other.node(), new Mark(nowMillis, Mark.NEVER));
+            marks.putIfAbsent(other.node(), new Contact(nowMillis, Contact.NEVER));
             logState(other.node(), nowMillis);
             if (inFlight.add(other.node())) {
                 ask(other);
@@ -77,31 +77,31 @@ public final class FailureDetector {
 
     private void ask(ClusterNode other) {
         var unused = peerClients
-                .ask(other.address(), new PeerRequest.Ping(), PATIENCE_MILLIS)
+                .ask(other.address(), new PeerRequest.Ping(), TIMEOUT_MILLIS)
                 .whenComplete((answer, _) -> {
                     inFlight.remove(other.node());
                     if (answer instanceof PeerResponse.Pong pong && pong.node().equals(other.node())) {
                         heard(pong);
                     } else if (answer != null) {
-                        strange(other, answer);
+                        onWrongNode(other, answer);
                     }
                 });
     }
 
     /**
-     * Called when the answer is not from the expected node. Its host name may resolve to another address by now, so the
-     * connection is renewed; not if the answering node is registered at this address, in place of one that is gone.
+     * Called when a node other than the expected one responds. Reconnects, because the host name may now resolve to a
+     * different address, unless the responding node has replaced the expected one at this address in the registry.
      */
-    private void strange(ClusterNode asked, PeerResponse answer) {
+    private void onWrongNode(ClusterNode asked, PeerResponse answer) {
         var answering = answer instanceof PeerResponse.Pong pong ? peerDirectory.node(pong.node()) : null;
         if (answering == null || !answering.address().equals(asked.address())) {
-            LOG.debug("node={} is not at {}: {}", asked.node(), asked.address(), answer);
+            LOG.debug("node={} was not found at its address {}: {}", asked.node(), asked.address(), answer);
             peerClients.renew(asked.address());
         }
     }
 
     private void heard(PeerResponse.Pong pong) {
-        marks.computeIfPresent(pong.node(), (_, mark) -> new Mark(mark.since(), now));
+        marks.computeIfPresent(pong.node(), (_, mark) -> new Contact(mark.since(), now));
         leaderHints.heard(pong, now);
         if (!pong.leader().isEmpty()) {
             leader = pong.leader();

@@ -32,15 +32,15 @@ import org.slf4j.LoggerFactory;
 public final class LeaderBalancer {
 
     static final long STEADY_MILLIS = 5_000;
-    static final long REST_MILLIS = 10_000;
+    static final long COOLDOWN_MILLIS = 10_000;
 
     private static final long CONTACT_MILLIS_MAX = 1_000;
 
-    /** A member that has been silent for this long is away, and does not hold up a transfer. */
+    /** A member that has been silent for this long counts as down, and does not delay a transfer. */
     private static final long AWAY_MILLIS = 5_000;
 
     private static final long LAG_MAX = 100;
-    private static final long ASK_MILLIS = 1_000;
+    private static final long RPC_TIMEOUT_MILLIS = 1_000;
     private static final long TRANSFER_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
 
@@ -102,7 +102,7 @@ public final class LeaderBalancer {
                 .toList();
     }
 
-    /** Starts a transfer if one is due; called for each group about every second with a monotonic time. */
+    /** Starts a leadership transfer if one is due; called for each group about every second with a monotonic time. */
     public void tick(LocalGroup group, long nowMillis) {
         var candidate = candidate(group);
         if (candidate == null) {
@@ -112,13 +112,13 @@ public final class LeaderBalancer {
         long since = steadySince.computeIfAbsent(group.name(), _ -> nowMillis);
         boolean isRested = nowMillis >= restUntil.getOrDefault(group.name(), Long.MIN_VALUE);
         if (nowMillis - since >= STEADY_MILLIS && isRested && busy.compareAndSet(false, true)) {
-            restUntil.put(group.name(), nowMillis + REST_MILLIS);
+            restUntil.put(group.name(), nowMillis + COOLDOWN_MILLIS);
             steadySince.remove(group.name());
             Thread.ofVirtual().name("leader-spread").start(() -> handOver(group, candidate));
         }
     }
 
-    /** The peer that should lead instead of this node, if it is ready and no member lags; else null. */
+    /** The peer that should lead instead of this node, if it is ready and no member lags; otherwise null. */
     private @Nullable String candidate(LocalGroup group) {
         var here = group.division();
         if (here == null || !group.leads()) {
@@ -161,14 +161,14 @@ public final class LeaderBalancer {
 
     private boolean isWilling(LocalGroup group, ClusterNode clusterNode) {
         return peerClients
-                .ask(clusterNode.address(), new PeerRequest.AskReadiness(group.name()), ASK_MILLIS)
+                .ask(clusterNode.address(), new PeerRequest.AskReadiness(group.name()), RPC_TIMEOUT_MILLIS)
                 .handle((answer, _) -> answer instanceof PeerResponse.ReadyToLead)
                 .join();
     }
 
     /**
-     * The peer that should take over when this node leaves: the one with the most entries; among those that have all,
-     * the preferred leader.
+     * The peer that should take over when this node leaves: the one with the most entries; if several are fully caught
+     * up, the preferred leader.
      */
     public Optional<String> successor(LocalGroup group) {
         var here = group.division();

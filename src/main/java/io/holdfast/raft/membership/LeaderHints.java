@@ -7,20 +7,22 @@ import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Led;
+import io.holdfast.raft.ratis.LeaderPosition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Leaders and members of the data groups that this node has no replica of, as those leaders report them in their
- * answers to pings. The information is about a second old: it says where to send a request, and decides nothing.
+ * answers to pings. The information is about a second old: it is used only for routing.
  */
 public final class LeaderHints {
 
     /** A hint that is not repeated for this long is dropped. */
-    private static final long LASTING_MILLIS = 5_000;
+    private static final long TTL_MILLIS = 5_000;
 
     /** @param node the leader */
     private record Hint(String node, Led led, long heardMillis) {}
@@ -32,12 +34,12 @@ public final class LeaderHints {
         this.peerDirectory = peerDirectory;
     }
 
-    /** Records what a node reports. If two nodes claim to lead a group, the one with the later term is right. */
+    /** Records what a node reports. If two nodes claim to lead a group, the one with the later term wins. */
     void heard(PeerResponse.Pong pong, long nowMillis) {
-        var said = pong.led().stream().map(Led::group).toList();
+        var reported = pong.led().stream().map(Led::group).toList();
         byGroup.values()
                 .removeIf(known -> known.node().equals(pong.node())
-                        && !said.contains(known.led().group()));
+                        && !reported.contains(known.led().group()));
         for (var led : pong.led()) {
             byGroup.merge(
                     led.group(),
@@ -48,10 +50,10 @@ public final class LeaderHints {
 
     /** Drops old hints; called about every second with a monotonic time. */
     void tick(long nowMillis) {
-        byGroup.values().removeIf(hint -> nowMillis - hint.heardMillis() > LASTING_MILLIS);
+        byGroup.values().removeIf(hint -> nowMillis - hint.heardMillis() > TTL_MILLIS);
     }
 
-    /** The node that is said to lead the group; null if none is. */
+    /** The reported leader of the group; null if there is no hint. */
     public @Nullable ClusterNode leader(String group) {
         var hint = byGroup.get(group);
         return hint == null ? null : peerDirectory.node(hint.node());
@@ -64,18 +66,20 @@ public final class LeaderHints {
         return hint == null ? null : hint.led();
     }
 
-    /** What this node reports of itself: the data groups that it leads. */
+    /** The data groups that this node leads, as reported to other nodes. */
     static List<Led> own(Collection<LocalGroup> groups) {
         return groups.stream()
                 .filter(group -> !LocalGroups.isCoordination(group) && group.leads())
                 .map(LeaderHints::led)
+                .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static Led led(LocalGroup group) {
+    private static @Nullable Led led(LocalGroup group) {
         var here = group.division();
-        return here == null
-                ? new Led(group.name(), 0, List.of())
-                : new Led(group.name(), here.getInfo().getCurrentTerm(), NodeRegistry.peers(here));
+        var position = LeaderPosition.of(here);
+        return here == null || position == null
+                ? null
+                : new Led(group.name(), position.term(), NodeRegistry.peers(here));
     }
 }

@@ -28,23 +28,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds and removes the peers of a group, on its leader. When a node comes back without its disk, its old peer is
- * removed before its new one is added, and the new one catches up before it counts: a node that lost its state never
- * votes under the id of a peer that had one. One peer is added or removed at a time, so that any two successive
- * majorities have a voter in common.
+ * Adds and removes the peers of a group, on its leader. When a node restarts with an empty disk, its old peer is
+ * removed before its new one is added, and the new one catches up before it votes: a node that lost its state never
+ * votes under its previous peer id. One peer is added or removed at a time, so that any two successive majorities have
+ * a voter in common.
  *
- * <p>The coordination group decides which nodes are members, as its places are limited; the data groups admit any
- * member of it that they are assigned to. A data group may be assigned to the same peer again: the peer has kept its
- * term and vote ({@code FormerMembership}), and is told which configuration without it is committed, so that it does
- * not vote before it has everything that was acknowledged until then.
+ * <p>The coordination group decides which nodes are members, as the number of voters is limited; the data groups admit
+ * any member of it that they are assigned to. A data group may be assigned to the same peer again: the peer has kept
+ * its term and vote ({@code FormerMembership}), and receives the index of the committed configuration that excludes
+ * it, so that it does not vote before it has everything that was acknowledged until then. See
+ * docs/internals/membership.md.
  */
 public final class MembershipChanges implements Reconfiguration {
 
-    /** An older peer that was in contact this recently counts as alive: two nodes of one name are refused. */
+    /**
+     * A node's previous peer is considered alive if it was in contact within this time. The new peer is then refused
+     * as a duplicate of the node name.
+     */
     private static final long ALIVE_MILLIS = 3_000;
 
-    /** How long the asking node waits for the answer. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** How long the requesting node waits for the answer. */
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
 
@@ -66,12 +70,12 @@ public final class MembershipChanges implements Reconfiguration {
     /** Makes one change at a time; the caller repeats the request until the stage that it needs is reached. */
     @Override
     public PeerResponse admit(RatisServer ratisServer, LocalGroup group, PeerRequest.Admit asked) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         synchronized (this) {
-            // The asking node has timed out and asked again since: it may be a member by now, although this request
-            // says that it has no data.
+            // The requesting node has timed out and asked again since: it may be a member by now, although this
+            // request says that it has no data.
             return System.nanoTime() - deadline > 0
-                    ? new PeerResponse.Declined("other changes took too long")
+                    ? new PeerResponse.Declined("timed out waiting for other membership changes")
                     : admitInTurn(ratisServer, group, asked);
         }
     }
@@ -80,16 +84,16 @@ public final class MembershipChanges implements Reconfiguration {
         var newcomer = asked.newcomer();
         var here = group.division();
         if (here == null || !group.leads()) {
-            return new PeerResponse.Declined("this node does not lead");
+            return new PeerResponse.Declined("this node is not the leader");
         }
         if (!PeerDirectory.nodeOf(newcomer.peer()).equals(newcomer.node())) {
-            return new PeerResponse.Declined(newcomer.peer() + " is no peer of " + newcomer.node());
+            return new PeerResponse.Declined(newcomer.peer() + " is not a peer of " + newcomer.node());
         }
         var current = List.copyOf(here.getRaftConf().getCurrentPeers());
         boolean isIn = current.stream().anyMatch(peer -> peer.getId().toString().equals(newcomer.peer()));
         if (!isIn && !features.mayJoin(newcomer.address())) {
             return new PeerResponse.Declined(newcomer.node()
-                    + " has not said that it reads all that the log may have; start it with the version of the others");
+                    + " has not confirmed the cluster's feature level; run the same version as on the other nodes");
         }
         var older = current.stream()
                 .map(peer -> peer.getId().toString())
@@ -99,8 +103,8 @@ public final class MembershipChanges implements Reconfiguration {
             return replace(ratisServer, group, here, older);
         }
         if (isIn) {
-            // A peer without data of a data group that it once left joins as a new one, even if the group still lists
-            // it as a member.
+            // A peer that left a data group and has none of its data joins as a new member, even if the group still
+            // lists it.
             return asked.part() != Part.NOTHING || nodeRegistry.assignedNodes(group.name()) == null
                     ? new PeerResponse.Admission(Stage.ADDED)
                     : replace(ratisServer, group, here, List.of(newcomer.peer()));
@@ -112,7 +116,7 @@ public final class MembershipChanges implements Reconfiguration {
 
     private PeerResponse admitToPlace(
             RatisServer ratisServer, LocalGroup group, List<RaftPeer> current, PeerRequest.Admit asked) {
-        if (nodeRegistry.hasRoster()) {
+        if (nodeRegistry.hasRegistry()) {
             var refusal = enlist(asked.newcomer());
             if (refusal != null) {
                 return refusal;
@@ -131,14 +135,15 @@ public final class MembershipChanges implements Reconfiguration {
                 .filter(row -> row.standing() == Status.RETIRING)
                 .findFirst();
         if (leaving.isPresent()) {
-            return new PeerResponse.Declined(leaving.get().node() + " is being removed; one change at a time");
+            return new PeerResponse.Declined(
+                    leaving.get().node() + " is being removed; only one membership change can run at a time");
         }
         var known = nodeRegistry.row(newcomer.node());
         if (known != null && !known.isLeaving() && known.place().equals(newcomer)) {
             return null;
         }
         return nodeRegistry.submit(newcomer) instanceof NodeResult.Refused refused
-                ? new PeerResponse.Declined("the roster refuses " + newcomer.peer() + ": " + refused.reason())
+                ? new PeerResponse.Declined("the node registry rejected " + newcomer.peer() + ": " + refused.reason())
                 : null;
     }
 
@@ -149,7 +154,7 @@ public final class MembershipChanges implements Reconfiguration {
             return new PeerResponse.Declined(newcomer.node() + " is being removed");
         }
         if (!nodeRegistry.currentVoters().contains(newcomer.peer())) {
-            return new PeerResponse.Declined(newcomer.peer() + " has no place in the coordination group yet");
+            return new PeerResponse.Declined(newcomer.peer() + " is not a member of the coordination group yet");
         }
         if (!nodeRegistry.isAssigned(group.name(), newcomer.node())) {
             return nodeRegistry.assignedNodes(group.name()) == null
@@ -160,17 +165,17 @@ public final class MembershipChanges implements Reconfiguration {
             return outside(Stage.REMOVED, group, here, newcomer);
         }
         if (asked.term() > here.getInfo().getCurrentTerm()) {
-            return hurry(group, asked);
+            return startNewTerm(group, asked);
         }
         var away = missing(group, here);
         return away == null
                 ? add(ratisServer, group, List.copyOf(here.getRaftConf().getCurrentPeers()), newcomer)
-                : new PeerResponse.Declined(
-                        group.name() + " waits for " + away + ", or more would be needed than are there");
+                : new PeerResponse.Declined(group.name() + " is waiting for " + away
+                        + "; adding a member now could leave it without a majority");
     }
 
     /**
-     * A member that is to stay and is not in contact; null if all are, or the group is not assigned to particular
+     * A remaining member that is unreachable; null if all are reachable, or the group is not assigned to particular
      * nodes.
      */
     private @Nullable String missing(LocalGroup group, RaftServer.Division here) {
@@ -201,22 +206,23 @@ public final class MembershipChanges implements Reconfiguration {
         if (isIn || index > here.getRaftLog().getLastCommittedIndex()) {
             return new PeerResponse.Declined("the members of " + group.name() + " are about to change");
         }
-        // Confirmed after the check, so that what is committed was committed in this term or in an earlier one.
+        // Confirm leadership after the check, to ensure that the configuration was committed in this term or an
+        // earlier one.
         return new PeerResponse.Admission(stage, group.confirmTerm(null), index);
     }
 
     /** The peer has seen a later term and would reject this leader: transfers leadership so that a new term begins. */
-    private PeerResponse hurry(LocalGroup group, PeerRequest.Admit asked) {
+    private PeerResponse startNewTerm(LocalGroup group, PeerRequest.Admit asked) {
         leaderBalancer.successor(group).ifPresent(next -> group.handOver(next, HANDOVER_MILLIS));
-        return new PeerResponse.Declined(asked.newcomer().peer() + " has heard of term " + asked.term());
+        return new PeerResponse.Declined(asked.newcomer().peer() + " has seen the later term " + asked.term());
     }
 
     private static PeerResponse replace(
             RatisServer ratisServer, LocalGroup group, RaftServer.Division here, List<String> older) {
         for (var contact : PeerContacts.of(here)) {
             if (older.contains(contact.peer()) && contact.millis() < ALIVE_MILLIS) {
-                return new PeerResponse.Declined(contact.peer() + " was heard of " + contact.millis()
-                        + " ms ago; a second node of the same name is refused while the first is alive");
+                return new PeerResponse.Declined(contact.peer() + " was in contact " + contact.millis()
+                        + " ms ago; a second node with the same name is refused while the first is alive");
             }
         }
         LOG.info("membership group={} removing={} reason=lost-its-disk", group.name(), older);

@@ -22,23 +22,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's periodic work for its membership: registers its address in the roster, asks other nodes when it hears of no
- * leader, finds out whether it was removed meanwhile, and, as the leader, has a voter that has failed replaced by a
- * spare node.
+ * A node's periodic work for its membership: registers its address in the node registry, asks other nodes when it has
+ * no contact with a leader, finds out whether it was removed meanwhile, and, as the leader, replaces a failed voter
+ * with a spare node.
  */
 public final class MembershipMaintenance {
 
     private static final long LEADERLESS_MILLIS = 3_000;
-    private static final long ASK_MILLIS = 2_000;
+    private static final long RPC_TIMEOUT_MILLIS = 2_000;
     private static final long ANNOUNCE_MILLIS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(MembershipMaintenance.class);
 
     /**
      * This node.
      *
-     * @param takenOut is run when the cluster has removed the node
+     * @param onRemoved is run when the cluster has removed the node
      */
-    public record Node(Supplier<Identity> identity, Runnable takenOut) {}
+    public record Node(Supplier<Identity> identity, Runnable onRemoved) {}
 
     private final Node node;
     private final ClusterProperties cluster;
@@ -53,7 +53,7 @@ public final class MembershipMaintenance {
     private long leaderSeenMillis = Long.MIN_VALUE;
     private long askedMillis = Long.MIN_VALUE / 2;
 
-    /** What it needs to know about other nodes and to reach them. */
+    /** The components used to observe and contact other nodes. */
     record Dependencies(
             PeerDirectory members,
             NodeRegistry nodeRegistry,
@@ -73,11 +73,11 @@ public final class MembershipMaintenance {
         this.groups = groups;
     }
 
-    /** Does what is due; called about every second with a monotonic time. */
+    /** Runs the due tasks; called about every second with a monotonic time. */
     void tick(long nowMillis) {
         failureDetector.tick(nowMillis);
         var all = groups.get();
-        if (!nodeRegistry.hasRoster() || all.isEmpty()) {
+        if (!nodeRegistry.hasRegistry() || all.isEmpty()) {
             return;
         }
         var coordination = all.getFirst();
@@ -88,7 +88,7 @@ public final class MembershipMaintenance {
         boolean isAlone = !coordination.isOpen()
                 || nodeRegistry.isLeaving(peerDirectory.self().node())
                 || nowMillis - leaderSeenMillis >= LEADERLESS_MILLIS;
-        if (isAlone && nowMillis - askedMillis >= ASK_MILLIS && asking.compareAndSet(false, true)) {
+        if (isAlone && nowMillis - askedMillis >= RPC_TIMEOUT_MILLIS && asking.compareAndSet(false, true)) {
             askedMillis = nowMillis;
             Thread.ofVirtual().name("ask-around").start(() -> {
                 try {
@@ -102,8 +102,8 @@ public final class MembershipMaintenance {
     }
 
     /**
-     * Registers this node in the roster, once it is a voter, and again whenever its configuration differs from the
-     * entry.
+     * Registers this node in the node registry, once it is a voter, and again whenever its configuration differs from
+     * the entry.
      */
     private void announce(LocalGroup coordination) {
         var place = peerDirectory.place(node.identity().get().peer());
@@ -129,7 +129,7 @@ public final class MembershipMaintenance {
             try {
                 nodeRegistry.submit(place);
             } catch (ClusterException e) {
-                LOG.debug("the roster was not told, and will be", e);
+                LOG.debug("cannot register this node's address; will retry", e);
             } finally {
                 announcing.set(false);
             }
@@ -137,9 +137,9 @@ public final class MembershipMaintenance {
     }
 
     /**
-     * Asks the reachable nodes what they know of the cluster, and of this node.
+     * Queries the reachable nodes for their view of the cluster and of this node.
      *
-     * @return whether one of them says that this node is being removed, or was
+     * @return whether one of them reports that this node is being removed, or was
      */
     boolean askOtherNodes() {
         var self = node.identity().get();
@@ -148,18 +148,18 @@ public final class MembershipMaintenance {
             if (!introduction.clusterId().equals(self.clusterId())) {
                 continue;
             }
-            for (var row : introduction.roster()) {
+            for (var row : introduction.knownNodes()) {
                 if (row.isLeaving()
                         && row.node().equals(self.node())
                         && row.peer().equals(self.peer())) {
                     isLeaving = true;
                     if (row.standing() == Status.REMOVED) {
-                        node.takenOut().run();
+                        node.onRemoved().run();
                     }
                 }
             }
-            if (!groups.get().getFirst().isOpen() && !introduction.roster().isEmpty()) {
-                nodeRegistry.heard(introduction.roster());
+            if (!groups.get().getFirst().isOpen() && !introduction.knownNodes().isEmpty()) {
+                nodeRegistry.heard(introduction.knownNodes());
             }
         }
         return isLeaving;
@@ -183,7 +183,7 @@ public final class MembershipMaintenance {
             var row = nodeRegistry.row(PeerDirectory.nodeOf(contact.peer()));
             boolean isGone = currentVoters.contains(contact.peer()) && contact.millis() >= grace;
             if (isGone && row != null && !row.isLeaving() && NodeRemoval.hasMajorityWithout(row, here)) {
-                LOG.warn("node={} has been gone for {} ms and is replaced", row.node(), contact.millis());
+                LOG.warn("node={} has been unreachable for {} ms and is being replaced", row.node(), contact.millis());
                 Thread.ofVirtual().name("relief").start(() -> retire(row.node()));
                 return;
             }
@@ -200,7 +200,7 @@ public final class MembershipMaintenance {
         try {
             nodeRegistry.submit(new Retire(gone, Cause.FAILED));
         } catch (ClusterException e) {
-            LOG.debug("{} was not replaced, and will be", gone, e);
+            LOG.debug("cannot replace node {}; will retry", gone, e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.raft.membership;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeCommand.Remove;
@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes leaving nodes from the groups that this node leads: first from the data groups, then from the coordination
- * group, and then from the roster. Each leader handles its own group by the roster, so that the removal continues
- * whichever node fails meanwhile. A leader that is to be removed itself transfers leadership, and the next leader
- * removes it.
+ * group, and then from the node registry. Each leader handles its own group based on the node registry, so that the
+ * removal continues whichever node fails meanwhile. A leader that is to be removed itself transfers leadership, and
+ * the next leader removes it.
  */
 final class NodeRemoval {
 
@@ -106,8 +106,8 @@ final class NodeRemoval {
     }
 
     /**
-     * All peers of a node that is being removed. Of one that was removed only that very peer, as the node may have come
-     * back as another.
+     * The peers to remove: all peers of a node that is being removed, but only the recorded peer of a removed node,
+     * which may have rejoined under a new peer id.
      */
     private static Predicate<String> peersOf(NodeRecord row) {
         return row.standing() == Status.RETIRING
@@ -121,15 +121,16 @@ final class NodeRemoval {
                 handOver(group);
                 return;
             }
-            // This node's copy of the roster may be old, and the node back under another peer id.
+            // This node's copy of the node registry may be stale, and the node may have rejoined under another peer
+            // id.
             coordination.awaitFresh();
             var row =
-                    coordination.state().read(replica -> replica.machine(ROSTER).find(node));
+                    coordination.state().read(replica -> replica.machine(NODES).find(node));
             if (row != null && row.isLeaving()) {
                 removePeers(row, group);
             }
         } catch (RuntimeException e) {
-            LOG.info("node={} could not be taken out of group={} yet: {}", node, group.name(), e.getMessage());
+            LOG.info("node={} could not be removed from group={} yet: {}", node, group.name(), e.getMessage());
         } finally {
             busy.remove(group.name());
         }
@@ -157,7 +158,7 @@ final class NodeRemoval {
         }
     }
 
-    /** Whether the remaining members can go on: more than half of them are in contact, this one included. */
+    /** Whether the remaining members can continue: more than half of them are in contact, this one included. */
     static boolean hasMajorityWithout(NodeRecord row, RaftServer.Division here) {
         var staying =
                 NodeRegistry.peers(here).stream().filter(peersOf(row).negate()).toList();

@@ -64,7 +64,7 @@ final class NodeStatuses {
         return List.copyOf(byName.values());
     }
 
-    /** A node that is not in the roster yet gets the peer id that the coordination group has for it. */
+    /** A node that is not in the node registry yet gets the peer id that the coordination group has for it. */
     private ClusterNode withCurrentPeer(ClusterNode clusterNode) {
         for (var peer : nodeRegistry.currentVoters()) {
             if (PeerDirectory.nodeOf(peer).equals(clusterNode.node())) {

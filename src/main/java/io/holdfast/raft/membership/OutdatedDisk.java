@@ -2,6 +2,7 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.storage.DataDirectory;
@@ -10,18 +11,23 @@ import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Treats a disk that lacks what this node has acknowledged like one that was lost: its data is moved aside, and the node
- * joins under a new peer id. The data is deleted once the node has the cluster's state again.
+ * Treats a disk that is missing acknowledged entries as lost: its data is moved aside, and the node joins under a new
+ * peer id. The data is deleted once the node has the cluster's state again.
  */
 public final class OutdatedDisk {
 
-    private static final long LOOK_MILLIS = 2_000;
+    private static final long POLL_MILLIS = 500;
+
+    /** A node that is waiting for other nodes repeats its warning after this many polls. */
+    private static final int POLLS_PER_WARNING = 60;
+
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedDisk.class);
 
     private final DataDirectory data;
@@ -29,19 +35,21 @@ public final class OutdatedDisk {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final SharedStorage sharedStorage;
+    private final boolean awaitsAllNodes;
 
-    /** The check of this start; null if the disk was empty. */
+    /** The check run at startup; null if the disk was empty. */
     private @Nullable AcknowledgementCheck check;
 
     public OutdatedDisk(
             DataDirectory data,
             LocalGroups groups,
-            PeerDirectory peerDirectory,
+            NodeSetup setup,
             PeerClients peerClients,
             SharedStorage sharedStorage) {
+        this.awaitsAllNodes = setup.verify().awaitAllNodes();
         this.data = data;
         this.groups = groups;
-        this.peerDirectory = peerDirectory;
+        this.peerDirectory = setup.members();
         this.peerClients = peerClients;
         this.sharedStorage = sharedStorage;
     }
@@ -49,9 +57,10 @@ public final class OutdatedDisk {
     /** Whether the disk was outdated, so that the node now has to start as with an empty one. No group is open yet. */
     public boolean wasSetAside(Identity known, List<Prepared> prepared) {
         var asked = new AcknowledgementCheck(peerDirectory, peerClients, known.peer(), prepared);
-        var missing = asked.missing();
+        var missing = asked.missingAtStart();
         if (missing == null) {
             check = asked;
+            holdBack(awaitsAllNodes && !asked.unanswered().isEmpty());
             return false;
         }
         groups.forget();
@@ -64,23 +73,21 @@ public final class OutdatedDisk {
         return true;
     }
 
+    private void holdBack(boolean isHeldBack) {
+        groups.all().forEach(group -> group.state().trust().awaitNodes(isHeldBack));
+    }
+
     /**
-     * Goes on asking the nodes that did not answer at the start, and ends this node if one of them knows of acknowledged
-     * entries that are missing here. Then deletes what was set aside, once this node is ready.
+     * Keeps querying the nodes that did not answer at the start, and stops this node if one of them knows of
+     * acknowledged entries that were missing here. Deletes the outdated data once this node is ready.
      */
     public void watch(BooleanSupplier isReady) {
         try {
-            var missing = check == null ? null : check.missingLater(groups::all);
-            if (missing != null) {
-                var cause = new IOException(missing);
-                sharedStorage.failed(new UncheckedIOException(
-                        "this disk is outdated: " + missing + "; start the node again, and it joins with an empty disk",
-                        cause));
-                return;
-            }
-            while (data.outdated().exists()) {
-                Thread.sleep(LOOK_MILLIS);
-                if (isReady.getAsBoolean()) {
+            boolean isAsking = check != null;
+            for (int polls = 0; isAsking || data.outdated().exists(); polls++) {
+                Thread.sleep(POLL_MILLIS);
+                isAsking = isAsking && askAgain(Objects.requireNonNull(check), polls % POLLS_PER_WARNING == 0);
+                if (sharedStorage.failure() == null && data.outdated().exists() && isReady.getAsBoolean()) {
                     data.outdated().delete();
                     LOG.info("deleted the outdated data in {}", data.outdated().directory());
                 }
@@ -88,5 +95,29 @@ public final class OutdatedDisk {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns whether any node has yet to respond. */
+    private boolean askAgain(AcknowledgementCheck asked, boolean mayWarn) {
+        var missing = asked.missingLater();
+        if (missing != null) {
+            holdBack(true);
+            sharedStorage.failed(new UncheckedIOException(
+                    "this disk is outdated: " + missing
+                            + ". If this node has voted since, acknowledged changes may be lost;"
+                            + " start it again, and see docs/internals/membership.md",
+                    new IOException(missing)));
+            return false;
+        }
+        var unanswered = asked.unanswered();
+        if (unanswered.isEmpty()) {
+            holdBack(false);
+        } else if (awaitsAllNodes && mayWarn) {
+            LOG.warn(
+                    "this node waits for {} before it votes; to continue without them, restart it with"
+                            + " holdfast.verify.await-all-nodes=false",
+                    unanswered);
+        }
+        return !unanswered.isEmpty();
     }
 }

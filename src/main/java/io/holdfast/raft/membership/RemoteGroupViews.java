@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a data group on a node that has no replica of it, or not yet: what the group's leader reports. */
+/** The status of a data group as reported by its leader, for nodes without a local replica. */
 final class RemoteGroupViews {
 
     private RemoteGroupViews() {}

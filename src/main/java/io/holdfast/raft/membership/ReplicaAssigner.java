@@ -1,6 +1,6 @@
 package io.holdfast.raft.membership;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeCommand.Allot;
@@ -26,10 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assigns the data groups to nodes, on the leader of the coordination group, when there are more nodes than replicas of
- * a group. It writes one assignment at a time to the roster, the next one when the group before has moved. The leader
- * of each data group carries out its assignment ({@link ReplicaMigration}); a new leader of the coordination group
- * continues from the roster.
+ * Assigns the data groups to nodes, on the leader of the coordination group, when there are more nodes than replicas
+ * of a group. It writes one assignment at a time to the node registry, after the previous group has been migrated. The
+ * leader of each data group carries out its assignment ({@link ReplicaMigration}); a new leader of the coordination
+ * group continues from the node registry.
  */
 final class ReplicaAssigner {
 
@@ -83,9 +83,9 @@ final class ReplicaAssigner {
     private void assign(List<LocalGroup> groups) {
         var coordination = groups.getFirst();
         coordination.awaitFresh();
-        var rows = coordination.state().read(replica -> replica.machine(ROSTER).list());
+        var rows = coordination.state().read(replica -> replica.machine(NODES).list());
         var replicaAssignments =
-                coordination.state().read(replica -> replica.machine(ROSTER).allotments());
+                coordination.state().read(replica -> replica.machine(NODES).allotments());
         var nodes = nodes(rows, replicaAssignments);
         boolean isComplete =
                 nodes.size() >= nodeRegistry.copies() && knowsAll(rows, nodeRegistry.currentVoters(), this::isAlive);
@@ -98,8 +98,8 @@ final class ReplicaAssigner {
     }
 
     /**
-     * Whether the roster lists all voters that are alive. Nodes register themselves, and until all have, there seem to
-     * be fewer than there are.
+     * Whether the node registry lists all live voters. Nodes register themselves, so the registry is incomplete until
+     * all have done so.
      */
     static boolean knowsAll(List<NodeRecord> rows, List<String> currentVoters, Predicate<String> isAlive) {
         var known = rows.stream().map(NodeRecord::peer).toList();
@@ -172,8 +172,8 @@ final class ReplicaAssigner {
     }
 
     /**
-     * Whether the group is still moving, and the nodes that its move depends on are alive. A node that is leaving the
-     * cluster gets no group any more, so nothing waits for it: the group will be assigned to another.
+     * Whether the group is still being migrated and the nodes involved are alive. A migration to a leaving node is not
+     * awaited, because the group will be reassigned.
      */
     static boolean isMoving(
             List<String> there, List<String> wanted, Predicate<String> isLeaving, Predicate<String> isAlive) {

@@ -1,6 +1,6 @@
 package io.holdfast.raft.membership;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -65,12 +65,12 @@ final class ReplicaMigration {
 
     private void act(LocalGroup group, LocalGroup coordination) {
         try {
-            // This node's copy of the roster may be old.
+            // This node's copy of the node registry may be stale.
             coordination.awaitFresh();
             var number = LocalGroups.numberOf(group.name());
             var assignedNodes = coordination
                     .state()
-                    .read(replica -> replica.machine(ROSTER).allotments())
+                    .read(replica -> replica.machine(NODES).allotments())
                     .stream()
                     .filter(replicaAssignment -> replicaAssignment.group() == number)
                     .findFirst();
@@ -110,7 +110,7 @@ final class ReplicaMigration {
         return wanted.size() >= nodeRegistry.copies() && upToDate(here, wanted).containsAll(wanted);
     }
 
-    /** Those of the assigned nodes that are members, are in contact, and have nearly all committed entries. */
+    /** The assigned nodes that are members, are in contact, and have nearly all committed entries. */
     private List<String> upToDate(RaftServer.Division here, List<String> wanted) {
         long enough = here.getRaftLog().getLastCommittedIndex() - LAG_MAX;
         var self = peerDirectory.self().node();

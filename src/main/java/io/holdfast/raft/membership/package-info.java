@@ -1,6 +1,6 @@
 /**
- * Founding, joining and leaving a cluster, and which nodes hold and lead each group. Begin with
- * {@link ClusterBootstrap} and {@link ClusterMembership}.
+ * Founding, joining and leaving a cluster, and which nodes hold and lead each group. Start with {@link
+ * ClusterBootstrap} and {@link ClusterMembership}.
  */
 @NullMarked
 package io.holdfast.raft.membership;

@@ -16,13 +16,13 @@ import org.slf4j.LoggerFactory;
  */
 final class FrameSender {
 
-    /** Frames share a message up to this size; a larger frame goes alone. */
+    /** Frames share a message up to this size; a larger frame is sent in its own message. */
     static final int MESSAGE_BYTES = 64 * 1_024;
 
-    /** A frame to send, unless that has become pointless. */
+    /** A frame to send, which may become obsolete while it is queued. */
     interface Outgoing {
 
-        /** Called right before sending; null if it need not be sent any more. */
+        /** Returns the frame immediately before it is sent; null if it is obsolete. */
         @Nullable
         PeerFrame depart();
 
@@ -38,7 +38,7 @@ final class FrameSender {
     /** How many sends were requested since the sending thread last checked the queue. */
     private final AtomicInteger wanted = new AtomicInteger();
 
-    /** The frame that had no room in the last message; for the sending thread only. */
+    /** The frame that did not fit into the previous message. Accessed only by the sending thread. */
     private @Nullable PeerFrame left;
 
     private volatile boolean closed;
@@ -51,19 +51,19 @@ final class FrameSender {
         if (!closed) {
             waiting.add(frame);
             if (Thread.currentThread().isVirtual()) {
-                // Requests come in bursts. The others that are ready to run add their frames, and all share one write.
+                // Requests come in bursts. Other runnable threads add their frames, and all share one write.
                 Thread.yield();
             }
             flush();
         }
     }
 
-    /** Drops frames that have become pointless while the stream takes none; called several times a second. */
+    /** Drops obsolete frames while the stream is not ready; called several times a second. */
     void tick() {
         waiting.removeIf(Outgoing::isPointless);
     }
 
-    /** Sends the queued frames as far as the stream takes them; to be called again when it is ready for more. */
+    /** Sends queued frames while the stream is ready; must be called again when it becomes ready. */
     void flush() {
         if (wanted.getAndIncrement() != 0) {
             return;
@@ -85,9 +85,9 @@ final class FrameSender {
                 stream.onNext(message);
             }
         } catch (RuntimeException | Error e) {
-            // Errors such as a lack of memory too: the counter would still say that a thread is sending, and nothing
-            // would be sent any more.
-            LOG.warn("a stream to another node takes nothing more: {}", String.valueOf(e));
+            // Also catches errors such as OutOfMemoryError: otherwise the counter would still show an active sender,
+            // and nothing would be sent again.
+            LOG.warn("cannot send on a peer stream: {}", String.valueOf(e));
             close();
             end(e);
         }
@@ -102,7 +102,7 @@ final class FrameSender {
         try {
             stream.onError(why);
         } catch (RuntimeException again) {
-            LOG.debug("it was known to have ended", again);
+            LOG.debug("the peer stream was already closed", again);
         }
     }
 
@@ -133,7 +133,7 @@ final class FrameSender {
         return frame;
     }
 
-    /** From now on nothing is sent. */
+    /** Stops sending frames. */
     void close() {
         closed = true;
     }

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Calls to the leaders of groups on other nodes, with a limit on the amount in flight. */
 public final class LeaderCalls {
 
-    /** Requests in flight are counted in pieces of this size, so that many small ones fit, or a few large ones. */
+    /**
+     * The unit in which the size of in-flight requests is counted, so that the limit admits many small requests or a
+     * few large ones.
+     */
     public static final int PIECE_BYTES = 8 * 1_024;
 
     public static final int PIECES_MAX = 4_096;
@@ -39,9 +42,7 @@ public final class LeaderCalls {
         this.own = own;
     }
 
-    /**
-     * Calls for this node's own requests. They have a limit of their own, so that clients' requests cannot use it up.
-     */
+    /** Calls for this node's own requests. They have their own limit, so that clients' requests cannot use it up. */
     public LeaderCalls own() {
         return own == null ? this : own;
     }
@@ -50,13 +51,13 @@ public final class LeaderCalls {
      * Sends the request and returns the node's response, whatever it is.
      *
      * @param bytes the approximate size of the request
-     * @param deposed whether waiting has become pointless, because another node leads now
+     * @param deposed whether to stop waiting, because another node leads now
      * @throws NoLeaderException nothing was changed: the request has not left this node
      * @throws OverloadedException nothing was changed: too much is in flight
      * @throws OutcomeUnknownException the request was sent, and there is no response
      */
     public PeerResponse ask(
-            ClusterNode clusterNode, PeerRequest question, int bytes, long deadlineNanos, BooleanSupplier deposed) {
+            ClusterNode clusterNode, PeerRequest request, int bytes, long deadlineNanos, BooleanSupplier deposed) {
         if (closed) {
             throw new NoLeaderException("this node was removed from the cluster");
         }
@@ -65,24 +66,24 @@ public final class LeaderCalls {
             throw new OverloadedException("too many requests to other nodes are in flight");
         }
         long millis = Math.max(1, (deadlineNanos - System.nanoTime()) / 1_000_000);
-        var answer = peerClients.ask(clusterNode.address(), question, millis, deposed);
+        var answer = peerClients.ask(clusterNode.address(), request, millis, deposed);
         var unused = answer.whenComplete((_, _) -> room.release(pieces));
         try {
-            // Without a timeout of its own: a timer for each request would wake another thread twice.
+            // No separate timeout is set, because a timer would cost two extra thread wake-ups per request.
             return answer.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnsentException) {
                 throw new NoLeaderException("node " + clusterNode.node() + " cannot be reached");
             }
             throw new OutcomeUnknownException("node " + clusterNode.node()
-                    + (e.getCause() instanceof TimeoutException ? " has not answered in time" : " gave no answer"));
+                    + (e.getCause() instanceof TimeoutException ? " did not respond in time" : " did not respond"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new OutcomeUnknownException("interrupted while the request was in flight");
         }
     }
 
-    /** From now on all calls fail. */
+    /** Makes all subsequent calls fail. */
     public void close() {
         closed = true;
         if (own != null) {

@@ -23,22 +23,20 @@ public final class PeerClients implements AutoCloseable {
         }
     }
 
-    /**
-     * The node was reached but has no answer; an older version answers like this to a request that it does not know.
-     */
+    /** The node was reached but sent an empty response, as an older version does for an unknown request. */
     public static final class NoAnswerException extends IllegalStateException {
 
         private static final long serialVersionUID = 1L;
 
         NoAnswerException() {
-            super("the node has no answer");
+            super("the node returned an empty response");
         }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerClients.class);
 
     /** How often requests are checked for timeouts. */
-    private static final long LOOK_MILLIS = 50;
+    private static final long TICK_MILLIS = 50;
 
     private final PeerMessages messages;
     private final PeerTls tls;
@@ -48,22 +46,22 @@ public final class PeerClients implements AutoCloseable {
     private volatile Consumer<String> onDisconnect = _ -> {};
     private volatile boolean closed;
 
-    /** Whether a request was made since the last look for timeouts. */
+    /** Whether a request was made since the last timeout check. */
     private volatile boolean busy;
 
-    /** Whether the thread that looks may be parked, because no request is in flight. */
+    /** Whether the timeout thread may be parked, because no request is in flight. */
     private volatile boolean resting;
 
     public PeerClients(PeerMessages messages) {
         this(messages, PeerTls.NONE, () -> 0);
     }
 
-    /** @param cluster the mark of the cluster that this node belongs to, see {@link PeerFrame#cluster} */
+    /** @param cluster the short id of this node's cluster, see {@link PeerFrame#cluster} */
     public PeerClients(PeerMessages messages, PeerTls tls, LongSupplier cluster) {
         this.messages = messages;
         this.tls = tls;
         this.cluster = cluster;
-        // A virtual thread that sleeps wakes three others each time.
+        // Use a platform thread: each sleep of a virtual thread wakes three other threads.
         this.watch = Thread.ofPlatform().daemon().name("peer-links").start(this::watch);
     }
 
@@ -71,7 +69,7 @@ public final class PeerClients implements AutoCloseable {
         try {
             while (true) {
                 busy = false;
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(TICK_MILLIS);
                 streams.values().forEach(PeerStream::tick);
                 resting = true;
                 if (!busy && streams.values().stream().allMatch(PeerStream::isIdle)) {
@@ -80,7 +78,7 @@ public final class PeerClients implements AutoCloseable {
                 resting = false;
             }
         } catch (InterruptedException e) {
-            LOG.debug("the links to other nodes are closed");
+            LOG.debug("the connections to other nodes are closed");
         }
     }
 
@@ -91,20 +89,21 @@ public final class PeerClients implements AutoCloseable {
      *
      * @param address host:port of the other node's Raft server
      */
-    public CompletableFuture<PeerResponse> ask(String address, PeerRequest question, long timeoutMillis) {
-        return ask(address, question, timeoutMillis, () -> false);
+    public CompletableFuture<PeerResponse> ask(String address, PeerRequest request, long timeoutMillis) {
+        return ask(address, request, timeoutMillis, () -> false);
     }
 
-    /** @param abandoned whether the request is to time out early; asked now and then, and must not block */
-    CompletableFuture<PeerResponse> ask(
-            String address, PeerRequest question, long timeoutMillis, BooleanSupplier abandoned) {
-        var bytes = messages.encode((Record) question);
+    /** @param abandoned whether the request is to time out early; polled periodically, and must not block */
+    public CompletableFuture<PeerResponse> ask(
+            String address, PeerRequest request, long timeoutMillis, BooleanSupplier abandoned) {
+        var bytes = messages.encode((Record) request);
         if (!PeerFrame.fits(bytes)) {
-            var why = new IllegalArgumentException("a question of " + bytes.length + " bytes is too large");
+            var why = new IllegalArgumentException("a peer request of " + bytes.length + " bytes is too large");
             return CompletableFuture.failedFuture(new UnsentException(why));
         }
         if (closed) {
-            return CompletableFuture.failedFuture(new UnsentException(new IllegalStateException("this node stops")));
+            return CompletableFuture.failedFuture(
+                    new UnsentException(new IllegalStateException("this node is stopping")));
         }
         var answer = stream(address).ask(bytes, timeoutMillis, abandoned);
         busy = true;
@@ -114,7 +113,7 @@ public final class PeerClients implements AutoCloseable {
         return answer;
     }
 
-    /** Sets what receives the address of a node when its connection has broken; it must not block. */
+    /** Sets the listener that receives the address of a node when its connection has broken; it must not block. */
     public void onDisconnect(Consumer<String> listener) {
         onDisconnect = listener;
     }

@@ -21,8 +21,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes known from configuration or the roster, with their addresses, and the relation between node names and Raft
- * peer ids. A founder's peer id is its node name; a node that joins later, or lost its disk, gets {@code
+ * The nodes known from configuration or the node registry, with their addresses, and the relation between node names
+ * and Raft peer ids. A founder's peer id is its node name; a node that joins later, or lost its disk, gets {@code
  * node.incarnation}, a peer id that no Raft configuration has contained before.
  */
 public final class PeerDirectory {
@@ -41,14 +41,14 @@ public final class PeerDirectory {
         this.byNode = configured;
     }
 
-    /** Reads the properties; throws an exception that says what to write instead if they are invalid. */
+    /** Reads the properties; throws an exception that suggests a valid value if they are invalid. */
     public static PeerDirectory of(NodeProperties node, ClusterProperties cluster, int httpPort) {
         var byNode = new LinkedHashMap<String, ClusterNode>();
         for (var text : cluster.members()) {
             var clusterNode = parse(text.strip());
             if (byNode.put(clusterNode.node(), clusterNode) != null) {
                 throw new ConfigurationRefusedException(
-                        "holdfast.cluster.members names " + clusterNode.node() + " twice; write each node once");
+                        "holdfast.cluster.members names " + clusterNode.node() + " twice; list each node once");
             }
         }
         if (byNode.isEmpty()) {
@@ -59,15 +59,16 @@ public final class PeerDirectory {
         var self = byNode.get(node.id());
         if (self == null) {
             throw new ConfigurationRefusedException("holdfast.cluster.members has no entry for this node, " + node.id()
-                    + "; write one such as " + node.id() + "/127.0.0.1:7080/http://127.0.0.1:8080");
+                    + "; add one such as " + node.id() + "/127.0.0.1:7080/http://127.0.0.1:8080");
         }
         for (var address : cluster.join()) {
             checkJoinAddress(address);
         }
         if (!cluster.join().isEmpty() && (cluster.members().size() != 1)) {
-            throw new ConfigurationRefusedException("with holdfast.cluster.join, holdfast.cluster.members names this"
-                    + " node alone; write its own entry, such as " + node.id()
-                    + "/10.0.0.4:7080/http://10.0.0.4:8080");
+            throw new ConfigurationRefusedException(
+                    "with holdfast.cluster.join, holdfast.cluster.members must list only"
+                            + " this node; set it to its own entry, such as " + node.id()
+                            + "/10.0.0.4:7080/http://10.0.0.4:8080");
         }
         return new PeerDirectory(self, Map.copyOf(byNode), cluster.join());
     }
@@ -76,12 +77,13 @@ public final class PeerDirectory {
         try {
             PeerAddress.parse(address);
         } catch (IllegalArgumentException e) {
-            throw new ConfigurationRefusedException("holdfast.cluster.join has '" + address
-                    + "'; write PEER_HOST:PEER_PORT of nodes of the cluster, for example 10.0.0.1:7080,10.0.0.2:7080");
+            throw new ConfigurationRefusedException(
+                    "holdfast.cluster.join has '" + address
+                            + "'; list the PEER_HOST:PEER_PORT of nodes of the cluster, for example 10.0.0.1:7080,10.0.0.2:7080");
         }
     }
 
-    /** Updates the directory from the roster, which overrides configuration, except for this node itself. */
+    /** Updates the directory from the node registry, which overrides configuration, except for this node itself. */
     public void learn(List<NodeRecord> rows) {
         var known = new TreeMap<>(configured);
         for (var row : rows) {
@@ -141,8 +143,9 @@ public final class PeerDirectory {
     }
 
     private static ConfigurationRefusedException refused(String text) {
-        return new ConfigurationRefusedException("holdfast.cluster.members has '" + text
-                + "'; write ID/PEER_HOST:PEER_PORT/CLIENT_URL, for example n1/10.0.0.1:7080/http://10.0.0.1:8080");
+        return new ConfigurationRefusedException(
+                "holdfast.cluster.members has '" + text
+                        + "'; use the form ID/PEER_HOST:PEER_PORT/CLIENT_URL, for example n1/10.0.0.1:7080/http://10.0.0.1:8080");
     }
 
     public ClusterNode self() {
@@ -209,7 +212,7 @@ public final class PeerDirectory {
                 .build();
     }
 
-    /** This node's own entry for the roster. */
+    /** This node's own entry for the node registry. */
     public Enlist place(String peer) {
         return new Enlist(
                 self.node(),

@@ -11,11 +11,11 @@ import java.util.List;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /**
- * A request or response inside a message of a stream: the number of the request, the mark of the sender's cluster, the
- * length, and the bytes.
+ * A request or response inside a message of a stream: the number of the request, the short id of the sender's cluster,
+ * the length, and the bytes.
  *
- * @param cluster the {@link io.holdfast.store.Identity#clusterMark mark} of the asking node's cluster; 0 if it belongs
- *     to none yet, and in responses
+ * @param cluster the {@link io.holdfast.store.Identity#clusterMark short id} of the requesting node's cluster; 0 if it
+ *     belongs to none yet, and in responses
  * @param bytes empty in a response if the node has no answer
  */
 public record PeerFrame(long call, long cluster, byte[] bytes) {
@@ -53,13 +53,14 @@ public record PeerFrame(long call, long cluster, byte[] bytes) {
             var frames = new ArrayList<PeerFrame>();
             while (message.hasRemaining()) {
                 if (message.remaining() < HEAD_BYTES) {
-                    throw new IllegalArgumentException("a message between nodes ends too early");
+                    throw new IllegalArgumentException("truncated peer message");
                 }
                 long call = message.getLong();
                 long cluster = message.getLong();
                 int length = message.getInt();
                 if (length < 0 || length > message.remaining()) {
-                    throw new IllegalArgumentException("a message between nodes has no room for " + length + " bytes");
+                    throw new IllegalArgumentException(
+                            "a peer message has an invalid frame length of " + length + " bytes");
                 }
                 var bytes = new byte[length];
                 message.get(bytes);

@@ -5,7 +5,9 @@ import io.holdfast.wire.UnreadableEntryException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Encodes requests and responses between nodes: the number of the type, then the record. */
+/**
+ * Encodes requests and responses between nodes: the number of the type, then the record. See docs/internals/wire.md.
+ */
 public final class PeerMessages {
 
     private static final List<Class<? extends Record>> TYPES = List.of(
@@ -46,7 +48,14 @@ public final class PeerMessages {
             PeerRequest.AskPositions.class,
             PeerResponse.Positions.class,
             PeerRequest.AskLeaderLoss.class,
-            PeerResponse.LeaderLoss.class);
+            PeerResponse.LeaderLoss.class,
+            PeerRequest.AskAcknowledged.class,
+            PeerResponse.Acknowledged.class,
+            PeerRequest.AskHash.class,
+            PeerResponse.Hash.class,
+            PeerRequest.ExchangeVerdicts.class,
+            PeerResponse.Verdicts.class,
+            PeerRequest.AskToRebuild.class);
 
     private final Codec codec;
 

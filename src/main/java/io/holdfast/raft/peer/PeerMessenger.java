@@ -28,16 +28,16 @@ public final class PeerMessenger implements NodeMessenger {
     }
 
     @Override
-    public CompletableFuture<Payload> ask(String node, Payload question, Duration timeout) {
+    public CompletableFuture<Payload> ask(String node, Payload request, Duration timeout) {
         if (node.equals(self())) {
-            return CompletableFuture.supplyAsync(() -> answer(question), threads);
+            return CompletableFuture.supplyAsync(() -> answer(request), threads);
         }
         var clusterNode = peerDirectory.node(node);
         if (clusterNode == null) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException("no node is called " + node));
+            return CompletableFuture.failedFuture(new IllegalArgumentException("unknown node " + node));
         }
         return peerClients
-                .ask(clusterNode.address(), new PeerRequest.ComponentMessage(node, question), timeout.toMillis())
+                .ask(clusterNode.address(), new PeerRequest.ComponentMessage(node, request), timeout.toMillis())
                 .thenApply(PeerMessenger::carried);
     }
 
@@ -45,7 +45,7 @@ public final class PeerMessenger implements NodeMessenger {
         if (answer instanceof PeerResponse.Carried carried) {
             return carried.answer();
         }
-        throw new IllegalStateException("the node has no answer: " + answer);
+        throw new IllegalStateException("unexpected peer response: " + answer);
     }
 
     @Override
@@ -54,11 +54,11 @@ public final class PeerMessenger implements NodeMessenger {
     }
 
     /** Answers a message from another node with the registered handler. */
-    public Payload answer(Payload question) {
+    public Payload answer(Payload request) {
         var all = answers;
         if (all == null) {
             throw new IllegalStateException("no handler is registered");
         }
-        return all.apply(question);
+        return all.apply(request);
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.raft.peer;
 
+import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.nodes.NodeCommand.Enlist;
@@ -9,7 +10,8 @@ import java.util.List;
 public sealed interface PeerRequest {
 
     /**
-     * Asks a node for its identity and what it knows of the cluster; sent before the asking node belongs to a group.
+     * Asks a node for its identity and what it knows of the cluster; sent before the requesting node belongs to a
+     * group.
      */
     record Introduce(String cluster, String node, String birth) implements PeerRequest {}
 
@@ -19,7 +21,7 @@ public sealed interface PeerRequest {
     record TermOf(String group) implements PeerRequest {}
 
     /**
-     * Asks the leader for the ReadIndex: the index that the asking member must have applied to serve a read that
+     * Asks the leader for the ReadIndex: the index that the requesting member must have applied to serve a read that
      * started before this request.
      */
     record ConfirmIndex(String group) implements PeerRequest {}
@@ -28,7 +30,7 @@ public sealed interface PeerRequest {
      * Asks the leader to add this peer to the group, in place of any older peer of the same node.
      *
      * @param newcomer the peer, its node and its address
-     * @param part what the peer has of the group
+     * @param part the state of the peer's replica
      * @param term the latest term that the peer has seen; it rejects the leader of an earlier one
      */
     record Admit(String group, Enlist newcomer, Part part, long term) implements PeerRequest {
@@ -38,16 +40,16 @@ public sealed interface PeerRequest {
         }
     }
 
-    /** What a peer has of a group that it asks to join. The order is part of the wire format. */
+    /** The state of a peer's replica of the group that it asks to join. The order is part of the wire format. */
     enum Part {
         /**
-         * Nothing: the request only removes the older peers of its node, so that a node that lost its state is never
-         * asked for a vote under the id of a peer that had one.
+         * No replica: the request only removes the older peers of its node, so that a node that lost its state is
+         * never asked for a vote under its previous peer id.
          */
         NOTHING,
         /** The peer has opened the group, and can receive entries and snapshots. */
         OPEN,
-        /** The group has closed there, and the peer only asks whether it is a member. */
+        /** The group has closed on the peer, and the peer only asks whether it is a member. */
         CLOSED
     }
 
@@ -68,7 +70,7 @@ public sealed interface PeerRequest {
      *
      * @param node the recipient: the address may belong to another node by now
      */
-    record ComponentMessage(String node, Payload question) implements PeerRequest {}
+    record ComponentMessage(String node, Payload payload) implements PeerRequest {}
 
     /** A ping, sent to every node about once a second. */
     record Ping() implements PeerRequest {}
@@ -79,18 +81,18 @@ public sealed interface PeerRequest {
      */
     record AskCapacity() implements PeerRequest {}
 
-    /** Asks the leader of the coordination group to register this member in the roster. */
+    /** Asks the leader of the coordination group to register this member in the node registry. */
     record Announce(Enlist member) implements PeerRequest {}
 
-    /** Asks which records the node can read. Nodes of the first version do not know this request. */
+    /** Asks which feature level the node supports. Nodes of release 2b42174 do not support this request. */
     record Features() implements PeerRequest {}
 
-    /** Asks for the figures of the node's process. Nodes of earlier versions do not know this request. */
+    /** Asks for the statistics of the node's process. Nodes of earlier versions do not support this request. */
     record AskFigures() implements PeerRequest {}
 
     /**
      * Asks the node to copy a snapshot of its replica of the group, for a backup. Everything that was acknowledged
-     * before this request is in it. Nodes of earlier versions do not know this request, nor the next two.
+     * before this request is in it. Nodes of earlier versions do not support this request, nor the next two.
      */
     record CopySnapshot(String group) implements PeerRequest {}
 
@@ -102,21 +104,39 @@ public sealed interface PeerRequest {
      */
     record ReadSnapshot(String copy, String file, long from) implements PeerRequest {}
 
-    /** Tells the node to delete a copied snapshot; it does so by itself when nobody reads the copy any more. */
+    /** Tells the node to delete a copied snapshot; an idle copy is also deleted automatically. */
     record DropSnapshot(String copy) implements PeerRequest {}
 
     /**
-     * Tells the node how much of each group's log this peer has acknowledged. Nodes of earlier versions do not know this
-     * request, nor the next.
+     * Tells the node how much of each group's log this peer has acknowledged. Nodes of earlier versions do not support
+     * this request, nor the next.
      */
     record ReportPositions(String peer, List<PeerResponse.Position> positions) implements PeerRequest {}
 
-    /** Asks what the node knows of the positions of this peer, which is about to start. */
+    /** Requests the recorded positions of this peer, which is about to start; used below feature level 3. */
     record AskPositions(String peer) implements PeerRequest {}
 
     /**
-     * Asks whether the process of this peer, the leader of the group, has ended. Nodes of earlier versions do not know
-     * this request.
+     * Requests the recorded positions of this peer, with their ages. This request and the next three require feature
+     * level 3.
+     */
+    record AskAcknowledged(String peer) implements PeerRequest {}
+
+    /** Asks for the running hash of the node's replica at this index, and for its last full check. */
+    record AskHash(String group, long index) implements PeerRequest {}
+
+    /** Sends the verdicts on the sender's replicas, and requests those on the recipient's. */
+    record ExchangeVerdicts(ReplicaVerification.NodeReport own) implements PeerRequest {}
+
+    /**
+     * Sends the verdicts on the sender's replicas, and asks whether the recipient objects to the sender rebuilding its
+     * replicas now.
+     */
+    record AskToRebuild(ReplicaVerification.NodeReport own) implements PeerRequest {}
+
+    /**
+     * Asks whether the process of this peer, the leader of the group, has ended. Nodes of earlier versions do not
+     * support this request.
      */
     record AskLeaderLoss(String group, String leader) implements PeerRequest {}
 

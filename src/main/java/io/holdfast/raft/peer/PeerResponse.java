@@ -1,6 +1,7 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Result;
@@ -15,13 +16,12 @@ import org.jspecify.annotations.Nullable;
 public sealed interface PeerResponse {
 
     /**
-     * The identity of a node and what it knows of its cluster.
+     * A node's identity and its view of the cluster.
      *
-     * @param clusterId empty while the node has not joined
-     * @param dataGroups how many the cluster has; while the node has not joined, how many it is configured to form it
-     *     with
-     * @param founders the births of the nodes that formed the cluster, by node; empty while there is none
-     * @param roster the nodes of the cluster, as far as this one knows
+     * @param clusterId the cluster id; empty until the node has joined
+     * @param dataGroups the cluster's number of data groups; the configured number until the node has joined
+     * @param founders the disk ids (births) of the founding nodes, by node name; empty until the cluster is formed
+     * @param knownNodes the cluster nodes known to the responding node
      */
     record Introduction(
             String cluster,
@@ -30,10 +30,10 @@ public sealed interface PeerResponse {
             String clusterId,
             int dataGroups,
             Map<String, String> founders,
-            List<NodeRecord> roster)
+            List<NodeRecord> knownNodes)
             implements PeerResponse {}
 
-    /** The current term of a member. The peer id tells the asking node whether the answer counts. */
+    /** The current term of a member. The peer id tells the requesting node whether the answer counts. */
     record Term(String peer, long term) implements PeerResponse {}
 
     record Confirmed(long index) implements PeerResponse {}
@@ -41,7 +41,7 @@ public sealed interface PeerResponse {
     /**
      * The stage that adding a peer has reached.
      *
-     * @param term the term in which the answering leader was confirmed; 0 if it was not
+     * @param term the term in which the responding leader was confirmed; 0 if it was not
      * @param index the index of the committed configuration that the answer refers to; -1 if it refers to none
      */
     record Admission(Stage stage, long term, long index) implements PeerResponse {
@@ -56,7 +56,7 @@ public sealed interface PeerResponse {
         REMOVED,
         /** The peer is a member. */
         ADDED,
-        /** All places are taken: remain a spare node, and ask again. */
+        /** The cluster has enough voters: remain a spare node, and retry. */
         FULL,
         /** The group is assigned to other nodes, and the peer is not a member: close the group. */
         ELSEWHERE
@@ -71,14 +71,14 @@ public sealed interface PeerResponse {
     record Pong(String node, String leader, List<Led> led) implements PeerResponse {}
 
     /**
-     * A group that the answering node leads.
+     * A group that the responding node leads.
      *
      * @param peers its members
      */
     record Led(String group, long term, List<String> peers) {}
 
     /**
-     * How much the answering node can hold.
+     * The capacity of the responding node.
      *
      * @param stateBytes the approximate size of its groups' state on the heap
      * @param stateBytesMax how much of the heap the state may take
@@ -105,14 +105,14 @@ public sealed interface PeerResponse {
 
     record Answered(RemoteQueryResult answer) implements PeerResponse {}
 
-    /** The answer of the component that the message was for. */
+    /** The response of the component that received the message. */
     record Carried(Payload answer) implements PeerResponse {}
 
     /**
      * The feature levels of a node, see {@link io.holdfast.core.FeatureBound}.
      *
      * @param level the highest level of records that the node can read
-     * @param agreed the highest level that all nodes can read, as far as this one knows; 0 while it is finding out
+     * @param agreed the highest level that all nodes can read, as far as this one knows; 0 while undecided
      */
     record Features(String node, int level, int agreed) implements PeerResponse {}
 
@@ -128,16 +128,42 @@ public sealed interface PeerResponse {
     /** A part of a copied snapshot; empty at the end of the file. */
     record SnapshotBytes(Payload bytes) implements PeerResponse {}
 
-    /** What the node knows of another one's positions; nothing for a group that it knows nothing of. */
+    /** The positions that the node has recorded for another node; groups without a record are omitted. */
     record Positions(List<Position> positions) implements PeerResponse {}
 
     /** The highest committed log index of a group that a peer has acknowledged. */
     record Position(String group, long index) {}
 
+    /** The position history that the node has recorded for another node, oldest first within each group. */
+    record Acknowledged(List<Acknowledgement> acknowledgements) implements PeerResponse {}
+
+    /**
+     * A committed entry that a peer has acknowledged.
+     *
+     * @param term a term that the peer has reached with it; 0 if unknown
+     * @param ageMillis how long ago the responding node learned of it
+     */
+    record Acknowledgement(String group, long index, long term, long ageMillis) {}
+
+    /**
+     * The hashes of a replica.
+     *
+     * @param version only hashes of the same version are compared
+     * @param origin the index after which the running hash began
+     * @param running the running hash at the requested index; empty if that index has not been applied yet or is no
+     *     longer retained
+     * @param checkIndex the index of the last full check; -1 if there is none
+     * @param check its hash; empty while it is pending
+     */
+    record Hash(String peer, int version, long origin, String running, long checkIndex, String check)
+            implements PeerResponse {}
+
+    record Verdicts(ReplicaVerification.NodeReport own) implements PeerResponse {}
+
     /**
      * Whether a group's leader is gone.
      *
-     * @param peer the answering peer; empty if it does not say that the leader is gone
+     * @param peer the responding peer; empty if it does not consider the leader dead
      * @param term the term of the last entry in its log
      * @param index the index of this entry
      */
@@ -161,11 +187,11 @@ public sealed interface PeerResponse {
         NO_LEADER,
         /** Nothing was changed: too many requests are in flight. */
         OVERLOADED,
-        /** The request may take effect, or not. */
+        /** The request may or may not take effect. */
         OUTCOME_UNKNOWN,
         /** Nothing was changed: a node has no memory for more state. */
         NO_MEMORY,
-        /** Nothing was changed: a node has no disk space for more. */
+        /** Nothing was changed: a node has no disk space for more state. */
         NO_DISK
     }
 

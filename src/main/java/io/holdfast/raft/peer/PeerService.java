@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The service for requests of other nodes, on the port of Raft: it can be reached by the same nodes as Raft itself,
- * under the same TLS, and by no others.
- */
+/** Serves requests from other nodes on the Raft port, with the same reachability and TLS settings as Raft itself. */
 public final class PeerService {
 
     static final MethodDescriptor<List<PeerFrame>, List<PeerFrame>> CONVERSE =
@@ -38,9 +35,10 @@ public final class PeerService {
     private final LongSupplier cluster;
 
     /**
-     * Some requests block (an admission, a confirmed index, a group that is being opened), so they have a thread each.
+     * Some requests block (while a peer is added, a read index is confirmed or a group is opened), so each runs on its
+     * own thread.
      *
-     * @param cluster the mark of the cluster that this node belongs to, see {@link PeerFrame#cluster}
+     * @param cluster the short id of this node's cluster, see {@link PeerFrame#cluster}
      */
     public PeerService(
             PeerMessages messages,
@@ -66,8 +64,8 @@ public final class PeerService {
         stream.setOnCancelHandler(sender::close);
         return new StreamObserver<>() {
             @Override
-            public void onNext(List<PeerFrame> questions) {
-                questions.forEach(question -> take(question, sender));
+            public void onNext(List<PeerFrame> requests) {
+                requests.forEach(request -> take(request, sender));
             }
 
             @Override
@@ -84,13 +82,13 @@ public final class PeerService {
     }
 
     private void take(PeerFrame frame, FrameSender sender) {
-        var question = read(frame);
+        var request = read(frame);
         Runnable answering = () -> {
-            var answer = new PeerFrame(frame.call(), 0, question == null ? NONE : answer(question, frame.cluster()));
-            // Sent in any case: whether the other node still waits for it is not known here.
+            var answer = new PeerFrame(frame.call(), 0, request == null ? NONE : answer(request, frame.cluster()));
+            // Always sent, because this node cannot know whether the requester is still waiting.
             sender.send(() -> answer);
         };
-        if (isAnsweredAtOnce(question)) {
+        if (isAnsweredAtOnce(request)) {
             answering.run();
         } else {
             threads.execute(answering);
@@ -98,44 +96,44 @@ public final class PeerService {
     }
 
     /**
-     * Whether the request needs no thread of its own. These never block, and are frequent: every linearizable read and
-     * every keepalive waits for the first, and an idle node gets the others every second.
+     * Whether the request can be handled inline. Such requests never block and are frequent: every linearizable read
+     * and keepalive waits for a term request, and even an idle node receives the other kinds every second.
      */
-    private static boolean isAnsweredAtOnce(@Nullable PeerRequest question) {
-        return question instanceof PeerRequest.TermOf
-                || question instanceof PeerRequest.Ping
-                || question instanceof PeerRequest.AskCapacity;
+    private static boolean isAnsweredAtOnce(@Nullable PeerRequest request) {
+        return request instanceof PeerRequest.TermOf
+                || request instanceof PeerRequest.Ping
+                || request instanceof PeerRequest.AskCapacity;
     }
 
     private @Nullable PeerRequest read(PeerFrame frame) {
         try {
             return (PeerRequest) messages.decode(frame.bytes());
         } catch (RuntimeException e) {
-            LOG.debug("a question is not understood", e);
+            LOG.debug("cannot decode a peer request", e);
             return null;
         }
     }
 
-    private byte[] answer(PeerRequest question, long asking) {
+    private byte[] answer(PeerRequest request, long asking) {
         try {
-            var bytes = messages.encode((Record) (isForUs(question, asking) ? answers.apply(question) : FOREIGN));
+            var bytes = messages.encode((Record) (isForUs(request, asking) ? answers.apply(request) : FOREIGN));
             if (PeerFrame.fits(bytes)) {
                 return bytes;
             }
-            LOG.warn("an answer of {} bytes is too large to be given", bytes.length);
+            LOG.warn("a peer response of {} bytes is too large to send", bytes.length);
             return NONE;
         } catch (RuntimeException e) {
-            LOG.debug("no answer to a question", e);
+            LOG.debug("cannot handle a peer request", e);
             return NONE;
         }
     }
 
     /**
      * Whether the request comes from this cluster. Nodes and groups have the same names in different clusters, and an
-     * address may come to belong to a node of another cluster. A request for an introduction is always answered.
+     * address may be reassigned to a node of another cluster. A request for the node's identity is always answered.
      */
-    private boolean isForUs(PeerRequest question, long asking) {
+    private boolean isForUs(PeerRequest request, long asking) {
         long own = cluster.getAsLong();
-        return asking == own || asking == 0 || own == 0 || question instanceof PeerRequest.Introduce;
+        return asking == own || asking == 0 || own == 0 || request instanceof PeerRequest.Introduce;
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<PeerFrame>> {
 
-    /** No request is abandoned sooner: its answer may be on the way. */
+    /** The minimum time before a request is abandoned, because its response may be in transit. */
     private static final long GRACE_NANOS = 100_000_000;
 
     /** After a failed attempt to connect, requests fail at once for this long. */
@@ -32,7 +32,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     private final Function<byte[], PeerResponse> reader;
     private final LongSupplier cluster;
     private final Runnable onBreak;
-    private final Map<Long, Question> asked = new ConcurrentHashMap<>();
+    private final Map<Long, PendingRequest> asked = new ConcurrentHashMap<>();
     private final AtomicLong calls = new AtomicLong();
     private @Nullable FrameSender sender;
     private @Nullable ClientCallStreamObserver<List<PeerFrame>> call;
@@ -41,16 +41,16 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     private volatile long endNanos;
 
     /** A request that has not been answered. */
-    private static final class Question implements FrameSender.Outgoing {
+    private static final class PendingRequest implements FrameSender.Outgoing {
         private final PeerFrame frame;
         private final long askedNanos = System.nanoTime();
         private final long timeoutNanos;
         private final BooleanSupplier abandoned;
         private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
-        /** Whether it is settled that the request was sent, or never will be. */
+        /** Whether the request has been either sent or definitely withdrawn. */
         private final AtomicBoolean decided = new AtomicBoolean();
 
-        private Question(PeerFrame frame, long timeoutMillis, BooleanSupplier abandoned) {
+        private PendingRequest(PeerFrame frame, long timeoutMillis, BooleanSupplier abandoned) {
             this.frame = frame;
             this.timeoutNanos = timeoutMillis * 1_000_000;
             this.abandoned = abandoned;
@@ -85,7 +85,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
 
     /**
      * @param reader decodes a response
-     * @param cluster the mark of the cluster that this node belongs to, see {@link PeerFrame#cluster}
+     * @param cluster the short id of this node's cluster, see {@link PeerFrame#cluster}
      * @param onBreak is run when the stream ends after the node has answered on it; must not block
      */
     static PeerStream open(
@@ -97,14 +97,14 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     }
 
     @Override
-    public void beforeStart(ClientCallStreamObserver<List<PeerFrame>> questions) {
-        var frames = new FrameSender(questions);
-        questions.setOnReadyHandler(frames::flush);
+    public void beforeStart(ClientCallStreamObserver<List<PeerFrame>> requests) {
+        var frames = new FrameSender(requests);
+        requests.setOnReadyHandler(frames::flush);
         sender = frames;
-        call = questions;
+        call = requests;
     }
 
-    /** Whether it has ended, and a new one is worth an attempt. */
+    /** Whether the stream has ended and a reconnect is due. */
     boolean isOver() {
         return end != null && (hasAnswered || System.nanoTime() - endNanos >= RECONNECT_MILLIS * 1_000_000);
     }
@@ -124,34 +124,34 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     /** See {@link PeerClients#ask}. */
     CompletableFuture<PeerResponse> ask(byte[] bytes, long timeoutMillis, BooleanSupplier abandoned) {
         var frame = new PeerFrame(calls.incrementAndGet(), cluster.getAsLong(), bytes);
-        var question = new Question(frame, timeoutMillis, abandoned);
-        asked.put(question.frame.call(), question);
+        var request = new PendingRequest(frame, timeoutMillis, abandoned);
+        asked.put(request.frame.call(), request);
         var why = end;
         var frames = sender;
         if (why != null || frames == null) {
-            fail(question, why == null ? new IllegalStateException("the stream has not begun") : why);
+            fail(request, why == null ? new IllegalStateException("the stream has not started") : why);
         } else {
-            frames.send(question);
+            frames.send(request);
         }
-        return question.answer;
+        return request.answer;
     }
 
-    private void fail(Question question, Throwable why) {
-        if (asked.remove(question.frame.call()) != null) {
-            question.fail(why);
+    private void fail(PendingRequest request, Throwable why) {
+        if (asked.remove(request.frame.call()) != null) {
+            request.fail(why);
         }
     }
 
     /** Fails the requests that are late or abandoned; called several times a second. */
     void tick() {
         long now = System.nanoTime();
-        for (var question : asked.values()) {
+        for (var request : asked.values()) {
             try {
-                if (question.isLate(now)) {
-                    fail(question, new TimeoutException("no answer in time"));
+                if (request.isLate(now)) {
+                    fail(request, new TimeoutException("timed out waiting for the response"));
                 }
             } catch (RuntimeException e) {
-                fail(question, e);
+                fail(request, e);
             }
         }
         if (sender != null) {
@@ -163,18 +163,18 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
     public void onNext(List<PeerFrame> answers) {
         hasAnswered = true;
         for (var frame : answers) {
-            var question = asked.remove(frame.call());
-            if (question != null) {
-                answer(question, frame.bytes());
+            var request = asked.remove(frame.call());
+            if (request != null) {
+                answer(request, frame.bytes());
             }
         }
     }
 
-    private void answer(Question question, byte[] bytes) {
+    private void answer(PendingRequest request, byte[] bytes) {
         try {
-            question.answer.complete(reader.apply(bytes));
+            request.answer.complete(reader.apply(bytes));
         } catch (RuntimeException | Error e) {
-            question.answer.completeExceptionally(e);
+            request.answer.completeExceptionally(e);
         }
     }
 
@@ -185,7 +185,7 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
         if (sender != null) {
             sender.close();
         }
-        asked.values().forEach(question -> fail(question, why));
+        asked.values().forEach(request -> fail(request, why));
         if (hasAnswered) {
             onBreak.run();
         }
@@ -193,6 +193,6 @@ final class PeerStream implements ClientResponseObserver<List<PeerFrame>, List<P
 
     @Override
     public void onCompleted() {
-        onError(new IllegalStateException("the node has ended the stream"));
+        onError(new IllegalStateException("the peer closed the stream"));
     }
 }

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the other nodes for their figures over the connections between nodes. */
+/** Asks the other nodes for their statistics over the connections between nodes. */
 public final class PeerSurvey implements NodeSurvey {
 
-    private static final long PATIENCE_MILLIS = 500;
+    private static final long TIMEOUT_MILLIS = 500;
 
     private final String self;
     private final Supplier<NodeFigures> own;
@@ -43,7 +43,7 @@ public final class PeerSurvey implements NodeSurvey {
             return CompletableFuture.completedFuture(new Answered(own.get()));
         }
         return peerClients
-                .ask(node.address(), new PeerRequest.AskFigures(), PATIENCE_MILLIS)
+                .ask(node.address(), new PeerRequest.AskFigures(), TIMEOUT_MILLIS)
                 .handle((answer, failure) -> reply(node.node(), answer, failure));
     }
 
@@ -52,8 +52,9 @@ public final class PeerSurvey implements NodeSurvey {
             return new EarlierVersion();
         }
         // The address may belong to another node by now.
-        return answer instanceof PeerResponse.Figures said && said.node().equals(node)
-                ? new Answered(said.figures())
+        return answer instanceof PeerResponse.Figures reported
+                        && reported.node().equals(node)
+                ? new Answered(reported.figures())
                 : new NoAnswer();
     }
 }

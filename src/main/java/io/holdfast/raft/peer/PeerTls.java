@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS between nodes: each end shows a certificate of the one authority that the bundle trusts, or there is no
- * connection. Without a bundle, nodes communicate in plain text.
+ * Mutual TLS between nodes: each end presents a certificate from the one authority that the bundle trusts, or there is
+ * no connection. Without a bundle, nodes communicate in plain text.
  */
 public final class PeerTls {
 
@@ -29,7 +29,7 @@ public final class PeerTls {
         return certificates;
     }
 
-    /** Makes calls to the node at this host:port. */
+    /** Returns a channel to the node at this host:port. */
     public PeerChannel channelTo(String address) {
         return new PeerChannel(address, certificates);
     }
@@ -37,7 +37,7 @@ public final class PeerTls {
     /**
      * Refuses a configuration that would have nodes communicate in plain text across a network.
      *
-     * @param trusted whether the network itself keeps strangers out
+     * @param trusted whether the network itself is protected
      */
     public void check(PeerDirectory peerDirectory, boolean trusted) {
         if (certificates != null || trusted) {
@@ -45,10 +45,10 @@ public final class PeerTls {
         }
         for (var address : peerDirectory.configuredAddresses()) {
             if (!isLoopback(address)) {
-                throw new ConfigurationRefusedException("configuration has the node address " + address
-                        + ", and nodes would speak in plain text with whoever is there: write holdfast.tls.bundle and"
-                        + " the bundle it names (./holdfast certs makes certificates), or, where the network itself keeps"
-                        + " strangers out, holdfast.security.trusted-network=true");
+                throw new ConfigurationRefusedException("the node address " + address
+                        + " is not loopback, so peer traffic would be unauthenticated plain text: set holdfast.tls.bundle and"
+                        + " the bundle it names (./holdfast certs creates certificates), or, if the network is"
+                        + " protected, holdfast.security.trusted-network=true");
             }
         }
     }

@@ -1,5 +1,6 @@
 /**
- * Requests between nodes, beside those of Raft itself. {@link PeerClients} asks, {@link PeerService} answers.
+ * Requests between nodes, other than those of Raft itself. {@link PeerClients} is the client, {@link PeerService} the
+ * server.
  */
 @NullMarked
 package io.holdfast.raft.peer;

@@ -3,18 +3,17 @@ package io.holdfast.raft.ratis;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What an appender has last sent to its follower and what has failed, and from that how long the next request has to wait.
- * Written under the appender's lock, and read by any thread.
+ * Computes the delay before an appender's next request from its recent sends and failures. Written under the
+ * appender's lock, and read by any thread.
  */
 final class AppendPace {
 
     /** A commit is announced with a heartbeat if no other request has carried its index within this time. */
-    static final long NEWS_MILLIS = 5;
+    static final long COMMIT_NOTICE_MILLIS = 5;
 
-    /** A follower that no commit waits for gets its entries this often. */
-    static final long DELAY_MILLIS = 10;
-
-    /** The longest pause after a failure: a follower that comes back must soon hear of its leader. */
+    /**
+     * The maximum back-off after a failure. It is short, so that a recovered follower hears from its leader quickly.
+     */
     static final long RETRY_MILLIS_MAX = 250;
 
     private static final int QUICK_RETRIES = 10;
@@ -22,22 +21,19 @@ final class AppendPace {
 
     private volatile long sentCommit = -1;
     private volatile long sentNanos;
-    private volatile long entriesNanos;
+
     private volatile long retryNanos;
     private int failures;
 
     AppendPace(long nowNanos) {
         sentNanos = nowNanos;
-        entriesNanos = nowNanos;
+
         retryNanos = nowNanos;
     }
 
-    void sent(long commit, boolean hasEntries, long nowNanos) {
+    void sent(long commit, long nowNanos) {
         sentCommit = Math.max(sentCommit, commit);
         sentNanos = nowNanos;
-        if (hasEntries) {
-            entriesNanos = nowNanos;
-        }
     }
 
     /** The highest commit index that was sent. */
@@ -49,14 +45,20 @@ final class AppendPace {
         failures = 0;
     }
 
-    /** A request failed or was rejected. The first few are repeated at once: that is how a follower's log is searched. */
+    /**
+     * Records a failed or rejected request. The first few are retried immediately, because that is how the end of a
+     * follower's log is found.
+     */
     void failed(long nowNanos) {
         failures = Math.min(failures + 1, MEDIUM_RETRIES + 1);
         long millis = failures <= QUICK_RETRIES ? 1 : failures <= MEDIUM_RETRIES ? 100 : RETRY_MILLIS_MAX;
         retryNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** An attempt costs both nodes much, and a heartbeat that succeeds in between says nothing about the next. */
+    /**
+     * A snapshot attempt is expensive for both nodes, and a successful heartbeat in between does not mean that the
+     * next attempt will succeed.
+     */
     void snapshotFailed(long nowNanos) {
         failures = MEDIUM_RETRIES;
         failed(nowNanos);
@@ -67,14 +69,10 @@ final class AppendPace {
     }
 
     long untilNews(long nowNanos) {
-        return millisUntil(sentNanos, NEWS_MILLIS, nowNanos);
+        return millisUntil(sentNanos, COMMIT_NOTICE_MILLIS, nowNanos);
     }
 
-    long untilDelayedEntries(long nowNanos) {
-        return millisUntil(entriesNanos, DELAY_MILLIS, nowNanos);
-    }
-
-    /** Rounded up, and 0 if the time has come. */
+    /** The remaining milliseconds, rounded up; 0 if the time has passed. */
     private static long millisUntil(long sinceNanos, long millis, long nowNanos) {
         return Math.max(0, millis + Math.ceilDiv(sinceNanos - nowNanos, 1_000_000));
     }

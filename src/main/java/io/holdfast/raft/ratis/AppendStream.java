@@ -1,5 +1,6 @@
 package io.holdfast.raft.ratis;
 
+import io.holdfast.raft.transport.DeliveryProgress;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader's connection to one follower, with the appends that wait for their replies. It is not opened again after it
- * broke. A heartbeat that would queue behind entries takes a second connection, so that a large entry on a slow network
- * starts no election.
+ * broke. A heartbeat that would queue behind entries takes a second connection, so that a large entry on a slow
+ * network does not trigger an election.
  *
- * <p>The methods that are not marked otherwise need the lock of the appender.
+ * <p>Unless noted otherwise, callers must hold the appender's lock.
  */
 final class AppendStream {
 
@@ -28,7 +29,7 @@ final class AppendStream {
 
         void replied(AppendStream stream, AppendEntriesReplyProto reply);
 
-        /** The stream takes entries again; must not block. */
+        /** Called when the stream accepts entries again; must not block. */
         void ready();
 
         void broke(AppendStream stream, Status status);
@@ -36,10 +37,29 @@ final class AppendStream {
 
     static final int UNANSWERED_MAX = 8;
 
-    /** An append is not waited for any longer: Ratis drops queued entries without a reply when it installs a snapshot. */
+    /**
+     * An append is abandoned after this long without a reply and without delivery progress. Ratis drops queued entries
+     * without a reply when it installs a snapshot. If the network drops only large packets, heartbeats then queue
+     * behind the append, so that a leader that cannot replicate is replaced.
+     */
     static final long UNANSWERED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private record Append(long call, long firstIndex, long sentNanos) {}
+    private static final class Append {
+
+        private final long call;
+        private final long firstIndex;
+
+        /** The connection's delivered byte count at which this append is fully delivered. */
+        private long endBytes = Long.MAX_VALUE;
+
+        private long progressNanos;
+
+        private Append(long call, long firstIndex, long sentNanos) {
+            this.call = call;
+            this.firstIndex = firstIndex;
+            this.progressNanos = sentNanos;
+        }
+    }
 
     private final Channel channel;
     private final Listener listener;
@@ -47,6 +67,7 @@ final class AppendStream {
     private final ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> main;
     private @Nullable ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> side;
     private volatile boolean hasAnswered;
+    private long deliveredBytes;
 
     AppendStream(Channel channel, Listener listener) {
         this.channel = channel;
@@ -70,17 +91,19 @@ final class AppendStream {
         call.sendMessage(heartbeat);
     }
 
-    /** Sends the request. A heartbeat is dropped while its connection takes nothing. */
+    /** Sends the request. A heartbeat is dropped while its connection is not ready. */
     void send(AppendEntriesRequestProto request, long nowNanos) {
         if (request.getEntriesCount() > 0) {
-            unanswered.addLast(new Append(
+            var append = new Append(
                     request.getServerRequest().getCallId(),
                     request.getEntries(0).getIndex(),
-                    nowNanos));
+                    nowNanos);
+            unanswered.addLast(append);
             main.sendMessage(request);
+            append.endBytes = main instanceof DeliveryProgress progress ? progress.sentBytes() : 0;
             return;
         }
-        // One that names a previous entry must not overtake that.
+        // A heartbeat that refers to a previous entry must not overtake that entry.
         var call = request.hasPreviousLog() || !awaitsReplies() ? main : side;
         if (call == null) {
             side = newCall();
@@ -90,17 +113,17 @@ final class AppendStream {
         }
     }
 
-    /** Whether the follower has answered on this stream; on any thread. */
+    /** Whether the follower has answered on this stream; thread-safe. */
     boolean hasAnswered() {
         return hasAnswered;
     }
 
-    /** Whether the follower is there, and there is room for another append; on any thread. */
+    /** Whether the follower is connected, and there is room for another append; thread-safe. */
     boolean takesEntries() {
         return hasAnswered && unanswered.size() < UNANSWERED_MAX && main.isReady();
     }
 
-    /** Whether an append is unanswered; on any thread. */
+    /** Whether an append is unanswered; thread-safe. */
     boolean awaitsReplies() {
         return !unanswered.isEmpty();
     }
@@ -109,9 +132,9 @@ final class AppendStream {
     long answered(long call) {
         for (var appends = unanswered.iterator(); appends.hasNext(); ) {
             var append = appends.next();
-            if (append.call() == call) {
+            if (append.call == call) {
                 appends.remove();
-                return append.firstIndex();
+                return append.firstIndex;
             }
         }
         return RaftLog.INVALID_LOG_INDEX;
@@ -119,13 +142,22 @@ final class AppendStream {
 
     /** The index of the first entry that waits for its reply, if there is one. */
     long firstUnanswered() {
-        return unanswered.isEmpty()
-                ? RaftLog.INVALID_LOG_INDEX
-                : unanswered.getFirst().firstIndex();
+        return unanswered.isEmpty() ? RaftLog.INVALID_LOG_INDEX : unanswered.getFirst().firstIndex;
     }
 
-    void forgetOverdue(long nowNanos) {
-        unanswered.removeIf(append -> nowNanos - append.sentNanos() >= UNANSWERED_NANOS);
+    /** Returns whether the follower has received more of an unanswered append since the last call. */
+    boolean forgetOverdue(long nowNanos) {
+        long before = deliveredBytes;
+        deliveredBytes = main instanceof DeliveryProgress progress ? progress.deliveredBytes() : 0;
+        boolean isArriving = false;
+        for (var append : unanswered) {
+            if (deliveredBytes > before && append.endBytes > before) {
+                append.progressNanos = nowNanos;
+                isArriving = true;
+            }
+        }
+        unanswered.removeIf(append -> nowNanos - append.progressNanos >= UNANSWERED_NANOS);
+        return isArriving;
     }
 
     void forgetAll() {
@@ -133,9 +165,9 @@ final class AppendStream {
     }
 
     void close() {
-        main.cancel("the appender is done with it", null);
+        main.cancel("closed by the log appender", null);
         if (side != null) {
-            side.cancel("the appender is done with it", null);
+            side.cancel("closed by the log appender", null);
         }
     }
 

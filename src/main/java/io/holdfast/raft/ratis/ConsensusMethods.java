@@ -1,5 +1,8 @@
 package io.holdfast.raft.ratis;
 
+import io.holdfast.cluster.ReplicaVerdict;
+import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.storage.Divergence;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -27,6 +30,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(ConsensusMethods.class);
 
     private final RaftServer server;
+    private final SnapshotChunks chunks = new SnapshotChunks();
 
     ConsensusMethods(RaftServer server) {
         this.server = server;
@@ -34,7 +38,13 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
 
     @Override
     public void requestVote(RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {
-        answerOnce(server::requestVote, request, replies);
+        answerOnce(
+                vote -> {
+                    var unused = participating(server, vote.getServerRequest());
+                    return server.requestVote(vote);
+                },
+                request,
+                replies);
     }
 
     @Override
@@ -55,18 +65,31 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        requireStoredTerm(request.getServerRequest());
+        var group = participating(server, request.getServerRequest());
+        StoredTerm.require(group);
+        var conflict = CommittedEntries.conflict(group, request);
+        if (conflict != null && group.getStateMachine() instanceof ReplicaStateMachine machine) {
+            machine.trust().revoke(new Divergence(ReplicaVerdict.CONFLICTING, conflict));
+            throw new IOException(conflict);
+        }
         return server.appendEntriesAsync(request);
     }
 
     private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
-        requireStoredTerm(request.getServerRequest());
-        return server.installSnapshot(request);
+        var group = participating(server, request.getServerRequest());
+        StoredTerm.require(group);
+        return chunks.install(server, group, request);
     }
 
-    private void requireStoredTerm(RaftRpcRequestProto header) throws IOException {
-        StoredTerm.require(
-                server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId())));
+    /** The replica that a request concerns; throws if it must not take part in consensus now. */
+    static RaftServer.Division participating(RaftServer server, RaftRpcRequestProto header) throws IOException {
+        var group =
+                server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
+        if (group.getStateMachine() instanceof ReplicaStateMachine machine
+                && !machine.trust().mayParticipate()) {
+            throw new IOException("this replica is currently excluded from consensus");
+        }
+        return group;
     }
 
     private static <Q, A> void answerOnce(
@@ -120,7 +143,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
         private synchronized void fail(Throwable failure) {
             if (!ended) {
                 ended = true;
-                LOG.debug("a request of Raft failed", failure);
+                LOG.debug("a Raft request failed", failure);
                 replies.onError(
                         Status.INTERNAL.withDescription(failure.toString()).asRuntimeException());
             }

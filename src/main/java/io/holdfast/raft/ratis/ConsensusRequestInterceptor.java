@@ -24,16 +24,17 @@ import org.slf4j.LoggerFactory;
  * A gRPC interceptor for the Raft requests of other nodes: lets through one request of each group at a time, and only
  * requests that are addressed to this node.
  *
- * <p>One at a time, because Ratis checks the term of an append under a lock but writes its entries after releasing it.
- * A vote for another candidate, or an append of the next leader, could come in between; the late entries would then be
- * acknowledged to a leader that this node no longer follows, or overwrite what the next leader has committed.
+ * <p>Requests are serialized because Ratis checks the term of an append under a lock but writes its entries after
+ * releasing it. A vote for another candidate, or an append of the next leader, could come in between; the late entries
+ * would then be acknowledged to a leader that this node no longer follows, or overwrite what the next leader has
+ * committed.
  *
- * <p>Only those addressed to this node, because an address may come to belong to another node (containers get new ones
- * when they start), and Ratis does not check the peer id that a request is for: one node would acknowledge for two.
+ * <p>The recipient is checked because an address may be reassigned to another node (containers get new ones when they
+ * start), and Ratis does not check the peer id that a request is for: one node would acknowledge for two.
  *
- * <p>In a group that this node has rejoined, appends are marked as sent to a peer that is still catching up, until this
- * node has as much of the log as when it left. Until then Ratis neither votes nor stands for election, whatever its log
- * says and whichever leader sends the append: one for the peer's earlier membership may arrive late.
+ * <p>In a group that this node has rejoined, appends are marked as sent to a peer that is still catching up, until
+ * this node has caught up to the log index at which it left. Until then Ratis neither votes nor stands for election,
+ * whatever its log says and whichever leader sends the append: one for the peer's earlier membership may arrive late.
  */
 public final class ConsensusRequestInterceptor implements ServerInterceptor {
 
@@ -55,7 +56,7 @@ public final class ConsensusRequestInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new Turns<>(call, next.startCall(call, headers));
+        return new SerializedCall<>(call, next.startCall(call, headers));
     }
 
     private static @Nullable RaftRpcRequestProto header(Object message) {
@@ -80,7 +81,7 @@ public final class ConsensusRequestInterceptor implements ServerInterceptor {
         return turns.computeIfAbsent(group, _ -> new ReentrantLock());
     }
 
-    /** Runs something that must not meet with a request of another node in this group. */
+    /** Runs an action in mutual exclusion with other nodes' requests for this group. */
     void inTurn(ByteString group, Runnable step) {
         var turn = turnOf(group);
         turn.lock();
@@ -92,13 +93,13 @@ public final class ConsensusRequestInterceptor implements ServerInterceptor {
     }
 
     /** A call, which carries one message or a stream of them. */
-    private final class Turns<Q, A> extends SimpleForwardingServerCallListener<Q> {
+    private final class SerializedCall<Q, A> extends SimpleForwardingServerCallListener<Q> {
 
         private final ServerCall<Q, A> call;
         private @Nullable ReentrantLock turn;
         private boolean refused;
 
-        private Turns(ServerCall<Q, A> call, ServerCall.Listener<Q> listener) {
+        private SerializedCall(ServerCall<Q, A> call, ServerCall.Listener<Q> listener) {
             super(listener);
             this.call = call;
         }
@@ -133,7 +134,8 @@ public final class ConsensusRequestInterceptor implements ServerInterceptor {
             refused = true;
             var wanted = header.getReplyId().toStringUtf8();
             var caller = header.getRequestorId().toStringUtf8();
-            LOG.warn("refused what {} asks of {}: this is {}", caller, wanted, self.toStringUtf8());
+            LOG.warn(
+                    "rejected a request from {} addressed to {}: this peer is {}", caller, wanted, self.toStringUtf8());
             call.close(
                     Status.UNAVAILABLE.withDescription("this is " + self.toStringUtf8() + ", not " + wanted),
                     new Metadata());

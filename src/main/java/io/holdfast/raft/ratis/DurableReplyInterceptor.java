@@ -12,11 +12,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Keeps this node from promising others what is not on its disk.
+ * Prevents this node from acknowledging entries or granting votes that are not durable.
  *
- * <p>Ratis acknowledges entries that it is sent a second time, even if writing them has failed, and may acknowledge those
- * that replace truncated ones too early. Such a reply becomes a rejection, after which the leader sends them again. And a
- * vote is forced to disk before it is granted.
+ * <p>Ratis acknowledges entries that it is sent a second time, even if writing them has failed, and may acknowledge
+ * those that replace truncated ones too early. Such a reply becomes a rejection, after which the leader sends them
+ * again. And a vote is forced to disk before it is granted.
  */
 public final class DurableReplyInterceptor implements ServerInterceptor {
 

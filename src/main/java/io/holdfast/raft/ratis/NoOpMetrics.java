@@ -14,9 +14,9 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * No-op metrics for Ratis, which finds them as a service (which is why the registries are public). Nothing reads Ratis'
- * own metrics, and a dozen samples for each entry cost some percent of the processor time. The actuator package has
- * what is worth watching.
+ * No-op metrics for Ratis, which finds them as a service (which is why the registries are public). Nothing reads
+ * Ratis' own metrics, and a dozen samples for each entry cost a few percent of CPU time. The actuator package provides
+ * the useful metrics.
  */
 final class NoOpMetrics {
 
@@ -72,7 +72,7 @@ final class NoOpMetrics {
 
         @Override
         public void clear() {
-            // holds nothing
+            // nothing to release
         }
 
         @Override

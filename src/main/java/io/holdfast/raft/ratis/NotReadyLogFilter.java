@@ -13,11 +13,11 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Drops what Ratis logs when a leader sends entries to a node that is still starting. That is normal and is tried again, but
- * Ratis logs it as an error, and the alert for logged errors would fire.
+ * Drops the error that Ratis logs when a leader sends entries to a node that is still starting. That is normal and is
+ * retried, but Ratis logs it as an error, and the alert for logged errors would fire.
  *
- * <p>Spring creates it by its name and runs it before any bean exists, so that the counter of log events, a filter as well,
- * comes after it.
+ * <p>Spring creates it by its name and runs it before any bean exists, so that the counter of log events, a filter as
+ * well, comes after it.
  */
 final class NotReadyLogFilter extends TurboFilter
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {

@@ -21,12 +21,20 @@ public final class PeerContacts {
 
     public static List<Contact> of(RaftServer.Division here) {
         var contacts = new ArrayList<Contact>();
-        var role = here.getInfo().getRoleInfoProto();
+        var info = here.getInfo();
+        // Ratis lists followers and their indexes in separate calls. They belong together only if neither the term
+        // nor the configuration has changed in between. The indexes come first: a contact is no older than its index.
+        long term = info.getCurrentTerm();
+        var configuration = here.getRaftConf();
+        var matches = info.getFollowerMatchIndices();
+        var role = info.getRoleInfoProto();
         if (role.hasLeaderInfo()) {
             var followers = role.getLeaderInfo().getFollowerInfoList();
-            var matches = here.getInfo().getFollowerMatchIndices();
+            boolean belongTogether = term == info.getCurrentTerm()
+                    && configuration.getLogEntryIndex() == here.getRaftConf().getLogEntryIndex();
             for (int i = 0; i < followers.size(); i++) {
-                contacts.add(contact(followers.get(i), matches != null && i < matches.length ? matches[i] : -1));
+                boolean isKnown = belongTogether && matches != null && matches.length == followers.size();
+                contacts.add(contact(followers.get(i), isKnown ? matches[i] : -1));
             }
         } else if (role.hasFollowerInfo() && role.getFollowerInfo().hasLeaderInfo()) {
             contacts.add(contact(role.getFollowerInfo().getLeaderInfo(), -1));

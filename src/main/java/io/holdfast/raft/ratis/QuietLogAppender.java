@@ -1,12 +1,10 @@
 package io.holdfast.raft.ratis;
 
-import io.holdfast.raft.log.FastestFollowers;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerTls;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,36 +13,34 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates a leader's log to one follower. A follower that has everything else is sent a new entry by the thread that has
- * appended it. The appender's own thread does the rest: it connects, helps a follower catch up, and sends heartbeats.
+ * Replicates a leader's log to one follower. If the follower is up to date, the thread that appends a new entry also
+ * sends it. The appender's own thread does the rest: it connects, helps a follower catch up, and sends heartbeats.
  *
- * <p>A heartbeat also announces a commit that no entry carries soon; Ratis would leave that to an extra entry in every
- * member's log. A follower that is not among the {@link FastestFollowers} gets its entries a few at a time. If a faster one
- * stalls, a commit is late by that delay, and the two change places. {@link AppendPace} has the times.
+ * <p>A heartbeat also announces a commit if no entry follows soon; Ratis would leave that to an extra entry in every
+ * member's log. {@link AppendPace} computes the delays. See docs/internals/ratis.md.
  */
 public final class QuietLogAppender extends LogAppenderBase implements AppendStream.Listener {
 
-    /** Every check of whether a peer is in contact counts on it. */
+    /** The maximum heartbeat interval. All checks for contact with a peer rely on it. */
     private static final long HEARTBEAT_MILLIS_MAX = 250;
 
     private static final long CONTACT_MILLIS = 1_000;
     private static final Logger LOGGER = LoggerFactory.getLogger(QuietLogAppender.class);
 
     private final PeerTls tls;
-    private final FastestFollowers<LogAppender> fastestFollowers;
+
+    private final @Nullable ReplicaStateMachine machine;
     private final AppendPace pace = new AppendPace(System.nanoTime());
     private final Semaphore wakeUps = new Semaphore(0);
 
@@ -54,27 +50,16 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private volatile @Nullable AppendStream stream;
     private volatile long nextCall;
 
-    /** Earlier calls were made before the next index was last set anew, so their rejections say nothing. */
+    /** Earlier calls were made before the next index was last reset, so their rejections are ignored. */
     private long firstValidCall;
 
-    /** Whether the thread waits for a few milliseconds only, and then looks by itself for what was not urgent. */
-    private volatile boolean looksSoon;
+    /** Whether the thread will wake up within a few milliseconds anyway, and then handle non-urgent work. */
+    private volatile boolean wakesSoon;
 
     QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, PeerTls tls) {
         super(server, leader, follower);
         this.tls = tls;
-        this.fastestFollowers = fastestFollowersOf(server);
-    }
-
-    /** Sends what was held back, because a read at a follower waits for it. */
-    public static void readAtFollower(RaftServer.Division group) {
-        fastestFollowersOf(group).readAtFollower(System.nanoTime()).forEach(LogAppender::notifyLogAppender);
-    }
-
-    private static FastestFollowers<LogAppender> fastestFollowersOf(RaftServer.Division group) {
-        return group.getStateMachine() instanceof ReplicaStateMachine machine
-                ? machine.fastestFollowers()
-                : new FastestFollowers<>();
+        this.machine = server.getStateMachine() instanceof ReplicaStateMachine own ? own : null;
     }
 
     @Override
@@ -94,8 +79,10 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     }
 
     private void step() throws InterruptedException, RaftLogIOException {
-        // None for a follower that is silent: if it came back meanwhile, it would hear of no leader.
-        var snapshot = isInContact() ? shouldInstallSnapshot() : null;
+        // Do not send a snapshot to an unresponsive follower: if it recovered during the attempt, it would not hear
+        // from the leader.
+        var snapshot =
+                isInContact() && (machine == null || machine.trust().mayAnswer()) ? shouldInstallSnapshot() : null;
         if (snapshot != null) {
             install(snapshot);
             return;
@@ -108,32 +95,23 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         }
     }
 
-    @Override
-    public CompletableFuture<LifeCycle.State> stopAsync() {
-        var stopped = super.stopAsync();
-        fastestFollowers.remove(this);
-        return stopped;
-    }
-
     /**
-     * Called for each new entry, commit and reply. What is not urgent wakes the thread only if it would not look soon: it
-     * does after an entry was sent.
+     * Called for each new entry, commit and reply. Non-urgent work wakes the thread only if it is not about to wake up
+     * anyway, as it is after an entry was sent.
      */
     @Override
     public void notifyLogAppender() {
-        // Only the newest entry is sure to be in memory.
+        // Only the newest entry is guaranteed to be in memory.
         if (getFollower().getNextIndex() + 1 == getRaftLog().getNextIndex() && entriesAreDue() && lock.tryLock()) {
             try {
                 sendDue();
             } catch (RaftLogIOException | RuntimeException e) {
-                LOGGER.debug("{}: left to its own thread", this, e);
+                LOGGER.debug("{}: inline send failed; the appender thread will retry", this, e);
             } finally {
                 lock.unlock();
             }
         }
-        if (entriesAreDue()
-                || getHeartbeatWaitTimeMs() <= 0
-                || (!looksSoon && ((hasAppendEntries() && takesEntries()) || hasNews()))) {
+        if (entriesAreDue() || getHeartbeatWaitTimeMs() <= 0 || (!wakesSoon && hasNews())) {
             ready();
         }
     }
@@ -167,24 +145,26 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
             open.open(request);
             stream = open;
         } else {
-            open.forgetOverdue(now);
+            if (open.forgetOverdue(now) && count == 0) {
+                progressed();
+            }
             open.send(request, now);
         }
         resetHeartbeatTrigger();
-        pace.sent(request.getLeaderCommit(), count > 0, now);
+        pace.sent(request.getLeaderCommit(), now);
         getFollower().updateLastRpcSendTime(count == 0);
         if (count > 0) {
             getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
         } else if (isNewPeer()) {
-            // Has Ratis check whether the new peer has caught up. In an idle group it would wait for an election
+            // Makes Ratis check whether the new peer has caught up. In an idle group it would wait for an election
             // timeout.
             getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
     }
 
     private long waitMillis() {
-        // First, so that a commit that comes while this decides to wait for long is not missed.
-        looksSoon = false;
+        // Done first, so that a commit that arrives while this method chooses a long wait is not missed.
+        wakesSoon = false;
         long now = System.nanoTime();
         long retry = pace.untilRetry(now);
         if (retry > 0 || stream == null || (isInContact() && awaitsSnapshot())) {
@@ -195,16 +175,16 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
                 || (!hasAppendEntries() && pace.sentCommit() >= getFollower().getNextIndex() - 1)) {
             return heartbeat;
         }
-        looksSoon = true;
+        wakesSoon = true;
         if (hasAppendEntries()) {
-            return Math.min(heartbeat, delayMillis());
+            return 0;
         }
         long news = pace.untilNews(now);
-        return Math.min(heartbeat, news > 0 || hasNews() ? news : AppendPace.NEWS_MILLIS);
+        return Math.min(heartbeat, news > 0 || hasNews() ? news : AppendPace.COMMIT_NOTICE_MILLIS);
     }
 
     private boolean entriesAreDue() {
-        return hasAppendEntries() && takesEntries() && delayMillis() == 0;
+        return hasAppendEntries() && takesEntries();
     }
 
     private boolean takesEntries() {
@@ -212,20 +192,9 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         return open != null && open.takesEntries() && pace.untilRetry(System.nanoTime()) == 0 && !awaitsSnapshot();
     }
 
-    /** How long new entries for this follower are still held back. None are while the members change. */
-    private long delayMillis() {
-        long now = System.nanoTime();
-        long left = pace.untilDelayedEntries(now);
-        var members = getServer().getRaftConf();
-        return left > 0
-                        && fastestFollowers.canWait(
-                                this, members.getCurrentPeers().size(), now)
-                        && members.getPreviousPeers().isEmpty()
-                ? left
-                : 0;
-    }
-
-    /** Whether there is a commit to announce: the follower has all that was sent, and does not know of it yet. */
+    /**
+     * Whether a commit must be announced: the follower has received all entries sent, but not the latest commit index.
+     */
     private boolean hasNews() {
         var follower = getFollower();
         long match = follower.getMatchIndex();
@@ -267,14 +236,13 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         }
         if (advanced) {
             getLeaderState().onFollowerSuccessAppendEntries(follower);
-            rank();
         } else if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             onFollowerTerm(reply.getTerm());
         }
         notifyLogAppender();
     }
 
-    /** Returns whether the follower is now known to have more of the log. */
+    /** Returns whether the follower's match index has advanced. */
     private boolean count(AppendEntriesReplyProto reply, long firstIndex) {
         var follower = getFollower();
         if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
@@ -290,15 +258,6 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
             failed();
         }
         return false;
-    }
-
-    private void rank() {
-        if (!isNewPeer()) {
-            fastestFollowers.acknowledged(this, getFollower().getMatchIndex());
-            if (!isRunning()) {
-                fastestFollowers.remove(this);
-            }
-        }
     }
 
     @Override
@@ -339,11 +298,12 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     }
 
     private void install(SnapshotInfo snapshot) throws InterruptedException {
-        // So that no entry is sent meanwhile, and no late reply moves the follower's indexes.
+        // Ensures that no entry is sent meanwhile, and no late reply moves the follower's indexes.
         locked(this::disconnect);
-        try {
+        try (var heartbeats = new SnapshotHeartbeats(this, channel(), machine, snapshot.getIndex())) {
             SnapshotTransfer.run(
                     this,
+                    heartbeats,
                     channel(),
                     newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot));
             locked(() -> {
@@ -353,6 +313,12 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         } catch (IOException | IllegalStateException e) {
             LOGGER.debug("{}: snapshot {} was not installed", this, snapshot.getIndex(), e);
             locked(() -> pace.snapshotFailed(System.nanoTime()));
+        }
+    }
+
+    private void progressed() {
+        if (machine != null) {
+            machine.followerTransfers().progressed(getFollowerId().toString());
         }
     }
 
@@ -377,8 +343,8 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     }
 
     /**
-     * Whether the follower must get no entries before {@link #shouldInstallSnapshot} has been asked. Those that it lacks
-     * may have been purged. Or it is a new peer, which Ratis counts as caught up only after a snapshot.
+     * Whether {@link #shouldInstallSnapshot} must be checked before entries are sent. The entries that the follower
+     * needs may have been purged, or it may be a new peer, which Ratis considers caught up only after a snapshot.
      */
     private boolean awaitsSnapshot() {
         var follower = getFollower();
@@ -402,8 +368,9 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
 
     /**
      * Limits the leader's commit index to the entries that the follower will have after this request. If no entry
-     * precedes those that are sent, Ratis 3.3.0 counts one too many ({@code ServerImplUtils.effectiveCommitIndex}): the
-     * follower would commit an entry of its own, left there by an earlier leader, and reject the right one for ever.
+     * precedes those that are sent, Ratis 3.3.0 counts one too many ({@code ServerImplUtils.effectiveCommitIndex}):
+     * the follower would commit an entry of its own, left there by an earlier leader, and reject the right one
+     * forever.
      */
     static AppendEntriesRequestProto withoutUnsentCommit(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {

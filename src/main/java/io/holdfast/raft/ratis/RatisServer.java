@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A thin wrapper of Ratis' server, which runs under one peer id. */
+/** A thin wrapper around Ratis' server, which runs under one peer id. See docs/internals/ratis.md. */
 public final class RatisServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
@@ -50,7 +50,7 @@ public final class RatisServer implements AutoCloseable {
      * Creates a server that has not started yet, with the groups whose logs are on its disk.
      *
      * @param machines a group's state machine by the id of the group
-     * @param interceptor the one in the parameters
+     * @param interceptor the same interceptor as in the parameters
      */
     public static RatisServer of(
             String peer,
@@ -149,12 +149,16 @@ public final class RatisServer implements AutoCloseable {
     }
 
     /**
-     * Starts an election without the usual preliminary vote, as if the group's leader had asked for it. Does nothing if
-     * this server follows another leader by now, or the last entry of its log is not of this term.
+     * Starts an election without the usual pre-vote, as if the group's leader had asked for it. Does nothing if this
+     * server follows another leader by now, or the last entry of its log is not of this term.
      */
     public void standForElection(RaftServer.Division division, RaftPeerId leader, long term) {
         var group = division.getGroup().getGroupId();
         var last = division.getRaftLog().getLastEntryTermIndex();
+        var snapshot = division.getStateMachine().getLatestSnapshot();
+        if (last == null && snapshot != null) {
+            last = snapshot.getTermIndex();
+        }
         if (last == null || last.getTerm() != term) {
             return;
         }
@@ -188,14 +192,14 @@ public final class RatisServer implements AutoCloseable {
     }
 
     /**
-     * Closes the server within a time limit. Ratis can wait indefinitely for a snapshot that a broken disk does not
-     * take, and the process must end all the same.
+     * Closes the server within a time limit. Ratis can wait indefinitely for a snapshot that a broken disk cannot
+     * store, and the process must exit anyway.
      */
     public void close(Duration timeout) {
         var closing = Thread.ofPlatform().daemon().name("engine-close").start(this::close);
         try {
             if (!closing.join(timeout)) {
-                LOG.warn("the engine has not closed within {}; the process ends without it", timeout);
+                LOG.warn("the Raft server did not close within {}; continuing the shutdown", timeout);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -23,7 +23,7 @@ public final class RatisSettings {
     private static final int SEGMENTS_CACHED = 2;
 
     /** How long a leader that stepped down for lack of answers waits before it stands for election again. */
-    private static final long STAND_AGAIN_MILLIS = 1_000;
+    private static final long STEP_DOWN_WAIT_MILLIS = 1_000;
 
     /** A single-node cluster keeps its leader through pauses shorter than this. */
     private static final long PAUSE_ALONE_MILLIS = 10_000;
@@ -34,7 +34,7 @@ public final class RatisSettings {
      * Settings that are not in {@link ConsensusProperties}.
      *
      * @param segmentBytes the size of a log segment
-     * @param isAlone whether this node makes up its cluster
+     * @param isAlone whether this is a single-node cluster
      */
     public record Place(Path storage, long segmentBytes, boolean isAlone) {}
 
@@ -58,7 +58,7 @@ public final class RatisSettings {
         // stand again. It is also the pause after which a leader steps down, which in a single-node cluster would only
         // interrupt its clients.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                settings, millis(isAlone ? PAUSE_ALONE_MILLIS : STAND_AGAIN_MILLIS));
+                settings, millis(isAlone ? PAUSE_ALONE_MILLIS : STEP_DOWN_WAIT_MILLIS));
         RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
         // IdempotencyTable recognises repeated requests; Ratis' cache need only outlive its own retries, of which there
         // are none.
@@ -69,7 +69,7 @@ public final class RatisSettings {
         RaftServerConfigKeys.Log.setSegmentSizeMax(settings, bytes(segmentBytes));
         RaftServerConfigKeys.Log.setPreallocatedSize(settings, bytes(Math.min(4L << 20, segmentBytes)));
         RaftServerConfigKeys.Log.setWriteBufferSize(settings, WRITE_BUFFER);
-        // Six by default, for each group.
+        // Ratis caches six segments per group by default.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(settings, SEGMENTS_CACHED);
         // 200 MB by default. The logs of four groups take an eighth of the heap at most, or little more than the open
         // segments.
@@ -80,8 +80,9 @@ public final class RatisSettings {
         // On by default: an extra entry after each commit that only announces it, synced to disk by every member.
         // QuietLogAppender announces commits without one.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(settings, false);
-        // On by default: while entries wait to be written, other entries that begin at the same index are taken for the
-        // same and acknowledged without being written, even if they are more, or from a later leader.
+        // On by default: while entries wait to be written, other entries that begin at the same index are treated as
+        // duplicates and acknowledged without being written, even if there are more of them or they come from a later
+        // leader.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false);
         // BackgroundSnapshots decides when and how far to purge: Ratis would keep a number of entries, however large
         // they are.
@@ -91,14 +92,15 @@ public final class RatisSettings {
     }
 
     private static void snapshots(RaftProperties settings) {
-        // BackgroundSnapshots takes them in time; Ratis only requests the one with which a group closes, and only if
-        // this is on.
+        // BackgroundSnapshots takes the regular snapshots; Ratis only requests the one with which a group closes, and
+        // only if this is on.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(settings, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, Long.MAX_VALUE);
         // The data of a group that this node leaves is deleted at once.
         RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(settings, false);
-        // 16 MB by default, which is the limit for a whole message; and several chunks are on the heap at a time.
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(settings, SizeInBytes.valueOf("2MB"));
+        // 16 MB by default, which is the limit for a whole message. Several chunks are on the heap at a time, and on a
+        // slow link each has to arrive within the time that SnapshotTransfer waits for a reply.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(settings, SizeInBytes.valueOf("256KB"));
     }
 
     /** Fails on any property that would let Ratis acknowledge entries before they are on disk. */

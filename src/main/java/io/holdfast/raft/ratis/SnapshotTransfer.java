@@ -14,36 +14,53 @@ import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** Sends one snapshot to a follower, over a connection of its own. Only a few chunks are in memory at a time. */
+/**
+ * Sends one snapshot to a follower, over its own connection. Only a few chunks are in memory at a time. A chunk can
+ * take longer than the election timeout, so heartbeats continue during the transfer.
+ */
 final class SnapshotTransfer extends ClientCall.Listener<InstallSnapshotReplyProto> {
 
-    private static final int UNANSWERED_MAX = 3;
-    private static final long REPLY_SECONDS = 12;
+    /** Callbacks to the appender during a transfer, called on the appender's thread. */
+    interface Callbacks {
+
+        /** Sends a heartbeat if one is due; called at least every {@value #POLL_MILLIS} ms while a reply is awaited. */
+        void keepAlive() throws IOException;
+
+        /** The follower has stored another chunk. */
+        void progressed();
+    }
+
+    static final int UNANSWERED_MAX = 8;
+    private static final long POLL_MILLIS = 50;
+    private static final long REPLY_SECONDS = 30;
 
     private final LogAppender appender;
+    private final Callbacks companion;
 
-    /** Replies, and last of all the status with which the call has ended. */
+    /** The replies, followed by the call's final status. */
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
-    private SnapshotTransfer(LogAppender appender) {
+    private SnapshotTransfer(LogAppender appender, Callbacks companion) {
+        this.companion = companion;
         this.appender = appender;
     }
 
     /**
      * Returns when the follower has the snapshot, or a later state.
      *
-     * @throws IOException if it has not
+     * @throws IOException if the transfer fails
      */
-    static void run(LogAppender appender, Channel channel, Iterable<InstallSnapshotRequestProto> chunks)
+    static void run(
+            LogAppender appender, Callbacks companion, Channel channel, Iterable<InstallSnapshotRequestProto> chunks)
             throws IOException, InterruptedException {
-        var transfer = new SnapshotTransfer(appender);
+        var transfer = new SnapshotTransfer(appender, companion);
         var call = channel.newCall(RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(), CallOptions.DEFAULT);
         call.start(transfer, new Metadata());
         try {
             call.request(Integer.MAX_VALUE);
             transfer.send(call, chunks);
         } finally {
-            call.cancel("the transfer is over", null);
+            call.cancel("the snapshot transfer has ended", null);
         }
     }
 
@@ -51,9 +68,10 @@ final class SnapshotTransfer extends ClientCall.Listener<InstallSnapshotReplyPro
             throws IOException, InterruptedException {
         int unanswered = 0;
         for (var chunk : chunks) {
-            // After the chunk was made, which has the server's present term: it may be a follower in that.
+            // Checked after the chunk was built with the server's current term: this node may already be a follower in
+            // that term.
             if (!appender.isRunning()) {
-                throw new IOException("this node does not lead any more");
+                throw new IOException("this node is no longer the leader");
             }
             call.sendMessage(chunk);
             appender.getFollower().updateLastRpcSendTime(false);
@@ -68,17 +86,23 @@ final class SnapshotTransfer extends ClientCall.Listener<InstallSnapshotReplyPro
     }
 
     private void awaitReply() throws IOException, InterruptedException {
-        var next = received.poll(REPLY_SECONDS, TimeUnit.SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(REPLY_SECONDS);
+        Object next = null;
+        while (next == null && appender.isRunning() && System.nanoTime() - deadline < 0) {
+            companion.keepAlive();
+            next = received.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
         if (!(next instanceof InstallSnapshotReplyProto reply)) {
-            throw new IOException(next == null ? "no reply within " + REPLY_SECONDS + " s" : "the call ended: " + next);
+            throw new IOException(
+                    next == null ? "timed out waiting for the follower's reply" : "the call ended: " + next);
         }
         switch (reply.getResult()) {
-            case SUCCESS, ALREADY_INSTALLED -> {}
+            case SUCCESS, ALREADY_INSTALLED -> companion.progressed();
             case NOT_LEADER -> {
                 appender.onFollowerTerm(reply.getTerm());
                 throw new IOException("the follower is in term " + reply.getTerm());
             }
-            default -> throw new IOException("the follower replies " + reply.getResult());
+            default -> throw new IOException("the follower replied " + reply.getResult());
         }
     }
 

@@ -19,7 +19,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
@@ -32,8 +31,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the node's port for Ratis, and makes the calls of an election. Each of these has a new connection, so a node that
- * has come back is reached at once.
+ * Opens the node's port for Ratis, and sends election RPCs. Each RPC uses a new connection, so a restarted node is
+ * reached immediately.
  */
 final class SocketServerRpc implements RaftServerRpc {
 
@@ -78,10 +77,7 @@ final class SocketServerRpc implements RaftServerRpc {
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, RaftRpcRequestProto header, Q request) throws IOException {
         var id = RaftPeerId.valueOf(header.getReplyId());
-        var peer = server.getDivision(
-                        RaftGroupId.valueOf(header.getRaftGroupId().getId()))
-                .getRaftConf()
-                .getPeer(id);
+        var peer = ConsensusMethods.participating(server, header).getRaftConf().getPeer(id);
         if (peer == null) {
             throw new IOException(id + " is not a member of the group");
         }
@@ -90,10 +86,10 @@ final class SocketServerRpc implements RaftServerRpc {
         try {
             return reply.get(CALL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException(id + " does not answer", e);
+            throw new IOException(id + " does not respond", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while asking " + id);
+            throw new InterruptedIOException("interrupted while calling " + id);
         } finally {
             reply.cancel(true);
         }
@@ -101,12 +97,12 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
-        throw new UnsupportedOperationException("a log appender has a stream of its own");
+        throw new UnsupportedOperationException("log appenders must use their own stream");
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
-        throw new UnsupportedOperationException("a log appender has a stream of its own");
+        throw new UnsupportedOperationException("log appenders must use their own stream");
     }
 
     @Override

@@ -20,10 +20,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 public final class SocketTransport implements RpcType {
 
     /**
-     * What a node listens at, and with.
+     * The configuration of a node's peer port.
      *
-     * @param service answers on the same port as Raft
-     * @param interceptors see each request of Raft, the last one first
+     * @param service the service that shares the Raft port
+     * @param interceptors applied to each Raft request, in reverse order
      */
     public record Endpoint(
             InetSocketAddress address, PeerTls tls, PeerService service, List<ServerInterceptor> interceptors) {

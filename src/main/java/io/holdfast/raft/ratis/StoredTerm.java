@@ -5,14 +5,15 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /**
- * Keeps a follower from taking a leader's entries before it has stored that leader's term. If the file cannot be written,
- * as on a full disk, Ratis fails the request but keeps the term in memory, and accepts the same request when it is repeated.
+ * Prevents a follower from accepting a leader's entries before it has stored that leader's term. If the file cannot be
+ * written, as on a full disk, Ratis fails the request but keeps the term in memory, and accepts the same request when
+ * it is repeated.
  */
 final class StoredTerm {
 
     private StoredTerm() {}
 
-    /** Returns when the group's present term is in its file, or throws. */
+    /** Returns when the group's current term is in its file, or throws. */
     static void require(RaftServer.Division group) throws IOException {
         var file = group.getRaftStorage().getMetadataFile();
         if (file.getMetadata().getTerm() >= group.getInfo().getCurrentTerm()) {
@@ -22,7 +23,7 @@ final class StoredTerm {
         synchronized (group) {
             long term = group.getInfo().getCurrentTerm();
             if (file.getMetadata().getTerm() < term) {
-                // Without a vote: none was granted in this term, or it would have been stored.
+                // No vote is stored: none was granted in this term, or it would have been stored.
                 file.persist(RaftStorageMetadata.valueOf(term, null));
             }
         }

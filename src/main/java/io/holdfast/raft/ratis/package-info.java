@@ -1,5 +1,5 @@
 /**
- * The server of Apache Ratis, its settings, and the workarounds that docs/ratis.md explains.
+ * The server of Apache Ratis, its settings, and the workarounds that docs/internals/ratis.md explains.
  */
 @NullMarked
 package io.holdfast.raft.ratis;

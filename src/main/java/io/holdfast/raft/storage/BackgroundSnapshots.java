@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a group's snapshot is taken, writes it, and purges the log after it. The applying thread captures the
- * state on the heap and freezes the stores on disk, if the group has any. Another thread encodes the state and does all
- * disk access while the first goes on.
+ * state on the heap and freezes the stores on disk, if the group has any. Another thread encodes the state and does
+ * all disk access while the first continues.
  *
- * <p>The log reaches back to the older of the retained snapshots, so that a damaged one does no harm. Ratis only counts
- * entries, and knows neither their sizes nor the snapshots, so it purges only when it is told to.
+ * <p>The log reaches back to the older of the retained snapshots, so that the node can recover if the newer one is
+ * damaged. Ratis only counts entries, and knows neither their sizes nor the snapshots, so it purges only on request.
  *
  * <p>To be called on the applying thread, except where noted.
  */
@@ -39,8 +39,9 @@ public final class BackgroundSnapshots {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * Snapshots are postponed while one is being sent, because the log would be cut behind the new one and the follower would
-     * need that one, too, but by no more than this many thresholds: the log must not grow for ever.
+     * The maximum postponement of a snapshot, in multiples of the threshold, so that the log stays bounded. Snapshots
+     * are postponed while one is being sent, because the log would be purged and the follower would need the new
+     * snapshot too.
      */
     private static final int POSTPONED_MAX = 10;
 
@@ -106,23 +107,23 @@ public final class BackgroundSnapshots {
         round = null;
     }
 
-    /** The index of the last snapshot on disk; -1 if there is none. On any thread. */
+    /** The index of the last snapshot on disk; -1 if there is none. Thread-safe. */
     public long last() {
         return last.index();
     }
 
-    /** Requests a snapshot, whether it is due or not, before Ratis is asked for one; on any thread. */
+    /** Requests a snapshot, whether it is due or not, before Ratis is asked for one; thread-safe. */
     public void want() {
         requests.incrementAndGet();
         wanted = true;
     }
 
-    /** Called when Ratis has answered a request; on any thread. */
+    /** Called when Ratis has answered a request; thread-safe. */
     public void answered() {
         requests.decrementAndGet();
     }
 
-    /** Whether a snapshot was requested or is being written; on any thread. */
+    /** Whether a snapshot was requested or is being written; thread-safe. */
     public boolean isUnderWay() {
         if (wanted) {
             return true;
@@ -131,12 +132,12 @@ public final class BackgroundSnapshots {
         return running != null && !running.isDone();
     }
 
-    /** Whether the log has become so long that a snapshot is due; on any thread. */
+    /** Whether the log has become so long that a snapshot is due; thread-safe. */
     public boolean isDueForLog() {
         return log.isSnapshotDue();
     }
 
-    /** How much disk space older snapshots may take now; on any thread. */
+    /** How much disk space older snapshots may take now; thread-safe. */
     public SnapshotTrigger.Tolerance tolerance() {
         return budget.isScarce() ? policy.tolerance().whereScarce() : policy.tolerance();
     }
@@ -155,8 +156,8 @@ public final class BackgroundSnapshots {
     }
 
     /**
-     * Called when Ratis wants a snapshot. If one was requested, this starts it, unless an entry that was applied since then
-     * has. Otherwise the group is closing, and a snapshot is on disk when this returns.
+     * Called when Ratis wants a snapshot. If one was requested, this starts it, unless applying a later entry has
+     * already started it. Otherwise the group is closing, and a snapshot is on disk when this returns.
      */
     public void take(@Nullable RocksStorage stores, Replica replica, TermIndex at) {
         if (requests.get() > 0) {
@@ -220,8 +221,8 @@ public final class BackgroundSnapshots {
     }
 
     /**
-     * Runs on a thread of its own. The snapshot's main file is written last: without it, the other files are leftovers
-     * to be removed.
+     * Runs on its own thread. The snapshot's main file is written last: without it, the other files are leftovers to
+     * be removed.
      */
     private void write(@Nullable RocksStorage stores, ReplicaSnapshots.Capture capture, TermIndex at)
             throws IOException {
@@ -231,7 +232,7 @@ public final class BackgroundSnapshots {
             try {
                 storage.removeOrphans();
             } finally {
-                stores.writeTo(copy); // nothing else unfreezes them
+                stores.writeTo(copy); // nothing else unfreezes the stores
             }
             files = StoreFiles.list(copy);
         }
@@ -261,13 +262,13 @@ public final class BackgroundSnapshots {
             if (!(reason instanceof IOException || reason instanceof UncheckedIOException)) {
                 throw new IllegalStateException("a snapshot could not be taken", reason);
             }
-            LOG.warn("a snapshot could not be taken and is tried again: {}", reason.toString());
+            LOG.warn("a snapshot could not be taken and will be retried: {}", reason.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Waits for the snapshot that is being written, if any; on any thread. */
+    /** Waits for the snapshot that is being written, if any; thread-safe. */
     public void settle() {
         var running = round;
         if (running == null) {

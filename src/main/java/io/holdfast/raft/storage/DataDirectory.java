@@ -1,13 +1,16 @@
 package io.holdfast.raft.storage;
 
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.store.AtomicFile;
 import io.holdfast.store.DataAccess;
 import io.holdfast.store.DurableIndex;
 import io.holdfast.store.FormerMembership;
 import io.holdfast.store.Identity;
 import io.holdfast.store.InitialSnapshot;
+import io.holdfast.store.LogFiles;
 import io.holdfast.store.LogRepair;
 import io.holdfast.store.OutdatedFiles;
+import io.holdfast.store.Quarantine;
 import io.holdfast.store.RecoveryAdvice;
 import io.holdfast.store.SnapshotCleanup;
 import io.holdfast.store.SnapshotCopy;
@@ -15,6 +18,7 @@ import io.holdfast.store.SnapshotHeader;
 import io.holdfast.store.UnsafeStorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +50,7 @@ public final class DataDirectory {
         try {
             return Identity.load(root);
         } catch (UnsafeStorageException e) {
-            LOG.debug("the cause is reported when the identity is needed", e);
+            LOG.debug("cannot read the node identity; the error will be reported when it is required", e);
             return null;
         }
     }
@@ -54,13 +58,14 @@ public final class DataDirectory {
     /**
      * The identity on disk, or a new one, which is on disk when this returns.
      *
-     * @param mark what the node restores; null if it restores nothing. Unless it is the same as before, the node, which
-     *     belongs to no cluster yet, gets a new identity
+     * @param mark identifies the archive to restore; null if there is none. If the mark has changed, a node that has
+     *     not joined a cluster yet gets a new identity
      */
     public Identity identity(String node, @Nullable RestoreMark mark) {
         try {
             Files.createDirectories(root);
             outdated().complete();
+            quarantine().complete();
             Files.createDirectories(raft());
             DataAccess.check(root);
             var known = Identity.load(root);
@@ -69,8 +74,8 @@ public final class DataDirectory {
                 known.store(root);
             }
             if (!known.node().equals(node)) {
-                throw new ConfigurationRefusedException(root + " belongs to node " + known.node() + ", and this is "
-                        + node + "; set holdfast.node.data-dir to a directory of this node's own");
+                throw new ConfigurationRefusedException(root + " belongs to node " + known.node()
+                        + ", but this node is " + node + "; set holdfast.node.data-dir to this node's own directory");
             }
             return known;
         } catch (AccessDeniedException e) {
@@ -85,9 +90,43 @@ public final class DataDirectory {
         }
     }
 
-    /** What this node had on its disk when it found out that the disk was outdated. */
+    /** The data that this node moved aside when it found its disk outdated. */
     public OutdatedFiles outdated() {
         return new OutdatedFiles(root);
+    }
+
+    public Quarantine quarantine() {
+        return new Quarantine(root);
+    }
+
+    /** The file that stores the offset between a data group's time and this node's wall clock. */
+    public Path clockFile(String name) {
+        return root.resolve("clock-" + name);
+    }
+
+    /** The file that keeps a diverged replica out of service across restarts. */
+    public Path divergenceFile(String name) {
+        return root.resolve("diverged-" + name);
+    }
+
+    /** Why the replica of this group was taken out of service; null if it was not. */
+    public @Nullable Divergence divergence(String name) {
+        var file = divergenceFile(name);
+        try {
+            return Files.exists(file) ? Divergence.parse(Files.readString(file)) : null;
+        } catch (IOException e) {
+            throw new StorageRefusedException(file + " cannot be read (" + e + "); " + RecoveryAdvice.about(root), e);
+        }
+    }
+
+    public void store(String name, Divergence divergence) throws IOException {
+        AtomicFile.write(
+                divergenceFile(name), out -> out.write(divergence.text().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The term that this node has stored for the group; 0 if it has none. */
+    public long storedTerm(RaftGroupId group) {
+        return LogFiles.storedTerm(directory(group));
     }
 
     /** The directory in which an archive is unpacked. */
@@ -95,12 +134,12 @@ public final class DataDirectory {
         return root.resolve("restore-unpacked");
     }
 
-    /** The directory for what a backup reads. */
+    /** The directory for the snapshot copies that a backup reads. */
     public Path backupDirectory() {
         return root.resolve("snapshot-copies");
     }
 
-    /** Deletes what an interrupted restore has left of the groups, which nobody has opened yet. */
+    /** Deletes the group directories left by an interrupted restore; they have never been opened. */
     public void deleteRestored() throws IOException {
         SnapshotCopy.deleteAll(restoreDirectory());
         SnapshotCopy.deleteAll(raft());
@@ -126,7 +165,7 @@ public final class DataDirectory {
                         RaftConfigurationProto.newBuilder().addAllPeers(ProtoUtils.toRaftPeerProtos(peers)))
                 .build();
         InitialSnapshot.install(copy, directory(group), position, configuration.toByteArray());
-        try (var durableIndex = DurableIndex.open(root.resolve(DURABLE + name))) {
+        try (var durableIndex = DurableIndex.open(durableFile(name))) {
             durableIndex.raise(position.index());
             durableIndex.store();
         }
@@ -142,7 +181,7 @@ public final class DataDirectory {
 
     /** The group's durable index; its file exists if and only if the group's log does. */
     public DurableIndex durableIndex(String name, RaftGroupId group) {
-        var file = root.resolve(DURABLE + name);
+        var file = durableFile(name);
         if (hasLog(group) && !Files.exists(file)) {
             throw new StorageRefusedException(
                     file + " is missing, so it is unknown what this node has acknowledged; "
@@ -160,9 +199,7 @@ public final class DataDirectory {
         return root.resolve("absent-" + name);
     }
 
-    /**
-     * What this peer has to remember of its earlier membership in the group; null if it is a member now, or never was.
-     */
+    /** The record of this peer's earlier membership in the group; null if it is a member now, or never was. */
     public @Nullable FormerMembership formerMembership(String name) {
         try {
             return FormerMembership.load(absenceFile(name));
@@ -191,18 +228,23 @@ public final class DataDirectory {
         formerMembership.store(absenceFile(name));
         FormerMembership.deleteGroup(directory(group));
         durableIndex.lower(DurableIndex.NONE);
+        try {
+            Files.deleteIfExists(divergenceFile(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + divergenceFile(name), e);
+        }
     }
 
     /**
-     * Prepares the directory of a group that this node left, so that the engine can open it again; a leader has
-     * confirmed that this peer is no member. Data left by an interrupted deletion is removed first.
+     * Prepares the directory of a group that this node left, so that the Raft server can open it again; a leader has
+     * confirmed that this peer is not a member. Data left by an interrupted deletion is removed first.
      *
      * @return the log index that this node has to reach before it may vote
      */
     public long comeBack(String name, RaftGroupId group, DurableIndex durableIndex, long term, long index) {
         var known = formerMembership(name);
         if (known == null) {
-            throw new IllegalStateException("the group " + name + " was never left");
+            throw new IllegalStateException("this node has no record of leaving the group " + name);
         }
         var formerMembership = known.until(term, index).withVoteOf(directory(group));
         deleteReplica(name, group, durableIndex, formerMembership);
@@ -214,7 +256,8 @@ public final class DataDirectory {
 
     /**
      * Cleans up the directory of a group that this node left. A node that rejoined but has not reached the required
-     * index has never had a vote, and starts again from nothing, because its log may list it as a member from long ago.
+     * index has never had a vote, and starts again from scratch, because its log may list it as a member from long
+     * ago.
      */
     private void settleAbsence(String name, RaftGroupId group, DurableIndex durableIndex) {
         var formerMembership = formerMembership(name);
@@ -228,16 +271,21 @@ public final class DataDirectory {
         }
     }
 
-    private boolean hasLog(RaftGroupId group) {
+    public Path durableFile(String name) {
+        return root.resolve(DURABLE + name);
+    }
+
+    public boolean hasLog(RaftGroupId group) {
         return Files.isDirectory(directory(group).resolve("current"));
     }
 
-    private Path directory(RaftGroupId group) {
+    /** The directory with the log and the snapshots of a group. */
+    public Path directory(RaftGroupId group) {
         return raft().resolve(group.getUuid().toString());
     }
 
     /**
-     * Examines the group's log, which is then intact as far as can be told without Ratis; damage after the last
+     * Examines the group's log, which is then intact as far as can be verified without Ratis; damage after the last
      * acknowledged entry is cut off. Returns null if there is no log.
      */
     public LogRepair.@Nullable Diagnosis examine(String name, RaftGroupId group, DurableIndex durableIndex) {

@@ -9,21 +9,21 @@ import java.util.function.LongSupplier;
  */
 public final class DiskSpace {
 
-    /** What there is room for. The order is part of the wire format between nodes. */
+    /** The free-space level. The order is part of the wire format between nodes. */
     public enum Room {
         AMPLE,
         /** No room for messages and cache entries. */
         LOW,
         /** No room for anything that adds data. */
         SCARCE,
-        /** No room for the log: the node shuts down while enough is left to do so in good order. */
+        /** No room for the log: the node shuts down while enough is left to do so cleanly. */
         NONE
     }
 
     /** The default reserve, if the volume is several times as large. */
-    private static final long USUAL_RESERVE = 512L << 20;
+    private static final long DEFAULT_RESERVE = 512L << 20;
 
-    private static final int OF_VOLUME = 6;
+    private static final int VOLUME_DIVISOR = 6;
 
     private static final int SCARCE_PART = 2;
     private static final int NONE_PART = 8;
@@ -45,7 +45,7 @@ public final class DiskSpace {
     /** @param volumeBytes the size of the volume; 0 if unknown */
     public static DiskSpace of(ConsensusProperties tuning, long volumeBytes, LongSupplier usable) {
         var configured = tuning.diskReserve();
-        long usual = volumeBytes <= 0 ? 0 : Math.min(USUAL_RESERVE, volumeBytes / OF_VOLUME);
+        long usual = volumeBytes <= 0 ? 0 : Math.min(DEFAULT_RESERVE, volumeBytes / VOLUME_DIVISOR);
         return new DiskSpace(configured == null ? usual : configured.toBytes(), usable);
     }
 
@@ -70,7 +70,7 @@ public final class DiskSpace {
         return bytes < reserve ? Room.LOW : Room.AMPLE;
     }
 
-    /** What there was room for at the last measurement. */
+    /** The free-space level at the last measurement. */
     public Room room() {
         return room;
     }

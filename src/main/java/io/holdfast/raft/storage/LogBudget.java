@@ -17,15 +17,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class LogBudget {
 
     /** The default budget, if the volume has room for several times as much. */
-    private static final long USUAL_BYTES = 1L << 30;
+    private static final long DEFAULT_BYTES = 1L << 30;
 
-    private static final int OF_VOLUME = 5;
+    private static final int VOLUME_DIVISOR = 5;
 
     /**
-     * The number of parts that the budget gives to each group. A group can add two parts after half of the budget is
-     * used: one before the snapshot that is then due, and one before the next, which frees the first. The rest of that
-     * half is for entries that arrive while a snapshot is written, and for files that are kept because of their last
-     * entry.
+     * The number of budget shares per group. After half of the budget is used, a group's log can grow by two more
+     * shares: one until its next snapshot, and one until the following snapshot, which frees the first share. The
+     * remainder covers entries that arrive while a snapshot is written, and segments that cannot be purged because
+     * their last entry is still needed.
      */
     private static final int PARTS = 5;
 
@@ -48,7 +48,7 @@ public final class LogBudget {
 
     /** @param volumeBytes the size of the volume that the logs are on; 0 if unknown */
     public static LogBudget of(ConsensusProperties tuning, long volumeBytes, int groups) {
-        long usual = volumeBytes <= 0 ? USUAL_BYTES : Math.min(USUAL_BYTES, volumeBytes / OF_VOLUME);
+        long usual = volumeBytes <= 0 ? DEFAULT_BYTES : Math.min(DEFAULT_BYTES, volumeBytes / VOLUME_DIVISOR);
         var configured = tuning.logSize();
         return new LogBudget(
                 configured == null ? usual : configured.toBytes(),
@@ -58,7 +58,7 @@ public final class LogBudget {
 
     /**
      * The size of a log segment. Logs are purged by whole segments, so these must be small compared with a group's
-     * part.
+     * share of the budget.
      */
     public long segmentBytes(long configured) {
         return Math.max(Math.min(configured, part / 2), ConsensusProperties.SEGMENT_MIN.toBytes());

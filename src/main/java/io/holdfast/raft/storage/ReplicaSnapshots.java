@@ -1,9 +1,11 @@
 package io.holdfast.raft.storage;
 
+import io.holdfast.cluster.EventFeed.EventId;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.Stamp;
 import io.holdfast.replica.Replica;
+import io.holdfast.store.RocksStorage;
 import io.holdfast.store.SnapshotFile;
 import io.holdfast.store.SnapshotHeader;
 import io.holdfast.store.StoreFile;
@@ -13,29 +15,53 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a replica's state to snapshot files and reads it back, in the directory where Ratis looks for them. */
 public final class ReplicaSnapshots {
 
     private static final int FORMAT = 1;
 
+    /** The number of the section with the id of the last event. */
+    private static final int LAST_EVENT_SECTION = 252;
+
+    private record LastEvent(long index, int place) implements FeatureBound {
+        @Override
+        public int featureLevel() {
+            return FeatureBound.REVISED_RULES;
+        }
+    }
+
+    /** The metadata of a snapshot: its position, and the last event of the entries up to there. */
+    public record Loaded(TermIndex at, EventId lastEvent) {}
+
     private final Codec codec;
     private final SnapshotStorage storage;
+    private final RunningHash runningHash;
+    private final Supplier<EventId> lastEvent;
 
-    public ReplicaSnapshots(Codec codec, SnapshotStorage storage) {
+    public ReplicaSnapshots(Codec codec, SnapshotStorage storage, Supplier<EventId> lastEvent) {
+        this.lastEvent = lastEvent;
         this.codec = codec;
         this.storage = storage;
+        this.runningHash = new RunningHash(codec);
+    }
+
+    /** The hash that is saved and loaded with the state. */
+    public RunningHash runningHash() {
+        return runningHash;
     }
 
     /** The heap state of a replica at one point of the log, in immutable rows. */
     public record Capture(SnapshotHeader header, List<Section> sections) {
 
-        /** Collects the rows of one section without visiting those that come in bulk. */
+        /** Collects the rows of one section. Rows added in bulk are not iterated yet. */
         static final class Section implements RowSink {
 
             private final int number;
@@ -60,7 +86,11 @@ public final class ReplicaSnapshots {
                 lastRun = new ArrayList<>();
             }
 
-            private void writeTo(RowSink sink) {
+            int number() {
+                return number;
+            }
+
+            void writeTo(RowSink sink) {
                 runs.forEach(sink::putAll);
                 sink.putAll(lastRun);
             }
@@ -69,13 +99,34 @@ public final class ReplicaSnapshots {
 
     /** Captures the heap state of a replica. It is not encoded yet, because applying entries is blocked meanwhile. */
     public Capture capture(Replica replica, TermIndex at) {
+        var sections = sectionsOf(replica);
+        var hash = runningHash.save();
+        if (hash != null) {
+            sections.add(new Capture.Section(RunningHash.SECTION, RunningHash.SECTION_VERSION));
+            sections.getLast().put(hash);
+        }
+        if (codec.isReadableEverywhere(FeatureBound.REVISED_RULES)) {
+            var event = lastEvent.get();
+            sections.add(new Capture.Section(LAST_EVENT_SECTION, 1));
+            sections.getLast().put(new LastEvent(event.index(), event.place()));
+        }
+        return new Capture(header(replica, at), sections);
+    }
+
+    /** Captures the whole state for a full check; the stores are null if they are on the heap. */
+    public FullCheck beginFullCheck(Replica replica, @Nullable RocksStorage stores, TermIndex at) {
+        var heap = new Capture(header(replica, at), sectionsOf(replica));
+        return new FullCheck(codec, heap, stores == null ? null : stores.view());
+    }
+
+    private static List<Capture.Section> sectionsOf(Replica replica) {
         var sections = new ArrayList<Capture.Section>();
         replica.save((number, version) -> {
             var section = new Capture.Section(number, version);
             sections.add(section);
             return section;
         });
-        return new Capture(header(replica, at), sections);
+        return sections;
     }
 
     private void write(Capture capture, SnapshotFile.SectionWriter sections) {
@@ -100,8 +151,8 @@ public final class ReplicaSnapshots {
     }
 
     /**
-     * The header starts at the lowest feature level, which rises with the rows that are written: a node of the first
-     * version can read a snapshot without new kinds of names.
+     * The header starts at the lowest feature level, which rises with the rows that are written: a node of release
+     * 2b42174 can read a snapshot without new kinds of names.
      */
     private static SnapshotHeader header(Replica replica, TermIndex at) {
         var last = replica.last();
@@ -119,8 +170,8 @@ public final class ReplicaSnapshots {
     }
 
     /**
-     * Syncs the newest snapshot and its directory to disk. Ratis does not do so for one received from another node, and
-     * then purges the log that it replaces.
+     * Syncs the newest snapshot and its directory to disk. Ratis does not do so after it has moved a received one into
+     * place.
      */
     public void force() {
         var latest = storage.getLatestSnapshot();
@@ -130,18 +181,29 @@ public final class ReplicaSnapshots {
     }
 
     /** Reads a snapshot into a new replica. */
-    public TermIndex read(Path file, Replica replica) throws IOException {
+    public Loaded read(Path file, Replica replica) throws IOException {
         var contents = SnapshotFile.read(file);
         var header = contents.header();
         if (header.featureLevel() > FeatureBound.CURRENT) {
-            throw new IOException(file + " has feature level " + header.featureLevel() + ", this version knows "
-                    + FeatureBound.CURRENT + "; run the version that wrote it, or a later one");
+            throw new IOException(
+                    file + " has feature level " + header.featureLevel() + ", but this version supports up to "
+                            + FeatureBound.CURRENT + "; run the version that wrote it, or a later one");
         }
         replica.restore(new Stamp(header.sequence(), header.millis()));
+        RunningHash.Saved hash = null;
+        var latest = EventId.endOf(header.index());
         for (var section : contents.sections()) {
-            replica.load(
-                    section.number(), section.version(), codec.rowSource(new ByteArrayInputStream(section.bytes())));
+            var rows = codec.rowSource(new ByteArrayInputStream(section.bytes()));
+            if (section.number() == RunningHash.SECTION && section.version() == RunningHash.SECTION_VERSION) {
+                hash = rows.take(RunningHash.Saved.class);
+            } else if (section.number() == LAST_EVENT_SECTION) {
+                var event = rows.take(LastEvent.class);
+                latest = new EventId(event.index(), event.place());
+            } else {
+                replica.load(section.number(), section.version(), rows);
+            }
         }
-        return TermIndex.valueOf(header.term(), header.index());
+        runningHash.load(header, hash);
+        return new Loaded(TermIndex.valueOf(header.term(), header.index()), latest);
     }
 }

@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the founders of a cluster from one another that restore an archive. It is part of a node's birth, so founders
- * compare it before they form the cluster, and keep it. Without it, founders with different archives, or one without
- * any, would begin with different states and take them for the same.
+ * Identifies the archive that a founder restores. It is part of a node's disk id (birth), so founders store it and
+ * compare it before they form the cluster. Without it, founders with different archives, or one without any, would
+ * begin with different states and assume that they are equal.
  *
  * @param archive the digest of the archive
  * @param millis the time on the node's clock when it first read the archive
@@ -17,19 +17,19 @@ public record RestoreMark(String archive, long millis) {
 
     private static final Pattern BIRTH = Pattern.compile("[0-9a-f]+-([0-9a-f]{64})-(\\d{1,15})");
 
-    /** The mark in a birth; null if the node restores nothing. */
+    /** Extracts the restore mark from a disk id (birth); null if the node is not restoring an archive. */
     public static @Nullable RestoreMark of(String birth) {
         var matcher = BIRTH.matcher(birth);
         return matcher.matches() ? new RestoreMark(matcher.group(1), Long.parseLong(matcher.group(2))) : null;
     }
 
-    /** The identity of the same node, marked. */
+    /** Returns the identity with this mark added to its disk id (birth). */
     Identity addTo(Identity fresh) {
         var birth = fresh.birth() + "-" + archive + "-" + millis;
         return new Identity(fresh.node(), birth, fresh.peer(), fresh.clusterId(), fresh.dataGroups(), fresh.founders());
     }
 
-    /** Whether the node of this birth restores the archive of the mark; none if that is null. */
+    /** Whether the node with this disk id (birth) restores the mark's archive or, if the mark is null, no archive. */
     public static boolean isSame(String birth, @Nullable RestoreMark mark) {
         return archive(birth).equals(mark == null ? "" : mark.archive());
     }
@@ -39,13 +39,13 @@ public record RestoreMark(String archive, long millis) {
         return mark == null ? "" : mark.archive();
     }
 
-    /** Whether the cluster that was formed from these births was restored from an archive. */
+    /** Whether the cluster whose founders have these disk ids (births) was restored from an archive. */
     public static boolean isRestored(Collection<String> births) {
         return births.stream().map(RestoreMark::archive).distinct().count() == 1
                 && births.stream().noneMatch(birth -> archive(birth).isEmpty());
     }
 
-    /** The time of the restore, by the latest clock: the same on all founders. */
+    /** The restore time: the latest of the founders' timestamps, so that all founders use the same value. */
     public static long millisOf(Collection<String> births) {
         long latest = 0;
         for (var birth : births) {

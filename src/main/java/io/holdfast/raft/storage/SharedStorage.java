@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the on-disk stores of all groups of this node share: memory, and the record of the first disk failure. */
+/** The resources shared by all on-disk stores of this node: memory, and the record of the first disk failure. */
 public final class SharedStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedStorage.class);
@@ -39,13 +39,13 @@ public final class SharedStorage {
                 : GroupStorage.onDisk(group -> new StoreDirectory(group, dataDir, memory, this::failed), tolerance);
     }
 
-    /** Notes that the disk has taken no entries for a while. */
+    /** Records a disk stall. */
     public void stalled() {
         stalledNanos = System.nanoTime();
         hasStalled = true;
     }
 
-    /** Whether that was lately, so that this node had better not lead. */
+    /** Whether the disk stalled recently, in which case this node should not become a leader. */
     public boolean hasStalled() {
         return hasStalled && System.nanoTime() - stalledNanos < STALL_MEMORY.toNanos();
     }
@@ -57,7 +57,7 @@ public final class SharedStorage {
         }
     }
 
-    /** The first disk failure of a store or a log, after which the node must end; null as long as there was none. */
+    /** The first disk failure of a store or a log, after which the node must exit; null as long as there was none. */
     public @Nullable UncheckedIOException failure() {
         return failure.get();
     }

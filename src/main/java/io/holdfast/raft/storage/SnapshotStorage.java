@@ -3,6 +3,7 @@ package io.holdfast.raft.storage;
 import io.holdfast.store.SnapshotCleanup;
 import io.holdfast.store.StoreFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotStorage extends SimpleStateMachineStorage {
 
-    /** A follower that takes longer for a part of a snapshot has to start over. */
+    /** The time limit for one chunk of a snapshot; a slower follower has to start over. */
     private static final long SENDING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The newest, and one to fall back on if it is damaged. */
+    /** The number of snapshots to keep: the newest, and one to fall back on if it is damaged. */
     private static final int KEPT = 2;
 
     private static final Duration ABANDONED = Duration.ofMinutes(5);
@@ -42,19 +43,16 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
     private volatile Path directory = Path.of("");
     private volatile boolean none;
 
-    /** When Ratis last requested the files of a snapshot, by the snapshot's index. */
-    private final Map<Long, Long> asked = new ConcurrentHashMap<>();
+    /** When a part of a snapshot was last sent, by the snapshot's index. */
+    private final Map<Long, Long> sentNanos = new ConcurrentHashMap<>();
 
     /** @param hasStores whether the group keeps stores on disk */
     public SnapshotStorage(boolean hasStores) {
         this.hasStores = hasStores;
     }
 
-    /**
-     * A snapshot that records when it is sent: Ratis requests the files of a snapshot, one after another, while it
-     * sends them, and for nothing else.
-     */
-    private final class Sendable extends SingleFileSnapshotInfo {
+    /** A snapshot with all the files that Ratis has to send. */
+    private static final class Sendable extends SingleFileSnapshotInfo {
 
         private final List<FileInfo> files;
 
@@ -65,7 +63,7 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
 
         @Override
         public List<FileInfo> getFiles() {
-            asked.put(getIndex(), System.nanoTime());
+
             return files;
         }
 
@@ -125,11 +123,16 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
         return latest == null ? -1 : latest.getIndex();
     }
 
+    /** Records that the snapshot with this index is being sent; called for each of its chunks. */
+    public void noteSending(long index) {
+        sentNanos.put(index, System.nanoTime());
+    }
+
     /** The index of the oldest snapshot that is being sent; empty if none is. */
     private OptionalLong oldestSent() {
         long now = System.nanoTime();
-        asked.values().removeIf(nanos -> now - nanos >= SENDING_NANOS);
-        return asked.keySet().stream().mapToLong(Long::longValue).min();
+        sentNanos.values().removeIf(nanos -> now - nanos >= SENDING_NANOS);
+        return sentNanos.keySet().stream().mapToLong(Long::longValue).min();
     }
 
     /** Whether a snapshot is being sent to a follower; it must not be removed meanwhile. */
@@ -143,7 +146,7 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
      */
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
-        // see retain
+        // old snapshots are removed by retain()
     }
 
     /** The directory of the group, with its log and snapshots. */
@@ -200,6 +203,15 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
         });
     }
 
+    /** Forces a snapshot that has been received to disk; throws {@link UncheckedIOException} if that fails. */
+    public void forceReceived() {
+        try {
+            SnapshotCleanup.forceReceived(groupDirectory());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot sync the received snapshot in " + groupDirectory(), e);
+        }
+    }
+
     /** Removes the files of incomplete snapshots whose transfer was abandoned. */
     void removeAbandoned() throws IOException {
         var group = directory.getParent();
@@ -217,7 +229,8 @@ public final class SnapshotStorage extends SimpleStateMachineStorage {
     }
 
     /**
-     * The most bytes that any one snapshot holds in files that this store directory no longer has.
+     * The largest amount of obsolete data in any one snapshot: the bytes of its files that are no longer in this store
+     * directory.
      */
     long bytesNotIn(Path other) throws IOException {
         long bytes = 0;

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests a snapshot when removed data takes too much disk space, also while few entries arrive. The files of the last
+ * Requests a snapshot when removed data takes too much disk space, even if few entries arrive. The files of the last
  * snapshots stay until the next one is taken, which normally depends on the number of entries; this class requests one
- * earlier if those files hold much that the stores no longer have.
+ * earlier if those files hold a lot of deleted data.
  */
 public final class SnapshotTrigger implements AutoCloseable {
 
@@ -23,20 +23,22 @@ public final class SnapshotTrigger implements AutoCloseable {
      *
      * @param period how often to check
      * @param bytes how many bytes may be obsolete
-     * @param percent or this share of the stores' size, if that is more
+     * @param percent the limit as a percentage of the stores' size; the larger limit applies
      */
     public record Tolerance(Duration period, long bytes, int percent) {
 
-        private static final Duration USUAL_PERIOD = Duration.ofSeconds(10);
-        private static final long USUAL_BYTES = 64L << 20;
-        private static final int OF_VOLUME = 40;
+        private static final Duration DEFAULT_PERIOD = Duration.ofSeconds(10);
+        private static final long DEFAULT_BYTES = 64L << 20;
+        private static final int VOLUME_DIVISOR = 40;
         private static final int SCARCE_PERCENT = 10;
         private static final int UNDER_LOAD = 4;
 
         /** @param volumeBytes the size of the volume; 0 if unknown */
         public static Tolerance usual(long volumeBytes) {
             return new Tolerance(
-                    USUAL_PERIOD, volumeBytes <= 0 ? USUAL_BYTES : Math.min(USUAL_BYTES, volumeBytes / OF_VOLUME), 100);
+                    DEFAULT_PERIOD,
+                    volumeBytes <= 0 ? DEFAULT_BYTES : Math.min(DEFAULT_BYTES, volumeBytes / VOLUME_DIVISOR),
+                    100);
         }
 
         /** How much obsolete data may stay when the disk is nearly full: a tenth of the usual. */
@@ -105,7 +107,7 @@ public final class SnapshotTrigger implements AutoCloseable {
                 return;
             } catch (IOException | UncheckedIOException | IllegalStateException e) {
                 // Disk failures are reported to the node elsewhere; closed stores do not matter.
-                LOG.debug("not looked at: {}", e.toString());
+                LOG.debug("skipped the check for obsolete data: {}", e.toString());
             }
         }
     }

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
 
 /**
- * The data directory is unusable or damaged in a way that the operator has to decide about; the message names the file
+ * Thrown when the data directory is unusable or damaged and requires operator intervention. The message names the file
  * and the remedy.
  */
 public final class StorageRefusedException extends RuntimeException implements ExitCodeGenerator {

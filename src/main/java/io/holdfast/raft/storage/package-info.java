@@ -1,6 +1,4 @@
-/**
- * What a node keeps on disk. Begin with {@link DataDirectory}, {@link BackgroundSnapshots} and {@link LogBudget}.
- */
+/** A node's persistent storage. Start with {@link DataDirectory}, {@link BackgroundSnapshots} and {@link LogBudget}. */
 @NullMarked
 package io.holdfast.raft.storage;
 

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A call that connects in the background, and then goes on as a {@link SocketCall} or, with a node of the first version,
- * by gRPC. What is sent before that is kept.
+ * A call that connects in the background, and then continues as a {@link SocketCall}. Messages sent before that are
+ * queued.
  */
-final class ConnectingCall<Q, A> extends ClientCall<Q, A> {
+final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryProgress {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectingCall.class);
 
@@ -28,7 +28,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> {
     private final @Nullable NodeCertificates certificates;
     private final Queue<Consumer<ClientCall<Q, A>>> early = new ArrayDeque<>();
     private volatile @Nullable Socket socket;
-    private volatile @Nullable ClientCall<Q, A> connected;
+    private volatile @Nullable SocketCall<Q, A> connected;
     private volatile boolean cancelled;
 
     ConnectingCall(String address, MethodDescriptor<Q, A> method, @Nullable NodeCertificates certificates) {
@@ -39,21 +39,15 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> {
 
     @Override
     public void start(Listener<A> listener, Metadata headers) {
-        // A platform thread: virtual ones wait their turn behind the requests of clients.
-        Thread.ofPlatform().daemon().name("peer-caller").start(() -> run(listener, headers));
+        // A platform thread: a virtual thread would queue behind client requests.
+        Thread.ofPlatform().daemon().name("peer-caller").start(() -> run(listener));
     }
 
-    private void run(Listener<A> listener, Metadata headers) {
-        ClientCall<Q, A> call;
+    private void run(Listener<A> listener) {
+        SocketCall<Q, A> call;
         try {
             var connection = Handshake.connect(this::newSocket, address, method.getFullMethodName(), certificates);
-            if (connection == null) {
-                Handshake.close(socket);
-                call = GrpcClient.newCall(address, method, certificates);
-            } else {
-                call = new SocketCall<>(connection, method, listener);
-            }
-            call.start(listener, headers);
+            call = new SocketCall<>(connection, method, listener);
         } catch (IOException | RuntimeException | Error e) {
             LOG.debug("cannot call {}: {}", address, e.toString());
             Handshake.close(socket);
@@ -68,9 +62,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> {
         if (call.isReady()) {
             listener.onReady();
         }
-        if (call instanceof SocketCall<Q, A> own) {
-            own.receiveAll();
-        }
+        call.receiveAll();
     }
 
     private Socket newSocket() {
@@ -122,5 +114,17 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> {
         cancelled = true;
         Handshake.close(socket);
         whenConnected(call -> call.cancel(message, cause));
+    }
+
+    @Override
+    public long sentBytes() {
+        var call = connected;
+        return call == null ? 0 : call.progress().sentBytes();
+    }
+
+    @Override
+    public long deliveredBytes() {
+        var call = connected;
+        return call == null ? 0 : call.progress().deliveredBytes();
     }
 }

@@ -2,8 +2,8 @@ package io.holdfast.raft.transport;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.holdfast.cluster.PeerNames;
 import io.holdfast.tls.NodeCertificates;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -23,13 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The start of a connection: mutual TLS if there are certificates, then the caller's greeting with the name of the method,
- * then the greeting of the other end. A node of the first version gives itself away by beginning with HTTP/2 instead, or
- * by not offering this protocol in its TLS hello (ALPN).
+ * then the greeting of the other end.
  */
 final class Handshake {
-
-    /** What {@link #accept} has found. */
-    sealed interface Caller permits Call, GrpcCaller {}
 
     /** @param socket the socket beneath TLS, whose closing never blocks */
     record Connection(Socket socket, InputStream in, OutputStream out) {
@@ -39,35 +36,26 @@ final class Handshake {
         }
     }
 
-    /** A caller that waits to be {@link #greet greeted}. */
-    record Call(Connection connection, String method) implements Caller {}
-
-    /** @param consumed the bytes that were read to find that out */
-    record GrpcCaller(InputStream consumed) implements Caller {}
+    /** An accepted call that is waiting for the {@link #greet handshake reply}. */
+    record Call(Connection connection, String method) {}
 
     private static final String PROTOCOL = "holdfast/1";
     private static final byte[] GREETING = PROTOCOL.getBytes(ISO_8859_1);
-    private static final String HTTP_2 = "PRI * HTTP";
-    private static final int TLS_HANDSHAKE = 22;
-    private static final int TLS_HEAD_BYTES = 5;
 
-    /** Short, because the kernel waits ever longer between its own attempts. */
+    /** The connect timeout is short, because the kernel backs off exponentially between its own attempts. */
     private static final int CONNECT_MILLIS = 2_000;
 
-    private static final int GREETING_MILLIS = 10_000;
+    static final int GREETING_MILLIS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
 
     private Handshake() {}
 
-    /**
-     * @param sockets makes a socket for each attempt; the caller closes the last one
-     * @return null if the other end speaks gRPC only
-     */
-    static @Nullable Connection connect(
+    /** @param sockets makes a socket for each attempt; the caller closes the last one */
+    static Connection connect(
             Supplier<Socket> sockets, String address, String method, @Nullable NodeCertificates certificates)
             throws IOException {
         var peer = PeerAddress.parse(address);
-        var socket = connectToAny(sockets, InetAddress.getAllByName(peer.host()), peer.port());
+        var socket = connectToAny(sockets, PeerNames.of(peer.host()), peer.port());
         prepare(socket);
         var connection = new Connection(socket, certificates == null ? socket : asClient(socket, peer, certificates));
 
@@ -75,10 +63,11 @@ final class Handshake {
         bytes.write(GREETING);
         new DataOutputStream(bytes).writeUTF(method);
         bytes.writeTo(connection.out());
-        return Arrays.equals(read(connection.in(), GREETING.length), GREETING) ? connection : null;
+        requireGreeting(connection);
+        return connection;
     }
 
-    /** A name can have several addresses, of which the node listens at one. */
+    /** A name can resolve to several addresses, and the node may listen on only one of them. */
     static Socket connectToAny(Supplier<Socket> sockets, InetAddress[] addresses, int port) throws IOException {
         for (int i = 0; ; i++) {
             var socket = sockets.get();
@@ -94,69 +83,47 @@ final class Handshake {
         }
     }
 
-    /** @throws IOException if the caller is neither a node nor a gRPC client, or its certificate is refused */
-    static Caller accept(Socket socket, @Nullable NodeCertificates certificates) throws IOException {
+    /** @throws IOException if the caller is not a node, or its certificate is refused */
+    static Call accept(Socket socket, @Nullable NodeCertificates certificates) throws IOException {
         prepare(socket);
-        var first = read(socket.getInputStream(), GREETING.length);
-        if (certificates == null) {
-            return new String(first, ISO_8859_1).equals(HTTP_2)
-                    ? new GrpcCaller(new ByteArrayInputStream(first))
-                    : call(new Connection(socket, socket), first);
-        }
-        var hello = tlsRecord(first, socket.getInputStream());
-        if (!new String(hello, ISO_8859_1).contains(PROTOCOL)) {
-            return new GrpcCaller(new ByteArrayInputStream(hello));
-        }
-        var connection = new Connection(socket, asServer(socket, hello, certificates));
-        return call(connection, read(connection.in(), GREETING.length));
+        var connection = new Connection(socket, certificates == null ? socket : asServer(socket, certificates));
+        requireGreeting(connection);
+        return new Call(connection, new DataInputStream(connection.in()).readUTF());
     }
 
     static void greet(Connection connection) throws IOException {
         connection.out().write(GREETING);
     }
 
-    private static Call call(Connection connection, byte[] greeting) throws IOException {
-        if (!Arrays.equals(greeting, GREETING)) {
-            throw new IOException("the caller does not greet like a node; is TLS on at one end only?");
+    private static void requireGreeting(Connection connection) throws IOException {
+        if (!Arrays.equals(read(connection.in(), GREETING.length), GREETING)) {
+            throw new ProtocolException("the remote end did not send a Holdfast handshake");
         }
-        return new Call(connection, new DataInputStream(connection.in()).readUTF());
     }
 
-    /** Reads the rest of the TLS record that begins with these bytes. */
-    private static byte[] tlsRecord(byte[] first, InputStream in) throws IOException {
-        int length = TLS_HEAD_BYTES + ((first[3] & 0xff) << 8 | (first[4] & 0xff));
-        if (first[0] != TLS_HANDSHAKE || length < first.length) {
-            throw new IOException("the caller does not begin with TLS");
-        }
-        var whole = Arrays.copyOf(first, length);
-        new DataInputStream(in).readFully(whole, first.length, length - first.length);
-        return whole;
-    }
-
-    // Each connection has a context of its own, so that no session is resumed after the authority has changed.
+    // Each connection has its own context, so that no session is resumed after the authority has changed.
 
     private static Socket asClient(Socket socket, PeerAddress peer, NodeCertificates certificates) throws IOException {
         var secured = (SSLSocket)
                 certificates.context().getSocketFactory().createSocket(socket, peer.host(), peer.port(), true);
-        var parameters = parameters(secured, PROTOCOL, "h2");
+        var parameters = parameters(secured);
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secured.setSSLParameters(parameters);
         return secured;
     }
 
-    private static Socket asServer(Socket socket, byte[] hello, NodeCertificates certificates) throws IOException {
-        var secured = (SSLSocket)
-                certificates.context().getSocketFactory().createSocket(socket, new ByteArrayInputStream(hello), true);
-        var parameters = parameters(secured, PROTOCOL);
+    private static Socket asServer(Socket socket, NodeCertificates certificates) throws IOException {
+        var secured = (SSLSocket) certificates.context().getSocketFactory().createSocket(socket, null, true);
+        var parameters = parameters(secured);
         parameters.setNeedClientAuth(true);
         secured.setSSLParameters(parameters);
         return secured;
     }
 
-    private static SSLParameters parameters(SSLSocket secured, String... protocols) {
+    private static SSLParameters parameters(SSLSocket secured) {
         var parameters = secured.getSSLParameters();
         parameters.setProtocols(new String[] {"TLSv1.3"});
-        parameters.setApplicationProtocols(protocols);
+        parameters.setApplicationProtocols(new String[] {PROTOCOL});
         return parameters;
     }
 
@@ -177,7 +144,7 @@ final class Handshake {
                 socket.close();
             }
         } catch (IOException e) {
-            LOG.debug("the socket was broken already", e);
+            LOG.debug("cannot close a broken socket", e);
         }
     }
 }

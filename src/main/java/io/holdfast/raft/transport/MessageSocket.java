@@ -29,15 +29,15 @@ import org.slf4j.LoggerFactory;
  * number tells how full the kernel's send buffer can be. While the buffer is sure to have room, the sending thread writes
  * by itself; otherwise a background thread does.
  */
-final class MessageSocket {
+final class MessageSocket implements DeliveryProgress {
 
-    /** After this much silence, an empty frame asks the other end for a sign of life. */
+    /** After this much silence, an empty frame is sent as a ping. */
     static final int PING_MILLIS = 2_000;
 
-    /** With so many bytes queued, the socket is not {@link #isReady ready} for more. */
+    /** With this many bytes queued, the socket is not {@link #isReady ready} for more. */
     static final int QUEUED_BYTES = 64 * 1_024;
 
-    /** Whoever receives bytes and has sent nothing for this long sends an empty frame. */
+    /** An endpoint that receives bytes and has sent nothing for this long sends an empty frame. */
     private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(PING_MILLIS * 3 / 4);
 
     private static final int HEAD_BYTES = Integer.BYTES + Long.BYTES;
@@ -58,6 +58,7 @@ final class MessageSocket {
     private volatile int queuedBytes;
     private boolean writing;
     private long written;
+    private final AtomicLong enqueued = new AtomicLong();
     private volatile long sentNanos = System.nanoTime();
     private volatile long acknowledged;
     private final AtomicLong received = new AtomicLong();
@@ -71,7 +72,7 @@ final class MessageSocket {
         this.in = new DataInputStream(new BufferedInputStream(new PingingInput(connection.in())));
         this.out = connection.out();
         this.pingsMax = silentMillis / PING_MILLIS;
-        // Half, because the kernel counts its own overhead, too.
+        // Use half of the buffer, because the kernel also counts its own overhead.
         this.bufferedBytesMax = Math.min(QUEUED_BYTES, socket.getSendBufferSize() / 2);
         this.onReady = onReady;
         socket.setSoTimeout(PING_MILLIS);
@@ -82,13 +83,23 @@ final class MessageSocket {
         return queuedBytes < QUEUED_BYTES && !socket.isClosed();
     }
 
-    /** @param message must tell its exact length as {@code available()} */
+    @Override
+    public long sentBytes() {
+        return enqueued.get();
+    }
+
+    @Override
+    public long deliveredBytes() {
+        return acknowledged;
+    }
+
+    /** @param message must report its exact length as {@code available()} */
     void send(InputStream message) {
         try (message) {
             int length = message.available();
             var frame = frame(length);
             if (message.readNBytes(frame, HEAD_BYTES, length) != length || message.read() >= 0) {
-                throw new IllegalArgumentException("the message does not know its length");
+                throw new IllegalArgumentException("the message stream reported a wrong length");
             }
             enqueue(frame);
         } catch (IOException e) {
@@ -115,6 +126,7 @@ final class MessageSocket {
             sentNanos = System.nanoTime();
             queue.add(frame);
             queuedBytes += frame.length;
+            enqueued.addAndGet(frame.length);
             if (writing) {
                 return;
             }
@@ -123,7 +135,7 @@ final class MessageSocket {
         write(false);
     }
 
-    /** Writes the queue, as the only thread that does. */
+    /** Writes the queued frames; only one thread at a time runs this. */
     private void write(boolean mayBlock) {
         try {
             for (var frame = first(); frame != null; frame = first()) {
@@ -139,7 +151,7 @@ final class MessageSocket {
                 }
             }
         } catch (IOException | RuntimeException | Error e) {
-            // The receiving thread notices, and reports the end.
+            // The receiving thread detects and reports the closed connection.
             LOG.debug("cannot write to {}", socket.getRemoteSocketAddress(), e);
             close();
         }
@@ -152,7 +164,7 @@ final class MessageSocket {
         }
     }
 
-    /** Returns whether that has made the socket ready again. */
+    /** Returns whether the socket has become ready again. */
     private boolean removeFirst() {
         synchronized (queue) {
             boolean wasFull = queuedBytes >= QUEUED_BYTES;
@@ -161,28 +173,28 @@ final class MessageSocket {
         }
     }
 
-    /** Waits for the next message; null if the other end says that none follows. */
+    /** Waits for the next message; null at the end of the stream. */
     @Nullable
     InputStream receive() throws IOException {
         int length;
         do {
             length = in.readInt();
             acknowledged = in.readLong();
-            received.addAndGet(HEAD_BYTES);
+
         } while (length == EMPTY);
         if (length == END) {
             return null;
         }
         if (length < 0 || length > PeerChannel.MESSAGE_BYTES_MAX) {
-            throw new IOException("a message cannot have " + length + " bytes");
+            throw new IOException("invalid message length of " + length + " bytes");
         }
         var bytes = new byte[length];
         in.readFully(bytes);
-        received.addAndGet(length);
+
         return new Message(bytes);
     }
 
-    /** Closes at once, whatever is still queued. */
+    /** Closes the socket immediately and discards queued messages. */
     void close() {
         Handshake.close(socket);
     }
@@ -195,7 +207,7 @@ final class MessageSocket {
         }
     }
 
-    /** Reads through silences, and keeps up the signs of life. */
+    /** An input stream that keeps reading after read timeouts, and sends and answers pings. */
     private final class PingingInput extends FilterInputStream {
 
         private PingingInput(InputStream source) {
@@ -207,6 +219,7 @@ final class MessageSocket {
             for (int silences = 1; ; silences++) {
                 try {
                     int count = super.read(into, offset, length);
+                    received.addAndGet(Math.max(0, count));
                     if (System.nanoTime() - sentNanos > ANSWER_NANOS) {
                         enqueue(frame(EMPTY));
                     }

@@ -8,7 +8,8 @@ package io.holdfast.raft.transport;
 public record PeerAddress(String host, int port) {
 
     /**
-     * Reads HOST:PORT. Not as a URI, which would refuse a name with an underscore, as containers often have.
+     * Parses HOST:PORT. The URI parser is not used because it rejects underscores, which are common in container
+     * names.
      *
      * @throws IllegalArgumentException if there is no host or no valid port
      */

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes calls to one node. Each call resolves the address and connects anew, so there is nothing to close or to reset.
- * Call options are ignored: whoever has a deadline cancels the call.
+ * Calls report their {@link DeliveryProgress}. Call options are ignored: a caller with a deadline must cancel the call
+ * itself.
  */
 public final class PeerChannel extends Channel {
 
@@ -20,8 +21,8 @@ public final class PeerChannel extends Channel {
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
     /**
-     * A call fails if the node gives no sign of life for this long. Where packets are dropped silently, the kernel would
-     * retry for a quarter of an hour, while a new connection may work at once.
+     * A call fails if the node is silent for this long. Where packets are dropped silently, the kernel would retry for
+     * a quarter of an hour, while a new connection may work at once.
      */
     static final int SILENT_MILLIS = 6_000;
 

@@ -3,13 +3,17 @@ package io.holdfast.raft.transport;
 import io.holdfast.tls.NodeCertificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLException;
 import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class PeerPort implements AutoCloseable {
 
     /**
-     * So many connections have a platform thread, which does not wait its turn behind the requests of clients. Further
-     * ones, which can only be those of strangers, get a virtual thread.
+     * The number of connections that get a platform thread, which does not queue behind client requests. Further
+     * connections cannot come from cluster nodes, and get a virtual thread.
      */
     private static final int PLATFORM_THREADS_MAX = 256;
 
@@ -32,7 +36,8 @@ public final class PeerPort implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket();
     private final List<ServerServiceDefinition> services;
     private final @Nullable NodeCertificates certificates;
-    private final GrpcRelay relay;
+    private final PendingHandshakes pending = new PendingHandshakes();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     private final Thread acceptor =
             Thread.ofPlatform().daemon().name("peer-port").unstarted(this::acceptAll);
@@ -41,7 +46,6 @@ public final class PeerPort implements AutoCloseable {
             throws IOException {
         this.services = services;
         this.certificates = certificates;
-        this.relay = new GrpcRelay(services, certificates);
     }
 
     /** @param certificates null for plain text */
@@ -62,7 +66,10 @@ public final class PeerPort implements AutoCloseable {
     private void acceptAll() {
         while (!listener.isClosed()) {
             try {
+                listener.setSoTimeout(pending.closeOverdue(System.nanoTime()));
                 accept(listener.accept());
+            } catch (SocketTimeoutException e) {
+                LOG.trace("accept timed out; checking for overdue handshakes");
             } catch (IOException | OutOfMemoryError e) {
                 if (!listener.isClosed()) {
                     LOG.warn("cannot accept a connection from another node: {}", e.toString());
@@ -74,6 +81,7 @@ public final class PeerPort implements AutoCloseable {
 
     private void accept(Socket socket) {
         connections.add(socket);
+        pending.add(socket, System.nanoTime());
         var threads =
                 connections.size() <= PLATFORM_THREADS_MAX ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
         threads.name("peer-server").start(() -> serve(socket));
@@ -81,14 +89,10 @@ public final class PeerPort implements AutoCloseable {
 
     private void serve(Socket socket) {
         try (socket) {
-            switch (Handshake.accept(socket, certificates)) {
-                case Handshake.Call(var connection, var name) -> {
-                    var call = new SocketServerCall<>(connection, method(name));
-                    Handshake.greet(connection);
-                    call.receiveAll();
-                }
-                case Handshake.GrpcCaller(var consumed) -> relay.carry(socket, consumed);
-            }
+            var caller = handshake(socket);
+            var call = new SocketServerCall<>(caller.connection(), method(caller.method()));
+            Handshake.greet(caller.connection());
+            call.receiveAll();
         } catch (IOException e) {
             LOG.debug("the connection from {} has ended: {}", socket.getRemoteSocketAddress(), e.toString());
         } catch (RuntimeException e) {
@@ -98,12 +102,30 @@ public final class PeerPort implements AutoCloseable {
         }
     }
 
+    private Handshake.Call handshake(Socket socket) throws IOException {
+        try {
+            return Handshake.accept(socket, certificates);
+        } catch (ProtocolException | SSLException e) {
+            if (hasWarned.compareAndSet(false, true)) {
+                LOG.warn(
+                        "refused a connection from {} to the peer port: {}. If that is a node, check that both"
+                                + " have the same TLS settings, and that it does not use the old peer protocol"
+                                + " (release 2b42174). Further refusals are logged at DEBUG",
+                        socket.getRemoteSocketAddress(),
+                        e.getMessage());
+            }
+            throw e;
+        } finally {
+            pending.remove(socket);
+        }
+    }
+
     private ServerMethodDefinition<?, ?> method(String name) throws IOException {
         return services.stream()
                 .map(service -> service.getMethod(name))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseThrow(() -> new IOException("the caller names an unknown method"));
+                .orElseThrow(() -> new IOException("the caller requested an unknown method"));
     }
 
     /** Ends all calls. The port is free when this returns. */
@@ -116,6 +138,5 @@ public final class PeerPort implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         connections.forEach(Handshake::close);
-        relay.close();
     }
 }

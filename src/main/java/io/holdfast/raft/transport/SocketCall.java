@@ -8,8 +8,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The caller's end of a call over a socket. Responses reach the listener on the thread that reads them, so a listener that
- * takes its time slows the sender down. {@code onReady} can come on another thread meanwhile.
+ * The caller's end of a call over a socket. Responses reach the listener on the thread that reads them, so a slow
+ * listener slows the sender down. {@code onReady} can come on another thread meanwhile.
  */
 final class SocketCall<Q, A> extends ClientCall<Q, A> {
 
@@ -22,6 +22,10 @@ final class SocketCall<Q, A> extends ClientCall<Q, A> {
         this.socket = new MessageSocket(connection, PeerChannel.SILENT_MILLIS, listener::onReady);
         this.method = method;
         this.listener = listener;
+    }
+
+    DeliveryProgress progress() {
+        return socket;
     }
 
     /** Returns when the call has ended. */
@@ -40,12 +44,12 @@ final class SocketCall<Q, A> extends ClientCall<Q, A> {
 
     @Override
     public void start(Listener<A> same, Metadata headers) {
-        // The handshake has named the method, and there are no headers.
+        // The method name was sent in the handshake, and this transport has no headers.
     }
 
     @Override
     public void request(int count) {
-        // Messages are delivered as they come.
+        // Messages are delivered as they arrive.
     }
 
     @Override

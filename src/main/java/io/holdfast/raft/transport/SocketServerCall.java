@@ -7,10 +7,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** The answering end of a {@link SocketCall}. A failure is told by closing the connection. */
+/** The server side of a {@link SocketCall}. A failure is signalled by closing the connection. */
 final class SocketServerCall<Q, A> extends ServerCall<Q, A> {
 
-    /** Long, so that a caller that was only paused finds its calls as they were. */
+    /** The idle timeout is long, so that calls survive a pause of the caller. */
     private static final int SILENT_MILLIS = 60_000;
 
     private final ServerMethodDefinition<Q, A> method;
@@ -24,7 +24,7 @@ final class SocketServerCall<Q, A> extends ServerCall<Q, A> {
         this.socket = new MessageSocket(connection, SILENT_MILLIS, () -> listener.onReady());
     }
 
-    /** Handles the requests on this thread, until the connection ends, which is thrown. */
+    /** Handles requests on this thread; throws when the connection ends. */
     void receiveAll() throws IOException {
         listener = method.getServerCallHandler().startCall(this, new Metadata());
         try {
@@ -49,12 +49,12 @@ final class SocketServerCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public void request(int count) {
-        // Messages are delivered as they come.
+        // Messages are delivered as they arrive.
     }
 
     @Override
     public void sendHeaders(Metadata headers) {
-        // There are none.
+        // This transport has no headers.
     }
 
     @Override

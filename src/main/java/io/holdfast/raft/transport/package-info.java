@@ -1,7 +1,7 @@
 /**
- * Connections between nodes. Calls have the shape of gRPC's, and each has a socket of its own instead of an HTTP/2 stream:
- * a message then passes no thread but the one that sends it and the one that handles it. gRPC itself is spoken only with
- * nodes of the first version. {@link PeerChannel} calls, {@link PeerPort} answers.
+ * Connections between nodes. Calls use gRPC's interfaces, but each has its own socket instead of an HTTP/2 stream, so
+ * a message involves only the sending and the handling thread. {@link PeerChannel} is the client, {@link PeerPort} the
+ * server.
  */
 @NullMarked
 package io.holdfast.raft.transport;

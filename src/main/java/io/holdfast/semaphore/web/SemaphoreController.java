@@ -3,6 +3,7 @@ package io.holdfast.semaphore.web;
 import static io.holdfast.semaphore.SemaphorePrimitive.SEMAPHORES;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.Command;
 import io.holdfast.core.TicketId;
 import io.holdfast.semaphore.SemaphoreCommand;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
@@ -39,16 +40,21 @@ import io.holdfast.semaphore.web.SemaphoreResponses.SwitchedView;
 import io.holdfast.web.Api;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
+import io.holdfast.web.Precondition;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
+import io.holdfast.web.Results;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -57,6 +63,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -85,39 +92,46 @@ class SemaphoreController {
 
     @PutMapping(path = "/{name}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "defineSemaphore", summary = "Create or resize a semaphore", description = """
-            The size is stored on the server, so that all clients agree on it. A semaphore that shrinks takes nothing \
-            from its holders: it grants no permits until enough of them are released. Waits for more permits than the \
-            new size end. A drained semaphore grants permits again.""")
+            The size is stored on the server, so that all clients agree on it. Shrinking a semaphore does not revoke \
+            permits: no new ones are granted until enough have been released. Waiting requests that exceed the new \
+            size fail. A drained semaphore grants permits again.""")
     ResponseEntity<Object> define(
             @Parameter(description = "Any text of 1 to 255 bytes, percent-encoded", example = "db") @PathVariable
                     String name,
+            @Parameter(description = "* if the semaphore must not exist")
+                    @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false)
+                    @Nullable
+                    String ifNoneMatch,
             @RequestBody DefineSemaphoreRequest body,
             CoordinationMutation mutation) {
-        var command = body.parse(semaphore(name));
+        var asked = body.parse(semaphore(name));
+        boolean onlyIfAbsent = Precondition.of(null, ifNoneMatch) == Command.NO_VERSION;
+        if (onlyIfAbsent) {
+            mutation.addToFingerprint(HttpHeaders.IF_NONE_MATCH);
+        }
+        var command = new SemaphoreCommand.Define(asked.semaphore(), asked.permits(), onlyIfAbsent);
         return switch (mutation.submit(command, SemaphoreResult.class)) {
             case Defined(int permits, int before)
             when before == 0 ->
                 ResponseEntity.created(ResourcePath.of("semaphores", name)).body(new DefinedView(name, permits, null));
             case Defined(int permits, int before) -> ResponseEntity.ok(new DefinedView(name, permits, before));
             case Refused(var reason) -> mutation.refuse(problems.refused(command.semaphore(), reason));
-            case SemaphoreResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
 
     @PostMapping(path = "/{name}/acquire", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "acquirePermits", summary = "Acquire permits", description = """
-            Answers 200 with a fencing token if all the permits are granted. If there are too few, or others wait for \
-            them, the answer is 409 at once, unless `wait` says how long to wait in the queue: then the request is \
-            held for up to `poll`, and answered 202 with a ticket. The queue is first in, first out: a small request \
-            does not overtake an earlier large one. Each grant is a hold of its own; an owner that asks again gets \
-            further permits. A grant after a wait passes to the next waiters unless a client polls for it within \
-            `claim`. Without `session` an implicit session is opened for `owner`; it ends by itself when it holds \
-            nothing and waits for nothing.""")
+            Returns 200 with a fencing token if all the permits are granted. If there are too few, or others wait \
+            for them, the response is 409 at once, unless `wait` specifies how long to wait in the queue: then the \
+            request is held for up to `poll`, and returns 202 with a ticket. The queue is first in, first out: a \
+            small request does not overtake an earlier large one. Each grant is a hold of its own; an owner that \
+            asks again gets further permits. A grant after a wait passes to the next waiters unless a client polls \
+            for it within the `claim` timeout. Without `session`, an implicit session is opened for `owner`; it ends \
+            automatically when it holds nothing and waits for nothing.""")
     ResponseEntity<Object> acquire(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
-            @Parameter(description = "How long to hold the request while it waits: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "30s")
-                    String poll,
+            @PathVariable String name,
+            @Parameter(description = TicketDocs.POLL, example = "1s") @RequestParam(defaultValue = "30s") String poll,
             @RequestBody AcquirePermitsRequest body,
             CoordinationMutation mutation) {
         var semaphore = semaphore(name);
@@ -143,19 +157,17 @@ class SemaphoreController {
             case Exhausted _ -> mutation.refuse(problems.exhausted(semaphore, command.permits(), command.owner()));
             case Busy(var ticket) -> mutation.refuse(SemaphoreProblems.busy(command.owner(), ticket.toString()));
             case Refused(var reason) -> mutation.refuse(problems.refused(semaphore, reason));
-            case SemaphoreResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
 
     @PostMapping(path = "/{name}/release", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "releasePermits", summary = "Release permits", description = """
-            Releases all permits of the grant, or as many as `permits` says. The token must be the one that came with \
+            Releases all permits of the grant, or as many as `permits` says. The token must be the one returned with \
             the grant, so that a late release cannot end a newer hold: if the permits were lost in the meantime, the \
-            answer is 409 `permits-lost`.""")
+            response is 409 `permits-lost`.""")
     ResponseEntity<Object> release(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
-            @RequestBody ReleasePermitsRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ReleasePermitsRequest body, CoordinationMutation mutation) {
         var command = body.parse(semaphore(name));
         boolean tooMany = body.permits() != null && isMoreThanHeld(command);
         return switch (mutation.submit(tooMany ? refusal(command) : command, SemaphoreResult.class)) {
@@ -169,7 +181,7 @@ class SemaphoreController {
             when reason == Reason.UNKNOWN_TICKET ->
                 mutation.refuse(problems.tooManyReleased(command.semaphore(), command.permits()));
             case Refused(var reason) -> mutation.refuse(problems.refused(command.semaphore(), reason));
-            case SemaphoreResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
 
@@ -180,9 +192,9 @@ class SemaphoreController {
 
     /**
      * A command to submit in place of a release of more permits than are held. The state machine would release all
-     * there are, and cannot be changed, because it replays old log entries. This command changes nothing and is
-     * refused, and its result is stored under the idempotency key of the request, so that a repeated request gets its
-     * first answer.
+     * held permits, and cannot be changed, because it replays old log entries. This command changes nothing and is
+     * refused, and its result is stored under the idempotency key of the request, so that a retry gets the original
+     * response.
      */
     private static SemaphoreCommand refusal(Release command) {
         return new Claim(new TicketId(0), command.session());
@@ -190,16 +202,15 @@ class SemaphoreController {
 
     @PostMapping(path = "/{name}/extend", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "extendPermits", summary = "Extend the lease of a hold", description = """
-            The lease counts from now and never becomes shorter. A hold without a lease gets one.""")
+            The new lease is measured from now; an existing lease is never shortened. A hold without a lease gets \
+            one.""")
     ResponseEntity<Object> extend(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
-            @RequestBody ExtendPermitsRequest body,
-            CoordinationMutation mutation) {
+            @PathVariable String name, @RequestBody ExtendPermitsRequest body, CoordinationMutation mutation) {
         var command = body.parse(semaphore(name));
         return switch (mutation.submit(command, SemaphoreResult.class)) {
             case Extended(long leaseMillis) -> ResponseEntity.ok(new ExtendedView(name, "HELD", leaseMillis));
             case Refused(var reason) -> mutation.refuse(problems.refused(command.semaphore(), reason));
-            case SemaphoreResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
 
@@ -208,9 +219,7 @@ class SemaphoreController {
             Holders keep their permits until they release or lose them; waiters keep their places, and new requests \
             may join the queue. When `held` has reached 0, nobody uses what the semaphore protects. It grants permits \
             again when it is undrained or resized.""")
-    ResponseEntity<Object> drain(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
-            CoordinationMutation mutation) {
+    ResponseEntity<Object> drain(@PathVariable String name, CoordinationMutation mutation) {
         return switched(new Drain(semaphore(name)), mutation);
     }
 
@@ -218,18 +227,14 @@ class SemaphoreController {
     @Operation(operationId = "undrainSemaphore", summary = "Grant permits again", description = """
             The free permits are granted to the waiters, in their order. If the semaphore is not drained, nothing \
             changes.""")
-    ResponseEntity<Object> undrain(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
-            CoordinationMutation mutation) {
+    ResponseEntity<Object> undrain(@PathVariable String name, CoordinationMutation mutation) {
         return switched(new Undrain(semaphore(name)), mutation);
     }
 
     @DeleteMapping("/{name}")
     @Operation(operationId = "deleteSemaphore", summary = "Delete a semaphore", description = """
             Refused while the semaphore has holders or waiters.""")
-    ResponseEntity<Object> delete(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
-            CoordinationMutation mutation) {
+    ResponseEntity<Object> delete(@PathVariable String name, CoordinationMutation mutation) {
         return switched(new Delete(semaphore(name)), mutation);
     }
 
@@ -246,14 +251,14 @@ class SemaphoreController {
             case Undrained _ -> ResponseEntity.ok(new SwitchedView(name, "OPEN", null));
             case Deleted _ -> ResponseEntity.ok(new SwitchedView(name, "DELETED", null));
             case Refused(var reason) -> mutation.refuse(problems.refused(semaphore, reason));
-            case SemaphoreResult other -> throw new IllegalStateException("no answer to this command: " + other);
+            case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
 
     @GetMapping("/{name}")
     @Operation(operationId = "getSemaphore", summary = "Show the holders and waiters of a semaphore", description = """
-            Linearizable on every node: the answer reflects every change that was acknowledged before.""")
-    StateView get(@Parameter(description = "The semaphore", example = "db") @PathVariable String name) {
+            Linearizable on every node: the response reflects every change acknowledged before the request.""")
+    StateView get(@PathVariable String name) {
         var semaphore = semaphore(name);
         var view = coordinationGroup.read(SEMAPHORES, (semaphores, now) -> {
             var found = semaphores.queries().inspect(semaphore);
@@ -267,7 +272,7 @@ class SemaphoreController {
 
     @GetMapping
     @Operation(operationId = "listSemaphores", summary = "List semaphores", description = """
-            In order of name, page by page: pass the `cursor` of one page to get the next.""")
+            Ordered by name and paginated: pass the `cursor` of one page to get the next.""")
     PageView list(@ParameterObject ListQuery query) {
         var prefix = query.start();
         var after = query.after(SemaphoreName::new);

@@ -55,7 +55,8 @@ final class SemaphoreProblems {
                 : semaphore.drained()
                         ? name + " is drained and grants nothing until it is undrained"
                         : name + " has " + semaphore.available() + " of " + semaphore.permits() + " permits available, "
-                                + semaphore.waiterCount() + " requests wait before this one, and it asks for " + wanted;
+                                + semaphore.waiterCount() + " requests are waiting ahead of this one, which asks for "
+                                + wanted;
         return describe(
                 Problem.of(
                         PERMITS_EXHAUSTED,
@@ -83,7 +84,7 @@ final class SemaphoreProblems {
                         PERMITS_EXCEED_GRANT,
                         "fewer than " + permits
                                 + " permits are held under this token, so none was released; leave out"
-                                + " \"permits\" to release all there are"),
+                                + " \"permits\" to release all of them"),
                 look(name));
     }
 
@@ -95,18 +96,22 @@ final class SemaphoreProblems {
         return switch (reason) {
             case UNKNOWN_SEMAPHORE -> unknown(name);
             case TOO_MANY -> exceeds(name);
+            case EXISTS ->
+                Problem.of(
+                        ProblemType.VERSION_DIFFERS,
+                        name + " already exists and was not changed; to resize it, leave If-None-Match out");
             case LOST -> lost(name);
-            case NOT_OWNER -> describe(WaitProblems.notYours("what was granted under this token"), look(name));
+            case NOT_OWNER -> describe(WaitProblems.notYours("the grant with this token"), look(name));
             case AMBIGUOUS_OWNER ->
                 Problem.of(
                         ProblemType.BAD_REQUEST,
                         "several owners of the session were granted " + name
-                                + " under this token; say which in \"owner\"");
+                                + " under this token; specify one in \"owner\"");
             case IN_USE ->
                 describe(
                         Problem.of(
                                 SEMAPHORE_IN_USE,
-                                name + " has holders or waiters; drain it, and delete it when all have gone"),
+                                name + " has holders or waiters; drain it, and delete it once none remain"),
                         look(name));
             case UNKNOWN_TICKET, NOT_GRANTED -> WaitProblems.unknownTicket();
             case WAITERS_MAX -> WaitProblems.tooManyWait(name.value(), SemaphoreLimits.WAITERS_MAX);
@@ -127,7 +132,9 @@ final class SemaphoreProblems {
 
     Problem exceeds(SemaphoreName name) {
         return describe(
-                Problem.of(PERMITS_EXCEED_SIZE, name + " has fewer permits in all; ask for fewer, or resize it"),
+                Problem.of(
+                        PERMITS_EXCEED_SIZE,
+                        name + " has fewer permits in total than requested; request fewer, or resize it"),
                 look(name));
     }
 
@@ -135,8 +142,8 @@ final class SemaphoreProblems {
         return describe(
                 Problem.of(
                         PERMITS_LOST,
-                        "no permits are held under this token: they were lost or released before; "
-                                + "acquire again before you use what the permits protect"),
+                        "no permits are held under this token: they were lost or already released; "
+                                + "acquire again before accessing the protected resource"),
                 look(name));
     }
 

@@ -14,6 +14,7 @@ import io.holdfast.web.Durations;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.SessionRequest;
+import io.holdfast.web.openapi.TicketDocs;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +47,10 @@ final class SemaphoreRequests {
             @Nullable
             String owner,
 
-            @Schema(description = "How long the implicit session lives without a keepalive: 2s to 1h, by default 30s")
-            @Nullable
+            @Schema(description = TicketDocs.SESSION_TTL) @Nullable
             String ttl,
 
-            @Schema(description = "How many permits, all of them or none; by default 1") @Nullable
+            @Schema(description = "Number of permits, granted all or none; by default 1") @Nullable
             Integer permits,
 
             @Schema(description = "How long to wait in the queue if there are too few: 0s (the default) to 10m")
@@ -60,14 +60,15 @@ final class SemaphoreRequests {
 
             @Schema(
                     description =
-                            "How long the hold lasts even if the session lives on: up to 1d, by default without limit. It "
+                            "Maximum duration of the hold, even if the session stays alive: up to 1d, by default without limit. It "
                                     + "starts when the grant is claimed")
             @Nullable
             String lease,
 
             @Schema(
-                    description = "How soon a grant after a wait must be fetched before it passes to the next waiters: "
-                            + "1s to 60s, by default 5s")
+                    description =
+                            "Time limit for claiming a queued request's grant before it passes to the next waiters: "
+                                    + "1s to 60s, by default 5s")
             @Nullable
             String claim) {
 
@@ -95,7 +96,7 @@ final class SemaphoreRequests {
             @Schema(description = "The session that holds the permits", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The token that came with the grant", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The token returned with the grant", requiredMode = REQUIRED) @Nullable
             String token,
 
             @Schema(description = "The name of the owner; needed if several owners of the session have this token")
@@ -119,14 +120,14 @@ final class SemaphoreRequests {
             @Schema(description = "The session that holds the permits", requiredMode = REQUIRED) @Nullable
             String session,
 
-            @Schema(description = "The token that came with the grant", requiredMode = REQUIRED) @Nullable
+            @Schema(description = "The token returned with the grant", requiredMode = REQUIRED) @Nullable
             String token,
 
             @Schema(description = "The name of the owner; needed if several owners of the session have this token")
             @Nullable
             String owner,
 
-            @Schema(description = "The new lease, from now on: more than 0s, up to 1d", requiredMode = REQUIRED)
+            @Schema(description = "The new lease, measured from now: more than 0s, up to 1d", requiredMode = REQUIRED)
             @Nullable
             String lease) {
 

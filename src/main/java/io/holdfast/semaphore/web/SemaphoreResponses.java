@@ -28,7 +28,7 @@ final class SemaphoreResponses {
             String semaphore,
             int permits,
 
-            @Schema(description = "The previous size; left out if the semaphore is new") @Nullable
+            @Schema(description = "The previous size; omitted if the semaphore is new") @Nullable
             Integer before) {}
 
     /** A semaphore after it was drained, undrained or deleted. */
@@ -53,10 +53,10 @@ final class SemaphoreResponses {
             String owner,
             String session,
 
-            @Schema(description = "The fencing token, which proves the grant and grows from grant to grant")
+            @Schema(description = "The fencing token, which proves the grant and increases with each grant")
             String token,
 
-            @Schema(description = "The rest of the lease; null if the hold lasts as long as the session")
+            @Schema(description = "Remaining lease time; null if the hold lasts as long as the session")
             @JsonInclude
             @Nullable
             Long leaseMillis,
@@ -109,7 +109,7 @@ final class SemaphoreResponses {
             String owner,
             String session,
 
-            @Schema(description = "1 is the next in the queue")
+            @Schema(description = "Position in the queue, starting at 1")
             int position,
 
             @Schema(description = "How many permits are free now, which are too few for the first waiter")
@@ -152,10 +152,10 @@ final class SemaphoreResponses {
 
             @Schema(
                     description =
-                            "Whether the grant has been claimed; if it is not in time, it passes to the next waiters")
+                            "Whether the grant has been claimed; if not claimed in time, it passes to the next waiters")
             boolean claimed,
 
-            @Schema(description = "Only if the hold has a lease") @Nullable
+            @Schema(description = "Remaining lease time; omitted if the hold has no lease") @Nullable
             Long leaseRemainingMillis) {
 
         static List<HolderView> of(SemaphoreView semaphore, long nowMillis) {
@@ -220,10 +220,10 @@ final class SemaphoreResponses {
             int holderCount,
             int waiterCount,
 
-            @Schema(description = "The hundred oldest holds; left out in lists") @Nullable
+            @Schema(description = "The hundred oldest holds; omitted in lists") @Nullable
             List<HolderView> holders,
 
-            @Schema(description = "The first hundred in the queue; left out in lists") @Nullable
+            @Schema(description = "The first 100 waiters; omitted in lists") @Nullable
             List<WaiterView> waiters) {
 
         static StateView whole(SemaphoreView semaphore, long nowMillis) {
@@ -254,7 +254,7 @@ final class SemaphoreResponses {
     record PageView(
             List<StateView> semaphores,
 
-            @Schema(description = "Pass this to get the next page; null on the last one") @JsonInclude @Nullable
+            @Schema(description = "Cursor for the next page; null on the last page") @JsonInclude @Nullable
             String cursor) {}
 
     /** A hold after a release. */

@@ -8,7 +8,9 @@ import io.holdfast.semaphore.SemaphoreResult.Refused;
 import io.holdfast.semaphore.web.SemaphoreResponses.CancelledView;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.WaitProblems;
+import io.holdfast.web.openapi.TicketDocs;
 import io.holdfast.web.routing.CoordinationMutation;
 import io.holdfast.web.routing.PollTimeout;
 import io.swagger.v3.oas.annotations.Operation;
@@ -37,16 +39,14 @@ class SemaphoreTicketController {
 
     @GetMapping
     @Operation(operationId = "getPermitTicket", summary = "Show or await a permit ticket", description = """
-            Works on any node. While the ticket waits, the request is held for up to `wait`. An answer of 200 has \
-            claimed the grant before it was sent; a grant that no client polls for within the request's `claim` passes \
-            to the next waiters, and the ticket answers 409 `grant-unclaimed`. Polling does not keep the session \
-            alive: a client that waits for longer than its session's ttl has to send keepalives.""")
+            Works on any node. Long-polls for up to `wait` while the ticket is pending. A 200 response means that \
+            the grant has been claimed; a grant that no client polls for within the `claim` timeout passes to the \
+            next waiters, and the ticket returns 409 `grant-unclaimed`. Polling does not keep the session alive: a \
+            client that waits for longer than its session's ttl has to send keepalives.""")
     ResponseEntity<Object> get(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
+            @PathVariable String name,
             @Parameter(description = "The ticket", example = "33") @PathVariable String ticket,
-            @Parameter(description = "How long to hold the request: 0s to 60s", example = "1s")
-                    @RequestParam(defaultValue = "0s")
-                    String wait) {
+            @Parameter(description = TicketDocs.WAIT, example = "1s") @RequestParam(defaultValue = "0s") String wait) {
         var semaphore = SemaphoreController.semaphore(name);
         return tickets.poll(
                 RequestInput.ticket(ticket),
@@ -56,12 +56,11 @@ class SemaphoreTicketController {
 
     @DeleteMapping
     @Operation(operationId = "cancelPermitTicket", summary = "Cancel a wait for permits", description = """
-            If the ticket was granted in the meantime, its permits are released, and the answer says so.""")
+            If the ticket was granted in the meantime, its permits are released, and the response says so.""")
     ResponseEntity<Object> cancel(
-            @Parameter(description = "The semaphore", example = "db") @PathVariable String name,
+            @PathVariable String name,
             @Parameter(description = "The ticket", example = "33") @PathVariable String ticket,
-            @Parameter(description = "The session that waits", example = "c4a1d2e3f4051627384950a1b2c3d4e5")
-                    @RequestParam
+            @Parameter(description = "The waiting session", example = "c4a1d2e3f4051627384950a1b2c3d4e5") @RequestParam
                     String session,
             CoordinationMutation mutation) {
         var unused = SemaphoreController.semaphore(name);
@@ -69,12 +68,8 @@ class SemaphoreTicketController {
         return switch (mutation.submit(command, SemaphoreResult.class)) {
             case Cancelled(boolean released) ->
                 ResponseEntity.ok(new CancelledView(ticket, released ? "RELEASED" : "CANCELLED"));
-            case Refused(var reason) ->
-                mutation.refuse(
-                        reason == Reason.NOT_OWNER
-                                ? WaitProblems.notYours("the ticket")
-                                : WaitProblems.unknownTicket());
-            case SemaphoreResult other -> throw new IllegalStateException("no answer to a cancellation: " + other);
+            case Refused(var reason) -> mutation.refuse(WaitProblems.notCancelled(reason == Reason.NOT_OWNER));
+            case SemaphoreResult other -> throw Results.unexpected(other);
         };
     }
 }

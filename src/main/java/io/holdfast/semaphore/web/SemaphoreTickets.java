@@ -97,7 +97,7 @@ final class SemaphoreTickets extends TicketReplies<SemaphoreMachine, SemaphoreTi
             case UNCLAIMED -> refuse.apply(WaitProblems.unclaimed(id));
             case TIMED_OUT ->
                 refuse.apply(WaitProblems.timedOut(
-                        ticket.semaphore() + " did not have enough permits in time; acquire again to wait again", id));
+                        ticket.semaphore() + " did not have enough permits in time; send a new acquire request", id));
             case CANCELLED -> refuse.apply(WaitProblems.cancelled(id));
             case SESSION_ENDED ->
                 refuse.apply(WaitProblems.sessionEnded(ticket.owner().session().toString()));
@@ -116,7 +116,7 @@ final class SemaphoreTickets extends TicketReplies<SemaphoreMachine, SemaphoreTi
      * Claims the grant that the owner has released some permits of, so that it keeps the rest. The state machine does
      * not claim it, and cannot be changed, because it replays old log entries.
      *
-     * @throws OutcomeUnknownException if the claim fails: the release is committed, and its repetition claims again
+     * @throws OutcomeUnknownException if the claim fails: the release is committed, and its retry claims again
      */
     void claimRest(Release released) {
         var holder = holder(released);

@@ -44,7 +44,8 @@ class SemaphoreWebConfiguration {
                 SEMAPHORES,
                 (semaphores, session) -> semaphores.queries().holdsOf(session).stream()
                         .map(SessionHoldView::of)
-                        .toList());
+                        .toList(),
+                (semaphores, session) -> semaphores.queries().holdCount(session));
     }
 
     @Bean
@@ -57,7 +58,8 @@ class SemaphoreWebConfiguration {
                 SEMAPHORES,
                 (semaphores, session) -> semaphores.queries().waitsOf(session).stream()
                         .map(SessionWaitView::of)
-                        .toList());
+                        .toList(),
+                (semaphores, session) -> semaphores.queries().waitCount(session));
     }
 
     /** The operations on semaphores in the OpenAPI document. */

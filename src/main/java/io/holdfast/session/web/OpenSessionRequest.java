@@ -18,8 +18,9 @@ record OpenSessionRequest(
         String ttl,
 
         @Schema(
-                description = "The default lock-delay: how long a lock stays closed to others after the session lost it"
-                        + " without releasing it; 0s (the default) to 60s. An acquire can set its own")
+                description =
+                        "The default lock-delay: how long a lock stays unavailable to others after the session lost it"
+                                + " without releasing it; 0s (the default) to 60s. An acquire can set its own")
         @Nullable
         String lockDelay,
 

@@ -52,7 +52,8 @@ class SessionController {
 
     static final String EXAMPLE = "7f3b0f6c2f7d4d0f9c1a5e8b6d2c4a10";
 
-    private static final String REMAINING = "Whether to ask the leader, so that the answer has `remainingMillis`";
+    private static final String REMAINING =
+            "Whether to ask the leader, so that the response includes `remainingMillis`";
 
     private final CoordinationGroup coordinationGroup;
     private final SessionLeases leases;
@@ -102,7 +103,7 @@ class SessionController {
 
     @DeleteMapping("/{session}")
     @Operation(operationId = "endSession", summary = "End a session", description = """
-            Releases everything it holds at once, and cancels its waiting requests.""")
+            Immediately releases everything the session holds, and cancels its waiting requests.""")
     EndedView end(
             @Parameter(description = "The session", example = EXAMPLE) @PathVariable String session,
             CoordinationMutation mutation) {
@@ -135,7 +136,8 @@ class SessionController {
             In no particular order, page by page: pass the `cursor` of one page to get the next. Shows only your own \
             sessions, unless your key has the role operator and no rules.""")
     PageView list(
-            @Parameter(description = "Only sessions whose name starts with this") @RequestParam(defaultValue = "")
+            @Parameter(description = "Only sessions whose name starts with this prefix")
+                    @RequestParam(defaultValue = "")
                     String prefix,
             @Parameter(description = "The maximum number of sessions on a page: 1 to 500, by default 100")
                     @RequestParam(required = false)
@@ -178,8 +180,10 @@ class SessionController {
     private StateView state(SessionView view) {
         Map<String, List<?>> owned = new LinkedHashMap<>();
         contents.forEach(kind -> owned.put(kind.name(), kind.of(view.session())));
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        contents.forEach(kind -> counts.put(kind.name(), kind.count(view.session())));
         var remaining = leases.remainingMillis(view.session());
-        return StateView.of(view, remaining.isPresent() ? remaining.getAsLong() : null, owned);
+        return StateView.of(view, remaining.isPresent() ? remaining.getAsLong() : null, counts, owned);
     }
 
     static ProblemException gone(SessionId session) {

@@ -38,29 +38,32 @@ class SessionEventController {
 
     @GetMapping
     @Operation(operationId = "listSessionEvents", summary = "Follow the events of a session", description = """
-            What happens to the session's locks, permits, elections and memberships, and to the session itself: so a client \
-            learns at once that a lock was lost, or that somebody asked for its release. The feed works like `/events`, \
-            and has the same ids: without `since`, it starts now; for long polling, pass `last` as `since`, with `wait`; \
-            with `Accept: text/event-stream`, it is a stream that can be resumed with `Last-Event-ID`. When the session has \
-            ended and its last events were read, the answer is 410 `session-gone`.""")
+            Returns the events of the session and of its locks, permits, elections and memberships, so that a client \
+            learns at once that a lock was lost, or that its release was requested. The feed works like `/events`, \
+            and has the same ids: without `since`, it starts now; for long polling, pass `last` as `since`, with \
+            `wait`; with `Accept: text/event-stream`, it is a stream that can be resumed with `Last-Event-ID`. When \
+            the session has ended and its last events were read, the response is 410 `session-gone`.""")
     @Nullable
     ResponseEntity<Object> list(
             @Parameter(description = "The session", example = SessionController.EXAMPLE) @PathVariable String session,
             @Parameter(
-                            description =
-                                    "Only of these types, such as lock.lost,semaphore.lost, and those of the session itself")
+                            description = "Only events of these types, such as lock.lost,semaphore.lost, and those of"
+                                    + " the session itself")
                     @RequestParam(required = false)
                     @Nullable
                     String types,
-            @Parameter(description = "The id after which to start, or oldest") @RequestParam(required = false) @Nullable
+            @Parameter(description = "The event id to resume after, or `oldest` for the oldest retained event")
+                    @RequestParam(required = false)
+                    @Nullable
                     String since,
-            @Parameter(description = "How long to wait for an event: 0s to 60s") @RequestParam(defaultValue = "0s")
+            @Parameter(description = "Long-poll timeout: 0s to 60s; values above 45s are treated as 45s")
+                    @RequestParam(defaultValue = "0s")
                     String wait,
             @Parameter(hidden = true) HttpServletRequest request,
             @Parameter(hidden = true) HttpServletResponse response)
             throws IOException {
         var id = RequestInput.session(session);
-        // This node's copy may lag behind and lack the session.
+        // This node's replica may lag behind and lack the session.
         boolean isOpen = isKnown(id) || coordinationGroup.read(SESSIONS, (sessions, _) -> sessions.find(id)) != null;
         requireAccess(id);
         return events.tell(
@@ -74,8 +77,8 @@ class SessionEventController {
     }
 
     /**
-     * Rejects the request unless the caller may see the session. Nobody knows any more whose an ended session was, so only
-     * those who may see all sessions can read its last events.
+     * Rejects the request unless the caller may see the session. The owner of an ended session is no longer known, so
+     * its last events require permission to see all sessions.
      */
     private void requireAccess(SessionId session) {
         if (SessionController.seesAll()) {

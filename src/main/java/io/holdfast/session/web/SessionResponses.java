@@ -44,19 +44,28 @@ final class SessionResponses {
 
             @Schema(
                     description =
-                            "The default lock-delay: how long a lock stays closed to others after the session lost it")
+                            "The default lock-delay: how long a lock stays unavailable to others after the session lost it")
             long lockDelayMillis,
 
             @Schema(
                     description =
-                            "Whether a request opened the session; it then ends when it holds and waits for nothing")
+                            "Whether the session was opened implicitly; if so, it ends once it has no holds or waits")
             boolean implicit,
 
             Map<String, String> metadata,
 
+            @Schema(
+                    description =
+                            "Total length of each list in this response, by name; lists are truncated to 100 items")
+            Map<String, Integer> counts,
+
             @JsonAnyGetter @Schema(hidden = true) Map<String, List<?>> contents) {
 
-        static StateView of(SessionView session, @Nullable Long remainingMillis, Map<String, List<?>> contents) {
+        static StateView of(
+                SessionView session,
+                @Nullable Long remainingMillis,
+                Map<String, Integer> counts,
+                Map<String, List<?>> contents) {
             return new StateView(
                     session.session().toString(),
                     session.name(),
@@ -65,6 +74,7 @@ final class SessionResponses {
                     session.lockDelayMillis(),
                     session.implicit(),
                     session.metadata(),
+                    counts,
                     contents);
         }
     }
@@ -74,6 +84,6 @@ final class SessionResponses {
     record PageView(
             List<StateView> sessions,
 
-            @Schema(description = "Where the next page starts; null after the last") @JsonInclude @Nullable
+            @Schema(description = "Cursor for the next page; null on the last page") @JsonInclude @Nullable
             String cursor) {}
 }

@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class SessionWebConfiguration {
 
-    /** Reads the local copy: callers have just seen the session, so the copy has it. */
+    /** Reads the local replica: callers have just seen the session, so the replica has it. */
     @Bean
     SessionOwners sessionOwners(CoordinationGroup coordinationGroup) {
         return new SessionOwners() {
@@ -45,7 +45,7 @@ class SessionWebConfiguration {
     ApiDocs sessionDocs() {
         return ApiDocs.of(
                 OperationDocs.of("openSession", OpenedView.class),
-                OperationDocs.of("keepSessionAlive", LivingView.class),
+                OperationDocs.of("keepSessionAlive", LivingView.class).unfenced(),
                 OperationDocs.of("getSession", StateView.class),
                 OperationDocs.of("listSessions", PageView.class),
                 OperationDocs.of("listSessionEvents", EventsView.class).needsNoMajority(),

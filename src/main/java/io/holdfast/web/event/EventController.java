@@ -36,36 +36,37 @@ class EventController {
 
     @GetMapping
     @Operation(operationId = "listEvents", summary = "Read or follow the event feed", description = """
-            Without `since` the feed starts now, and `last` has the current position. Pass it as `since`, with `wait`, \
-            to hold the request until a matching event occurs (long polling). With `Accept: text/event-stream` the response is \
-            a stream of server-sent events, which a browser resumes by itself with `Last-Event-ID`. Each Raft group has \
-            a feed of its own, whose ids are the same on all nodes. Events are delivered at least once, in the order in \
-            which they were applied. The newest 10,000 are retained; a request for older ones is answered 410, and the \
-            client must read the state again.""")
+            Without `since` the feed starts now, and `last` has the current position. Pass it as `since`, with \
+            `wait`, to hold the request until a matching event occurs (long polling). With `Accept: \
+            text/event-stream` the response is a stream of server-sent events, which a browser resumes by itself \
+            with `Last-Event-ID`. Each Raft group has a feed of its own, whose ids are the same on all nodes. Events \
+            are delivered at least once, in the order in which they were applied. The newest 10,000 are retained; a \
+            request for older ones gets 410, and the client must read the state again.""")
     @Nullable
     ResponseEntity<Object> list(
-            @Parameter(description = "Only events of resources whose names start with this")
+            @Parameter(description = "Only events of resources whose names start with this prefix")
                     @RequestParam(required = false)
                     @Nullable
                     String prefix,
-            @Parameter(description = "Only of these types, such as lock.granted,lock.lost")
+            @Parameter(description = "Only events of these types, such as lock.granted,lock.lost")
                     @RequestParam(required = false)
                     @Nullable
                     String types,
             @Parameter(
-                            description = "The Raft group: coordination, by default, or a data group such as data-0 for"
-                                    + " events of the shards of queues")
+                            description =
+                                    "The Raft group: `coordination` (default), or a data group such as `data-0` for"
+                                            + " queue shard events")
                     @RequestParam(required = false)
                     @Nullable
                     String group,
-            @Parameter(description = "The event id after which to start, or oldest")
+            @Parameter(description = "The event id to resume after, or `oldest` to start at the oldest retained event")
                     @RequestParam(required = false)
                     @Nullable
                     String since,
-            @Parameter(description = "How long to hold the request if there are no events: 0s to 60s")
+            @Parameter(description = "Long-poll timeout: 0s to 60s; values above 45s are treated as 45s")
                     @RequestParam(defaultValue = "0s")
                     String wait,
-            @Parameter(description = "The largest number of events: 1 to 500, by default 100")
+            @Parameter(description = "Maximum number of events: 1 to 500, by default 100")
                     @RequestParam(required = false)
                     @Nullable
                     Integer limit,
@@ -93,8 +94,8 @@ class EventController {
                 return coordination.of(port);
             }
         }
-        throw ProblemException.badRequest(
-                "there is no group " + RequestInput.quoted(group) + "; there are coordination, and data-0 and so on");
+        throw ProblemException.badRequest("there is no group " + RequestInput.quoted(group)
+                + "; the groups are coordination, data-0, data-1 and so on");
     }
 
     private Choice choice(@Nullable String prefix, @Nullable String types) {

@@ -26,7 +26,10 @@ interface EventCursor {
     /** The id after which to continue. */
     String last();
 
-    /** The time now by the clock of the events; null if they come from several groups, each of which has a clock of its own. */
+    /**
+     * The current time on the clock that stamped the events; null if they come from several groups, which have
+     * separate clocks.
+     */
     default @Nullable Long nowMillis() {
         return null;
     }

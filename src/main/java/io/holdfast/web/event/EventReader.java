@@ -50,7 +50,7 @@ public final class EventReader {
     /** One event. */
     @Schema(name = "Event")
     record EventView(
-            @Schema(description = "The id to continue after")
+            @Schema(description = "The event id; pass it as `since` to resume after this event")
             String id,
 
             @Schema(description = "The type of the event") String type,
@@ -78,13 +78,12 @@ public final class EventReader {
     public record EventsView(
             List<EventView> events,
 
-            @Schema(description = "Pass it as `since` to continue")
+            @Schema(description = "The position reached in the feed; pass it as `since` to continue")
             String last,
 
             @Schema(
-                    description =
-                            "Cluster time now: with `atMillis`, it tells how long ago an event was. Only in feeds of the"
-                                    + " coordination group")
+                    description = "The current cluster time; subtract `atMillis` to get an event's age. Present only in"
+                            + " coordination group feeds")
             @Nullable
             Long nowMillis) {}
 
@@ -171,7 +170,7 @@ public final class EventReader {
         var since = EventId.parse(text);
         if (since == null) {
             throw ProblemException.badRequest(
-                    "\"since\" is the id of an event, or oldest, not " + RequestInput.quoted(text));
+                    "\"since\" must be an event id or oldest, not " + RequestInput.quoted(text));
         }
         if (isUnknown(since)) {
             throw new ProblemException(unknownEvent(text, feed().last().toString()));
@@ -187,11 +186,20 @@ public final class EventReader {
         long end = System.nanoTime() + LAG_MAX.toNanos();
         while (!feed().isClosed() && event.compareTo(feed().last()) > 0 && event.index() > committed()) {
             if (System.nanoTime() - end >= 0) {
+                if (isCatchingUp()) {
+                    throw new NoLeaderException("this node has not caught up with " + group
+                            + ", and cannot tell whether that event exists");
+                }
                 return true;
             }
             feed().await(event, Duration.ofMillis(POLL_MILLIS));
         }
         return false;
+    }
+
+    private boolean isCatchingUp() {
+        return coordinationGroup.view().groups().stream()
+                .anyMatch(view -> view.group().equals(group) && view.leader() == null);
     }
 
     private long committed() {

@@ -1,5 +1,6 @@
 package io.holdfast.web.event;
 
+import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -42,6 +43,9 @@ public final class EventStreams {
     /** Sent by a client that reconnects: the id of the last event that it received. */
     private static final String LAST_EVENT_ID = "Last-Event-ID";
 
+    /** The type of the event that reports a gap, when the requested events are no longer retained. */
+    private static final String GAP = "gap";
+
     /** Some clients close a connection that was idle for 10 s, and proxies after half a minute. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
@@ -57,8 +61,8 @@ public final class EventStreams {
     }
 
     /**
-     * Serves a stream if the client asks for one, and returns null when it has ended. Else returns the events that there are,
-     * or waits for the first ones.
+     * Serves a stream if the client asks for one, and returns null when it has ended. Otherwise returns the available
+     * events, or waits for the first ones.
      */
     @Nullable
     ResponseEntity<Object> answer(
@@ -71,7 +75,11 @@ public final class EventStreams {
             throws IOException {
         if (wantsStream(request.getHeader(HttpHeaders.ACCEPT))) {
             var seen = request.getHeader(LAST_EVENT_ID);
-            serve(cursors.after(seen == null ? since : seen), response);
+            if (seen == null) {
+                serve(cursors.after(since), response);
+            } else {
+                resume(cursors, seen, response);
+            }
             return null;
         }
         var timeout = PollTimeout.parse("wait", wait);
@@ -89,6 +97,34 @@ public final class EventStreams {
         return stream >= 0 && (json < 0 || stream < json);
     }
 
+    /**
+     * Serves a client that reconnects. A browser's {@code EventSource} gives up permanently at any status but 200, so
+     * a gap is reported as an event, and a node that cannot answer yet ends the stream, which makes the client try
+     * again.
+     */
+    private void resume(EventCursor.Factory cursors, String seen, HttpServletResponse response) throws IOException {
+        try {
+            serve(cursors.after(seen), response);
+        } catch (NoLeaderException _) {
+            begin(response);
+        } catch (ProblemException e) {
+            if (!e.problem().type().equals(EventReader.COMPACTED)) {
+                throw e;
+            }
+            var oldest = String.valueOf(e.problem().member(EventReader.OLDEST));
+            begin(response);
+            // The client continues after this id when it reconnects.
+            write(new EventView(oldest, GAP, "", 0, Map.of("missedAfter", seen)), response.getOutputStream());
+        }
+    }
+
+    private static void begin(HttpServletResponse response) throws IOException {
+        response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE + ";charset=UTF-8");
+        response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        response.setHeader("X-Accel-Buffering", "no");
+        response.getOutputStream().write("retry: 1000\n".getBytes(StandardCharsets.US_ASCII));
+    }
+
     /** Returns when the client has disconnected or the node stops. */
     private void serve(EventCursor eventCursor, HttpServletResponse response) throws IOException {
         var principal = Caller.current().principal();
@@ -97,9 +133,7 @@ public final class EventStreams {
             // Read once before the response starts, so that events no longer retained are still answered with a
             // problem.
             var first = eventCursor.next(EVENTS_AT_ONCE, Duration.ZERO);
-            response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE + ";charset=UTF-8");
-            response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            response.setHeader("X-Accel-Buffering", "no");
+            begin(response);
             stream(eventCursor, first, response.getOutputStream());
         } finally {
             leave(principal);
@@ -115,7 +149,7 @@ public final class EventStreams {
         }
         if (!principal.isEmpty() && own > STREAMS_EACH_MAX) {
             leave(principal);
-            throw exhausted(principal + " has " + STREAMS_EACH_MAX + " streams open on this node; end some");
+            throw exhausted(principal + " has " + STREAMS_EACH_MAX + " streams open on this node; close some");
         }
     }
 
@@ -130,7 +164,7 @@ public final class EventStreams {
 
     private void stream(EventCursor eventCursor, List<EventView> first, OutputStream out) throws IOException {
         var events = first;
-        out.write("retry: 1000\n".getBytes(StandardCharsets.US_ASCII));
+
         out.write(position(eventCursor));
         while (true) {
             for (var event : events) {
@@ -143,7 +177,7 @@ public final class EventStreams {
             try {
                 events = eventCursor.next(EVENTS_AT_ONCE, HEARTBEAT);
             } catch (ProblemException _) {
-                return; // the client fell too far behind; when it reconnects, it gets the problem
+                return; // the client fell too far behind; when it reconnects, it is notified of the gap
             }
             if (events.isEmpty()) {
                 // Events that the filter skipped have moved the cursor, so send its position: a client that reconnects

@@ -32,7 +32,10 @@ final class MergedEventCursor implements EventCursor {
     MergedEventCursor(List<GroupFeed> feeds, Choice choice, @Nullable String since) {
         this.feeds = List.copyOf(feeds);
         this.choice = choice;
-        var given = positions(since, feeds.size());
+        var given = positions(since);
+        if (!given.isEmpty() && given.size() != feeds.size()) {
+            throw ofAnotherFeed(String.valueOf(since), given);
+        }
         for (int i = 0; i < feeds.size(); i++) {
             positions.add(begin(i, given.isEmpty() ? since : given.get(i)));
         }
@@ -46,23 +49,29 @@ final class MergedEventCursor implements EventCursor {
                 throw e;
             }
             // The problem names a position in that group only; replace it by one in the merged feed.
-            positions.clear();
-            feeds.forEach(feed -> positions.add(feed.reader().feed().last()));
-            throw new ProblemException(EventReader.unknownEvent(String.valueOf(since), last()));
+            throw unknown(String.valueOf(since));
         }
     }
 
+    /** A cluster that was restored with another number of data groups has ids of another length. */
+    private ProblemException ofAnotherFeed(String since, List<String> given) {
+        return given.size() > 1 && given.stream().allMatch(part -> EventId.parse(part) != null)
+                ? unknown(since)
+                : ProblemException.badRequest(
+                        "\"since\" must be an event id from this feed or oldest, not " + RequestInput.quoted(since));
+    }
+
+    private ProblemException unknown(String since) {
+        positions.clear();
+        feeds.forEach(feed -> positions.add(feed.reader().feed().last()));
+        return new ProblemException(EventReader.unknownEvent(since, last()));
+    }
+
     /** Splits an id into the positions of the groups; empty if there is no id. */
-    private static List<String> positions(@Nullable String since, int count) {
-        if (since == null || since.isEmpty() || since.equals(EventReader.OLDEST)) {
-            return List.of();
-        }
-        var given = List.of(since.split("[.]", -1));
-        if (given.size() != count) {
-            throw ProblemException.badRequest(
-                    "\"since\" is the id of an event of this very feed, or oldest, not " + RequestInput.quoted(since));
-        }
-        return given;
+    private static List<String> positions(@Nullable String since) {
+        return since == null || since.isEmpty() || since.equals(EventReader.OLDEST)
+                ? List.of()
+                : List.of(since.split("[.]", -1));
     }
 
     @Override

@@ -28,8 +28,8 @@ public final class ResourceEvents {
     }
 
     /**
-     * Serves a stream of events if the client asks for one. Else returns the events that there are, or waits for the first
-     * ones.
+     * Serves a stream of events if the client asks for one. Otherwise returns the available events, or waits for the
+     * first ones.
      *
      * @param kind the kind of resource, with which the types of its events begin, such as cache
      * @param name the exact name of the resource

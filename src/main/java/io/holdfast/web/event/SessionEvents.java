@@ -65,10 +65,10 @@ public final class SessionEvents {
     }
 
     /**
-     * Serves a stream of events if the client asks for one. Else returns the events that there are, or waits for the first
-     * ones.
+     * Serves a stream of events if the client asks for one. Otherwise returns the available events, or waits for the
+     * first ones.
      *
-     * @param types only of these types, separated by commas, and those of the session itself; null for all
+     * @param types the comma-separated event types to return in addition to the session's own events; null for all
      * @param end why there will be no more events, once the session has ended; null while it lives
      * @return null after a stream has ended
      */

@@ -10,6 +10,7 @@ import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Configures the OpenAPI document and Swagger UI. */
@@ -31,7 +32,15 @@ class ApiConfiguration {
     FilterRegistrationBean<ApiCompression> apiCompression() {
         var compression = new FilterRegistrationBean<>(new ApiCompression());
         compression.addUrlPatterns("/v3/api-docs");
+        compression.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
         return compression;
+    }
+
+    @Bean
+    FilterRegistrationBean<ServerUrlFilter> serverUrlFilter() {
+        var filter = new FilterRegistrationBean<>(new ServerUrlFilter());
+        filter.addUrlPatterns("/v3/api-docs");
+        return filter;
     }
 
     @Bean

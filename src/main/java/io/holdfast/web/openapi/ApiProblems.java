@@ -36,7 +36,7 @@ final class ApiProblems {
     private static final String PROBLEM_JSON = "application/problem+json";
     private static final String SOMEWHERE = Api.V1 + "/...";
 
-    /** Errors of all operations. */
+    /** Errors that any operation can return. */
     private static final List<ProblemType> ANY = List.of(
             ProblemType.BAD_REQUEST,
             ProblemType.UNAUTHENTICATED,
@@ -46,7 +46,7 @@ final class ApiProblems {
             ProblemType.WAIT_LIMIT,
             ProblemType.INTERNAL);
 
-    /** Further errors of all mutations. */
+    /** Additional errors that any mutation can return. */
     private static final List<ProblemType> MUTATION = List.of(
             ProblemType.NOT_LEADER,
             ProblemType.GUARD_FAILED,
@@ -58,7 +58,7 @@ final class ApiProblems {
             ProblemType.UPGRADE_UNFINISHED,
             ProblemType.OUTCOME_UNKNOWN);
 
-    /** Statuses that are worth a retry. */
+    /** The retryable statuses. */
     private static final Set<Integer> RETRIED = Set.of(
             ProblemType.OVERLOADED.status(),
             ProblemType.NO_LEADER.status(),
@@ -79,10 +79,12 @@ final class ApiProblems {
     private static Schema<?> schema() {
         var schema = new ObjectSchema();
         schema.description("An error (RFC 9457), identified by its `code`. Some have more fields.");
-        schema.addProperty("type", new StringSchema().description("urn:holdfast:problem: and the code"));
-        schema.addProperty("title", new StringSchema().description("The meaning of the code"));
+        schema.addProperty(
+                "type",
+                new StringSchema().description("The problem type URI: `urn:holdfast:problem:` followed by the code"));
+        schema.addProperty("title", new StringSchema().description("A short summary of the problem type"));
         schema.addProperty("status", new IntegerSchema().description("The HTTP status"));
-        schema.addProperty("detail", new StringSchema().description("What is wrong, and what to do next"));
+        schema.addProperty("detail", new StringSchema().description("The cause of the error and its remedy"));
         schema.addProperty(
                 "code", new StringSchema().description("Identifies the kind of problem; stable across versions"));
         schema.addProperty("instance", new StringSchema().description("The path of the request"));
@@ -127,7 +129,7 @@ final class ApiProblems {
         var response = new ApiResponse().description(description);
         headers.onAny(response, keyed);
         if (status == ProblemType.NOT_LEADER.status()) {
-            headers.add(response, HttpHeaders.LOCATION, "The same path and query at the leader");
+            headers.add(response, HttpHeaders.LOCATION, "The URL of this request on the leader");
         }
         if (status == ProblemType.UNAUTHENTICATED.status()) {
             headers.add(response, HttpHeaders.WWW_AUTHENTICATE, "How to authenticate");
@@ -136,7 +138,7 @@ final class ApiProblems {
             headers.add(response, HttpHeaders.ACCEPT, "The content types that are accepted");
         }
         if (RETRIED.contains(status)) {
-            headers.add(response, HttpHeaders.RETRY_AFTER, "The number of seconds after which to try again");
+            headers.add(response, HttpHeaders.RETRY_AFTER, "Seconds to wait before retrying");
         }
         return response.content(new Content().addMediaType(PROBLEM_JSON, body));
     }
@@ -171,7 +173,7 @@ final class ApiProblems {
 
     private Example example(ProblemType type) {
         if (components.getExamples() == null || !components.getExamples().containsKey(type.code())) {
-            var problem = Problem.of(type, type.title() + ". The detail says more, and what to do.");
+            var problem = Problem.of(type, type.title() + ". The detail field describes the cause and the remedy.");
             components.addExamples(
                     type.code(), new Example().summary(type.title()).value(problem.body(SOMEWHERE)));
         }

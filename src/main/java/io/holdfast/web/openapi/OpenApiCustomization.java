@@ -43,8 +43,8 @@ final class OpenApiCustomization implements OpenApiCustomizer {
             Locks, semaphores, elections, groups, sessions, work queues and caches, replicated by Raft.
 
             * **Routing.** Send requests to any node. Reads are linearizable on every node. A mutation that reaches a node \
-            other than the leader is answered 307 with the leader's address, or forwarded if the request has credentials or \
-            `Holdfast-Routing: forward`. Every node accepts and delivers messages of queues and entries of caches.
+            other than the leader gets 307 with the leader's address, or is forwarded if the request has credentials or \
+            `Holdfast-Routing: forward`. Every node handles queue messages and cache entries without a redirect.
             * **Retries.** Every mutation has an `Idempotency-Key`, generated if you send none. Repeated with the same key, it \
             takes effect once and gets the same response.
             * **Authentication** is by `Authorization: Bearer` and an API key or token, if the cluster requires it. Only the \
@@ -152,7 +152,7 @@ final class OpenApiCustomization implements OpenApiCustomizer {
                 .forEach((type, description) ->
                         operation.getRequestBody().getContent().addMediaType(type, any(description)));
         if (keyed && !docs.isReading()) {
-            parts.headers().onMutation(operation, docs.isAnywhere());
+            parts.headers().onMutation(operation, docs);
         }
         parts.problems().add(responses, docs, text.problems(), keyed);
         text.headers()
@@ -167,7 +167,7 @@ final class OpenApiCustomization implements OpenApiCustomizer {
     }
 
     private static ApiResponse response(ApiResponses responses, int status) {
-        return requireNonNull(responses.get(Integer.toString(status)), () -> "no answer has the status " + status);
+        return requireNonNull(responses.get(Integer.toString(status)), () -> "no response has the status " + status);
     }
 
     private static Schema<?> schema(ApiSchemas schemas, OperationDocs docs) {

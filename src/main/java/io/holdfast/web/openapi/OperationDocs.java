@@ -23,6 +23,7 @@ public final class OperationDocs {
     private boolean majority = true;
     private boolean anywhere;
     private boolean reading;
+    private boolean fenced = true;
 
     private OperationDocs(String operation, List<Class<?>> forms) {
         this.operation = operation;
@@ -65,6 +66,16 @@ public final class OperationDocs {
     public OperationDocs reads() {
         reading = true;
         return this;
+    }
+
+    /** Marks a mutation that does not go through the log, and so cannot be guarded by a fencing token. */
+    public OperationDocs unfenced() {
+        fenced = false;
+        return this;
+    }
+
+    boolean isFenced() {
+        return fenced;
     }
 
     /** Marks an operation that is answered from local state, so it works without a majority. */

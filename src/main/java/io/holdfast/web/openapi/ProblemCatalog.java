@@ -20,7 +20,7 @@ final class ProblemCatalog {
 
     private final Map<String, ProblemType> types;
 
-    /** @param classes that declare problems, besides those that several packages use */
+    /** @param classes the classes that declare problem types, in addition to the shared ones */
     ProblemCatalog(Stream<Class<?>> classes) {
         types = Stream.concat(SHARED.stream(), classes)
                 .flatMap(type -> Arrays.stream(type.getDeclaredFields()))

@@ -35,8 +35,8 @@ final class ProblemFields {
                 "token: The current fencing token of the lock, or the one that was sent",
                 "term: The term in which the candidate leads",
                 "version: The current version",
-                "idempotencyKey: The key under which to repeat the request",
-                "location: The address of the request at the leader",
+                "idempotencyKey: The idempotency key to use when retrying",
+                "location: The URL of this request on the leader",
                 "oldest: The event id after which to continue");
         numbers(
                 problem,
@@ -47,13 +47,13 @@ final class ProblemFields {
                 "limit: The limit that was reached",
                 "limitBytes: The limit in bytes",
                 "left: The number of voters that would be left",
-                "heard: The number of those that are reachable",
+                "heard: The number of remaining voters that are reachable",
                 "deadlock: The number of the deadlock, as in the list of deadlocks",
-                "delayRemainingMillis: The rest of the lock-delay, during which others cannot acquire it",
-                "retryAfterMillis: The time after which to try again");
+                "delayRemainingMillis: The remaining lock-delay, during which others cannot acquire the lock",
+                "retryAfterMillis: How long to wait before retrying");
         problem.addProperty(
                 "leader",
-                new Schema<>().description("The node that leads; in an election, the leading candidate with its term"));
+                new Schema<>().description("The leader node; for an election, the elected candidate and its term"));
         problem.addProperty(
                 "holders",
                 list("The holders of the lock or the permits, as in the description of the lock or the semaphore"));
@@ -66,11 +66,11 @@ final class ProblemFields {
         texts(
                 event,
                 "owner: The owner of the lock or the permits",
-                "session: The session that owns it",
+                "session: The session that owns the resource",
                 "token: The fencing token of the grant",
                 "ticket: The ticket of the wait",
                 "mode: The mode of a lock: S, U or X; or of a purge: soft or hard",
-                "cause: The reason why it was lost or ended",
+                "cause: Why the resource was lost or ended",
                 "state: The result of the wait",
                 "reason: The reason for the revocation of the lock, or for the dead-lettering of the message",
                 "candidate: The leader or candidate",
@@ -84,7 +84,7 @@ final class ProblemFields {
                 "version: The new version",
                 "birth: Distinguishes a queue or a cache from an earlier one of the same name",
                 "epoch: The epoch of the backing store that was lost",
-                "incarnation: Distinguishes a node from the same one before its restart",
+                "incarnation: Distinguishes successive runs of the same node",
                 "peer: The Raft peer id of the node",
                 "address: The address of the node for its peers",
                 "client: The address of the node for clients",

@@ -16,8 +16,9 @@ import org.springframework.web.servlet.resource.ResourceTransformerChain;
 import org.springframework.web.servlet.resource.TransformedResource;
 
 /**
- * Configures Swagger UI: requests ask to be forwarded, because the browser would block a redirect to another origin; operations
- * are sorted by use; and links in the description of the API work.
+ * Configures Swagger UI: requests ask to be forwarded, because the browser would block a redirect to another origin;
+ * the document is found under the path prefix of a proxy; operations are sorted by use; and links in the description of
+ * the API work.
  */
 @Component
 final class SwaggerInitializer extends SwaggerIndexPageTransformer {
@@ -26,8 +27,13 @@ final class SwaggerInitializer extends SwaggerIndexPageTransformer {
 
     private static final String FORWARDING = """
             requestInterceptor: (request) => {
-                  if (new URL(request.url, document.location.href).origin === document.location.origin) {
-                    request.headers['%s'] ??= 'forward';
+                  const url = new URL(request.url, document.location.href);
+              if (url.origin === document.location.origin) {
+                request.headers['%s'] ??= 'forward';
+                const prefix = document.location.pathname.replace(/[/]swagger-ui[/][^/]*$/, '');
+                if (prefix && url.pathname.startsWith('/v3/api-docs')) {
+                  request.url = url.origin + prefix + url.pathname + url.search;
+                }
                   }
                   return request;
                 },

@@ -3,13 +3,13 @@ package io.holdfast.web.routing;
 import java.util.Map;
 
 /**
- * A collection, such as {@code /api/v1/queues}, in which any node handles the mutations below a named member, such as {@code
- * /api/v1/queues/jobs/messages}: they do not need the leader of the coordination group. The members themselves are created and
- * deleted by that leader.
+ * A collection, such as {@code /api/v1/queues}, in which any node handles the mutations below a named resource, such
+ * as {@code /api/v1/queues/jobs/messages}: they do not need the leader of the coordination group. The resources
+ * themselves are created and deleted by that leader.
  *
  * @param collection the path of the collection, without a slash at its end
- * @param bodyMax the largest body in bytes, by the path below the member's name, or by its first segment and a slash; other
- *     paths have the usual limit
+ * @param bodyMax the largest body in bytes, by the path below the resource's name, or by its first segment and a
+ *     slash; other paths have the usual limit
  */
 public record AnyNodeCollection(String collection, Map<String, Integer> bodyMax) {
 

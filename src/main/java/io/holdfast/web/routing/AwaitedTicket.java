@@ -17,7 +17,7 @@ public interface AwaitedTicket {
         return null;
     }
 
-    /** Whether it still waits, so there is no result to return yet. */
+    /** Whether the ticket is still waiting, so that there is no result to return yet. */
     boolean isWaiting();
 
     /** The command that must be committed before the grant is returned to the client; null if there is nothing to claim. */

@@ -59,7 +59,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
 
     void replaceKey(IdempotencyKey other) {
         if (!hasGeneratedKey()) {
-            throw new IllegalStateException("the client chose the key " + key.key());
+            throw new IllegalStateException("cannot replace the client's idempotency key " + key.key());
         }
         key = other;
     }
@@ -95,10 +95,10 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     }
 
     /**
-     * Names the canonical form of the body, so that bodies with the same meaning have the same fingerprint.
+     * Sets the canonical form of the body, so that bodies with the same meaning have the same fingerprint.
      *
-     * @param preferred whether {@link #fingerprint} covers this form; otherwise {@link #alternativeFingerprint} does, because a
-     *     repetition may reach a node of the first release, which hashes the raw bytes
+     * @param preferred whether {@link #fingerprint} covers this form; otherwise {@link #alternativeFingerprint} does,
+     *     because a retry may reach a node running release 2b42174, which hashes the raw bytes
      */
     void fingerprintBy(Supplier<byte[]> canonical, boolean preferred) {
         canonicalBody = canonical;
@@ -115,8 +115,8 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     }
 
     /**
-     * Whether the body has a canonical form beside its bytes. Under a generated key that does not matter, because no client
-     * repeats such a request in other words.
+     * Whether the body has a canonical form in addition to its raw bytes. Irrelevant under a generated key, because no
+     * client retries such a request with different formatting.
      */
     boolean hasTwoForms() {
         return canonicalBody != null && !key.isMinted();
@@ -192,7 +192,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
 
         @Override
         public void setReadListener(ReadListener listener) {
-            throw new UnsupportedOperationException("the body is in memory: read it");
+            throw new UnsupportedOperationException("the body is buffered; use blocking reads");
         }
     }
 }

@@ -4,7 +4,7 @@ import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
-import io.holdfast.web.NameText;
+import io.holdfast.web.HeaderText;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -62,20 +62,18 @@ public final class BufferedRequestReader {
         return new BufferedRequest(request, verified(request, body(request, bodyMax, share)), key, guard);
     }
 
-    /**
-     * Rejects content codings and ranges: they are not stored with the body, which would then be read as something else than
-     * was sent.
-     */
+    /** Rejects content codings and ranges: they are not stored with the body, so readers would misinterpret it. */
     private static void checkForm(HttpServletRequest request) {
         var coding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
         if (coding != null && !coding.strip().equalsIgnoreCase("identity")) {
             var problem = Problem.of(
                     ProblemType.UNSUPPORTED_MEDIA_TYPE,
-                    "bodies are taken as they are, without Content-Encoding, not as " + RequestInput.quoted(coding));
+                    "the body must be sent without Content-Encoding, not as " + RequestInput.quoted(coding));
             throw new ProblemException(problem.header(HttpHeaders.ACCEPT_ENCODING, "identity"));
         }
         if (request.getHeader(HttpHeaders.CONTENT_RANGE) != null) {
-            throw ProblemException.badRequest("a body is whole here: send it without Content-Range");
+            throw ProblemException.badRequest(
+                    "partial bodies are not supported; send the whole body without Content-Range");
         }
     }
 
@@ -95,10 +93,10 @@ public final class BufferedRequestReader {
         var condition = CONDITION.matcher(header);
         if (!condition.matches()) {
             throw ProblemException.badRequest(
-                    Api.IF_FENCE + " is written lock=NAME;token=NUMBER, not " + RequestInput.quoted(header));
+                    Api.IF_FENCE + " must have the form lock=NAME;token=NUMBER, not " + RequestInput.quoted(header));
         }
         long token = RequestInput.number("token", condition.group(2));
-        return RequestInput.name(lock -> new Guard(lock, token), NameText.inHeader(Api.IF_FENCE, condition.group(1)));
+        return RequestInput.name(lock -> new Guard(lock, token), HeaderText.name(Api.IF_FENCE, condition.group(1)));
     }
 
     private static byte[] body(HttpServletRequest request, int bodyMax, LoadLimit.Share share) throws IOException {
@@ -116,7 +114,7 @@ public final class BufferedRequestReader {
         return body;
     }
 
-    /** Reserves memory as the bytes arrive: a length that is only announced must not take it from requests that do send. */
+    /** Reserves memory as the bytes arrive, so that a declared but unsent body cannot starve other requests. */
     private static byte[] read(InputStream from, int most, LoadLimit.Share share) throws IOException {
         if (most <= PIECE_BYTES) {
             share.take(most);
@@ -135,8 +133,9 @@ public final class BufferedRequestReader {
     }
 
     private static ProblemException tooLarge(int bodyMax) {
-        return new ProblemException(
-                Problem.of(ProblemType.BODY_TOO_LARGE, "a request here has at most " + bodyMax + " bytes; send less")
-                        .with("limitBytes", bodyMax));
+        return new ProblemException(Problem.of(
+                        ProblemType.BODY_TOO_LARGE,
+                        "the request body must have at most " + bodyMax + " bytes; reduce its size")
+                .with("limitBytes", bodyMax));
     }
 }

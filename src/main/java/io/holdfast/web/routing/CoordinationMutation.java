@@ -8,61 +8,47 @@ import io.holdfast.cluster.RequestReply;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.Command;
 import io.holdfast.core.ImplicitSession;
-import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
-import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
-import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.SessionOwners;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 
 /**
  * A mutation that only the leader of the coordination group can handle: a controller argument that submits commands under the
  * request's idempotency key and turns rejections into problems.
  */
-public final class CoordinationMutation {
+public final class CoordinationMutation extends Mutation {
 
-    /** The limit of sessions for each principal, and where to count them. */
+    /** The session limit per principal, and the source of the session counts. */
     public record Allowance(SessionOwners owners, int sessionsMax) {}
 
     /** Objects that all mutations share. */
     public record Dependencies(LeaderWatch watch, EdgeProperties properties, Allowance allowance) {}
 
-    private final BufferedRequest bufferedRequest;
-    private final HttpServletResponse response;
     private final CoordinationGroup coordinationGroup;
     private final LeaderWatch watch;
     private final EdgeProperties properties;
     private final Allowance allowance;
-    private final LogPositions logPositions;
-    private String fingerprinted = "";
 
     CoordinationMutation(
             BufferedRequest bufferedRequest,
             HttpServletResponse response,
             CoordinationGroup coordinationGroup,
             Dependencies dependencies) {
-        this.bufferedRequest = bufferedRequest;
-        this.response = response;
+        super(bufferedRequest, response);
         this.coordinationGroup = coordinationGroup;
         this.watch = dependencies.watch();
         this.properties = dependencies.properties();
         this.allowance = dependencies.allowance();
-        this.logPositions = LogPositions.on(bufferedRequest);
-    }
-
-    /** Adds to what the idempotency key stands for, besides path, query and body: the options in a header. */
-    public void addToFingerprint(String more) {
-        fingerprinted += more + '\n';
     }
 
     public <R extends Result> R submit(Command command, Class<R> expected) {
@@ -79,20 +65,13 @@ public final class CoordinationMutation {
         if (implicitSession != null) {
             admitSession();
         }
-        var reply = persist(request(bufferedRequest.fingerprint(fingerprinted), implicitSession, command));
-        if (reply.result() instanceof Rejection.KeyReused && bufferedRequest.hasTwoForms()) {
-            // An earlier attempt may have been stored while a node of the first release was, or seemed to be, in the
-            // cluster.
-            reply = persist(request(bufferedRequest.alternativeFingerprint(fingerprinted), implicitSession, command));
-        }
-        logPositions.note(CoordinationGroup.GROUP, reply.sequence());
+        RequestReply reply = withFingerprint(
+                fingerprint -> persist(request(fingerprint, implicitSession, command)), RequestReply::result);
         if (reply.replayed()) {
-            response.setHeader(Api.REPLAYED, "true");
+            replayed();
         }
-        if (reply.result() instanceof Rejection rejection) {
-            throw new ProblemException(problem(rejection));
-        }
-        return expected.cast(reply.result());
+        accept(CoordinationGroup.GROUP, reply.sequence(), reply.result());
+        return Results.expect(reply.result(), expected);
     }
 
     private Request request(long fingerprint, @Nullable ImplicitSession implicitSession, Command command) {
@@ -104,7 +83,7 @@ public final class CoordinationMutation {
      * concurrent requests may exceed the limit by a few.
      */
     public void admitSession() {
-        var principal = Caller.of(bufferedRequest).principal();
+        var principal = caller().principal();
         if (!principal.isEmpty() && allowance.owners().count(principal) >= allowance.sessionsMax()) {
             throw new ProblemException(Problem.of(
                             ProblemType.SESSION_LIMIT,
@@ -134,61 +113,15 @@ public final class CoordinationMutation {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    static Problem problem(Rejection rejection) {
-        return switch (rejection) {
-            case Rejection.SessionGone(var session) ->
-                Problem.of(
-                                ProblemType.SESSION_GONE,
-                                "session " + session + " has ended, and all it held is free; "
-                                        + "open another one and acquire again")
-                        .with("session", session.toString());
-            case Rejection.SessionForeign(var session) -> Caller.notYours("session " + session);
-            case Rejection.KeyReused(var key) ->
-                Problem.of(
-                        ProblemType.KEY_REUSED,
-                        RequestInput.quoted(key) + " was used for another request; use a new " + Api.IDEMPOTENCY_KEY
-                                + " for a new request");
-            case Rejection.SessionTaken(var session) ->
-                Problem.of(
-                        ProblemType.SESSION_TAKEN,
-                        "the node drew the id " + session + " for two sessions; nothing was changed, and the same"
-                                + " request under a new " + Api.IDEMPOTENCY_KEY + " draws another");
-            case Rejection.GuardFailed(var guard) ->
-                Problem.of(
-                                ProblemType.GUARD_FAILED,
-                                guard.token() + " is not the current token of " + guard.lock()
-                                        + ": the lock was lost or given back; nothing was changed")
-                        .with("lock", guard.lock())
-                        .with("token", Long.toString(guard.token()));
-            case Rejection.FencesExhausted(int limit) ->
-                Problem.of(
-                                ProblemType.FENCE_LIMIT,
-                                "tokens of " + limit + " locks are remembered here, which is the limit; nothing was"
-                                        + " changed, and guards can name no other lock")
-                        .with("limit", limit);
-            case Rejection.SessionsExhausted(int limit) ->
-                Problem.of(
-                                ProblemType.SESSION_LIMIT,
-                                "there are " + limit
-                                        + " sessions, which is the limit; end some, or wait until some expire")
-                        .with("limit", limit);
-        };
-    }
-
     /**
      * Rejects the request unless the caller has write access to each of these resources, and records their names for the audit
      * log.
      */
     public void admit(String kind, Stream<String> names) {
-        var caller = Caller.of(bufferedRequest);
+        var caller = caller();
         var all = names.toList();
         bufferedRequest.setAttribute(
                 Caller.OBJECTS, all.stream().map(Caller::noted).collect(Collectors.joining(",")));
         all.forEach(name -> caller.require(AccessRole.WRITER, kind, name));
-    }
-
-    /** The response for a problem. */
-    public ResponseEntity<Object> refuse(Problem problem) {
-        return problem.answer(bufferedRequest.getRequestURI());
     }
 }

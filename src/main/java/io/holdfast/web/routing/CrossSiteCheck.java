@@ -29,7 +29,7 @@ final class CrossSiteCheck {
         if (!isJson(type) && isFrom(request)) {
             throw new ProblemException(Problem.of(
                     ProblemType.UNSUPPORTED_MEDIA_TYPE,
-                    "a page of another site has to send JSON with Content-Type: application/json, not "
+                    "a cross-site request must send JSON with Content-Type: application/json, not "
                             + (type == null ? "without a type" : "as " + RequestInput.quoted(type))));
         }
     }

@@ -3,8 +3,8 @@ package io.holdfast.web.routing;
 import io.holdfast.core.Guard;
 
 /**
- * Checks that a fencing token is genuine, before a guard goes to a data group. Data groups know no locks and remember the
- * highest token they have seen, so an invented high token would lock out the real holders there.
+ * Checks that a fencing token is genuine, before a guard goes to a data group. Data groups have no lock state and only
+ * track the highest token they have seen, so a forged high token would lock out the real holders there.
  */
 public interface CurrentTokenCheck {
 

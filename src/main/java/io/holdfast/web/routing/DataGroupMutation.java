@@ -8,7 +8,6 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;
 import io.holdfast.web.Api;
-import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.Sha256;
@@ -19,28 +18,23 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 
 /**
  * A mutation that any node can handle, whichever node leads: a controller argument that submits commands to data groups. One
  * request may be split into parts for several groups, on several threads; each part has its own idempotency key, derived from
  * that of the request.
  */
-public final class DataGroupMutation {
+public final class DataGroupMutation extends Mutation {
 
-    /** How many keys are generated at most to find a suitable one. */
-    private static final int DRAWS_MAX = 64;
+    /** The maximum number of attempts to generate a suitable idempotency key. */
+    private static final int KEY_ATTEMPTS_MAX = 64;
 
-    /** Longer keys are hashed, so that a key with the name of a part appended does not exceed the limit of keys. */
+    /** Longer idempotency keys are hashed, so that appending a part name does not exceed the maximum key length. */
     private static final int KEY_LENGTH_MAX = 96;
 
-    private final BufferedRequest bufferedRequest;
-    private final HttpServletResponse response;
     private final RandomIds randomIds;
     private final List<CurrentTokenCheck> tokens;
     private final JsonInput json;
-    private final LogPositions logPositions;
-    private String fingerprinted = "";
     private boolean checked;
 
     DataGroupMutation(
@@ -49,12 +43,10 @@ public final class DataGroupMutation {
             RandomIds randomIds,
             List<CurrentTokenCheck> tokens,
             JsonInput json) {
+        super(bufferedRequest, response);
         this.json = json;
-        this.bufferedRequest = bufferedRequest;
-        this.response = response;
         this.randomIds = randomIds;
         this.tokens = tokens;
-        this.logPositions = LogPositions.on(bufferedRequest);
     }
 
     public HttpServletRequest request() {
@@ -93,25 +85,23 @@ public final class DataGroupMutation {
         return bufferedRequest.key().key();
     }
 
-    /** Whether the client chose the key, and so can repeat the request to get the answer again. */
+    /** Whether the client supplied the idempotency key, and so can retry to get the same response. */
     public boolean isRepeatable() {
         return !bufferedRequest.hasGeneratedKey();
     }
 
-    /** Replaces a generated key by one that matches, or by the last one tried if none does. A key that the client chose stays. */
+    /**
+     * Regenerates a generated idempotency key until it matches or the attempts run out. A client-supplied key is never
+     * replaced.
+     */
     public void generateKey(Predicate<String> suits) {
         if (!bufferedRequest.hasGeneratedKey()) {
             return;
         }
-        for (int draws = 0; draws < DRAWS_MAX && !suits.test(key()); draws++) {
+        for (int draws = 0; draws < KEY_ATTEMPTS_MAX && !suits.test(key()); draws++) {
             bufferedRequest.replaceKey(new IdempotencyKey("", randomIds.idempotencyKey()));
         }
         response.setHeader(Api.IDEMPOTENCY_KEY, key());
-    }
-
-    /** Adds to what the idempotency key stands for, besides path, query and body: the options in a header. */
-    public void addToFingerprint(String more) {
-        fingerprinted += more + '\n';
     }
 
     /**
@@ -124,7 +114,7 @@ public final class DataGroupMutation {
             return;
         }
         if (tokens.stream().noneMatch(check -> check.admits(guard))) {
-            throw new ProblemException(CoordinationMutation.problem(new Rejection.GuardFailed(guard)));
+            throw new ProblemException(problem(new Rejection.GuardFailed(guard)));
         }
         checked = true;
     }
@@ -152,19 +142,11 @@ public final class DataGroupMutation {
         var named = part.isEmpty()
                 ? key
                 : new IdempotencyKey(key.principal(), partOf(key.key()) + IdempotencyKey.PART + part);
-        var dataGroupReply =
-                submitter.apply(new Request(named, bufferedRequest.fingerprint(fingerprinted), null, guard(), command));
-        if (dataGroupReply.result() instanceof Rejection.KeyReused && bufferedRequest.hasTwoForms()) {
-            // An earlier attempt may have been stored while a node of the first release was, or seemed to be, in the
-            // cluster.
-            dataGroupReply = submitter.apply(
-                    new Request(named, bufferedRequest.alternativeFingerprint(fingerprinted), null, guard(), command));
-        }
-        logPositions.note(group, dataGroupReply.sequence());
-        if (dataGroupReply.result() instanceof Rejection rejection) {
-            throw new ProblemException(CoordinationMutation.problem(rejection));
-        }
-        return dataGroupReply;
+        DataGroupReply reply = withFingerprint(
+                fingerprint -> submitter.apply(new Request(named, fingerprint, null, guard(), command)),
+                DataGroupReply::result);
+        accept(group, reply.sequence(), reply.result());
+        return reply;
     }
 
     private @Nullable Guard guard() {
@@ -181,15 +163,5 @@ public final class DataGroupMutation {
     /** The SHA-256 hash of a text, as Base64. */
     public static String digest(String text) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(text));
-    }
-
-    /** Marks the answer as a repetition of an earlier one. */
-    public void replayed() {
-        response.setHeader(Api.REPLAYED, "true");
-    }
-
-    /** The response for a problem. */
-    public ResponseEntity<Object> refuse(Problem problem) {
-        return problem.answer(bufferedRequest.getRequestURI());
     }
 }

@@ -11,7 +11,7 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
  * Lets a request tell whether its client is still connected. A servlet container reads a connection only before and after a
- * request, so it notices a disconnect when the answer is written, or one answer later. A request that waits for minutes before
+ * request, so it notices a disconnect when the response is written, or one response later. A request that waits for minutes before
  * it is granted something has to know earlier.
  */
 public final class DisconnectDetection {
@@ -19,7 +19,8 @@ public final class DisconnectDetection {
     private static final String CONNECTION = DisconnectDetection.class.getName();
 
     /**
-     * An index into the notes that Tomcat keeps on a request, out of those left to applications; Tomcat uses the second itself.
+     * The index of a Tomcat request note, from the range reserved for applications. Tomcat itself uses the second
+     * index of that range.
      */
     private static final int NOTE = 20;
 
@@ -31,9 +32,9 @@ public final class DisconnectDetection {
     }
 
     /** Copies the connection from the note to a request attribute, where {@link #isClientThere} finds it. */
-    public static final class Showing extends ValveBase {
+    public static final class ConnectionValve extends ValveBase {
 
-        public Showing() {
+        public ConnectionValve() {
             super(true);
         }
 

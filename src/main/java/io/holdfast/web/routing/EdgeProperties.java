@@ -32,14 +32,15 @@ public record EdgeProperties(
         Duration requestTimeout,
 
         @DefaultValue("500ms")
-        @DurationMin(millis = 0, message = "must be a duration such as 500ms; 0s ends at once")
+        @DurationMin(millis = 0, message = "must be a duration such as 500ms; 0s does not wait at all")
         @DurationMax(seconds = 10, message = "must be at most 10s")
         Duration farewell,
 
         @DefaultValue @Valid Http http,
         @DefaultValue @Valid Forward forward) {
 
-    enum Mode {
+    /** How a follower answers a mutation. */
+    public enum Mode {
         REDIRECT,
         FORWARD
     }

@@ -49,8 +49,9 @@ public final class ForwardSignature {
 
     public ForwardSignature(String secret) {
         if (secret.length() < SECRET_LENGTH_MIN) {
-            throw new IllegalArgumentException("holdfast.security.cluster-secret has at least " + SECRET_LENGTH_MIN
-                    + " characters, the same on all nodes, such as openssl rand -hex 32 prints");
+            throw new IllegalArgumentException(
+                    "holdfast.security.cluster-secret must have at least " + SECRET_LENGTH_MIN
+                            + " characters and be the same on all nodes; generate one with openssl rand -hex 32");
         }
         key = new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM);
     }
@@ -90,7 +91,7 @@ public final class ForwardSignature {
                     .withoutPadding()
                     .encodeToString(mac.doFinal(all.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("the Java platform does not provide " + ALGORITHM, e);
         }
     }
 

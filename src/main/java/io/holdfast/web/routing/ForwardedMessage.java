@@ -22,7 +22,7 @@ import org.springframework.http.HttpHeaders;
 final class ForwardedMessage {
 
     /** Hop-by-hop headers (RFC 9110, 7.6.1), and those that are set again for the next connection. */
-    private static final Set<String> OF_THE_CONNECTION = Set.of(
+    private static final Set<String> HOP_BY_HOP = Set.of(
             "connection",
             "content-length",
             "expect",
@@ -38,8 +38,8 @@ final class ForwardedMessage {
             "upgrade");
 
     /** Headers that nodes send each other about a grant that must be claimed. */
-    private static final Set<String> OF_THE_NODES =
-            Set.of(RequestOrigin.CLAIMS.toLowerCase(Locale.ROOT), RequestOrigin.UNCLAIMED.toLowerCase(Locale.ROOT));
+    private static final Set<String> CLAIM_HEADERS =
+            Set.of(Api.CLAIMS.toLowerCase(Locale.ROOT), RequestOrigin.UNCLAIMED.toLowerCase(Locale.ROOT));
 
     private ForwardedMessage() {}
 
@@ -69,7 +69,7 @@ final class ForwardedMessage {
         request.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
         request.setHeader(Api.FORWARDED, node);
         if (!bufferedRequest.getMethod().equals("GET")) {
-            request.setHeader(RequestOrigin.CLAIMS, node);
+            request.setHeader(Api.CLAIMS, node);
         }
         if (forwardSignature != null) {
             var signed = new ForwardSignature.Sealed(
@@ -85,7 +85,7 @@ final class ForwardedMessage {
     }
 
     private static boolean isOfThisHop(String header) {
-        return OF_THE_CONNECTION.contains(header) || OF_THE_NODES.contains(header);
+        return HOP_BY_HOP.contains(header) || CLAIM_HEADERS.contains(header);
     }
 
     private static URI uri(BufferedRequest bufferedRequest, URI leader) {

@@ -7,6 +7,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.PeerNames;
 import io.holdfast.web.Api;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -27,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards a mutation to the leader, for clients that cannot follow a redirect.
  *
- * <p>If the leader cannot be reached, has lost leadership, or does not know the outcome, the request is retried, at the next
- * leader as soon as there is one, until {@code holdfast.leader-wait} has passed. Every forwarded request has an idempotency
- * key, so it takes effect once however often it arrives. Nothing else on the way retries.
+ * <p>If the leader cannot be reached, has lost leadership, or does not know the outcome, the request is retried, at
+ * the next leader as soon as there is one, until {@code holdfast.leader-wait} has passed. Every forwarded request has
+ * an idempotency key, so it takes effect once however often it arrives. No other layer retries.
  *
- * <p>A circuit breaker stops requests to a node that keeps failing. Requests that wait, such as for a lock, say nothing about
- * the health of the leader, so they bypass the circuit breaker and have a bulkhead of their own: however many wait, the request
- * that lets them continue gets through.
+ * <p>A circuit breaker stops requests to a node that keeps failing. Requests that wait, such as for a lock, say
+ * nothing about the health of the leader, so they bypass the circuit breaker and have a bulkhead of their own: they
+ * can never crowd out the request that would unblock them.
  */
 public final class Forwarder implements AutoCloseable {
 
@@ -66,7 +67,7 @@ public final class Forwarder implements AutoCloseable {
         record Answered(HttpResponse<byte[]> response) implements Attempt {}
 
         /**
-         * No answer that the client should get.
+         * A failed attempt, with no response to relay to the client.
          *
          * @param uncertain whether the request may have taken effect nevertheless
          * @param again whether the same node may be tried again
@@ -152,8 +153,8 @@ public final class Forwarder implements AutoCloseable {
                 }
                 case Attempt.Failed(boolean unknown, boolean again, String why) -> {
                     uncertain |= unknown;
-                    // A long wait may fail with its leader, so the time to wait for the next one starts at the first
-                    // failure.
+                    // A long poll may fail late, when its leader fails, so the timeout for finding a new leader starts
+                    // at the first failure.
                     end = attempts == 1
                             ? System.nanoTime() + properties.leaderWait().toNanos()
                             : end;
@@ -243,16 +244,31 @@ public final class Forwarder implements AutoCloseable {
     /** Returns null if the client has disconnected; the leader notices because the connection to it is closed. */
     private @Nullable HttpResponse<byte[]> send(BufferedRequest bufferedRequest, Duration maxWait, ClusterNode leader)
             throws IOException, InterruptedException, TimeoutException {
+        renewAddress(leader);
         var exchange = client.sendAsync(
                 ForwardedMessage.request(bufferedRequest, leader.forward(), node, forwardSignature),
                 BodyHandlers.ofByteArray());
         watch.cancelUnlessLeads(leader, exchange);
-        // The time that the leader may hold the request, plus the time to commit it, plus some for the network.
+        // The long-poll timeout, plus the commit timeout, plus a margin for the network.
         var limit = maxWait.plus(properties.requestTimeout()).plus(properties.leaderWait());
         try {
             return await(bufferedRequest, exchange, System.nanoTime() + limit.toNanos());
         } finally {
             exchange.cancel(true);
+        }
+    }
+
+    /**
+     * Resolves an expired host name in the background. The HTTP client then finds a fresh address in the JVM's cache,
+     * or the expired one while that lookup hangs; its own lookup would have no timeout.
+     */
+    private static void renewAddress(ClusterNode leader) throws ConnectException {
+        try {
+            var unused = PeerNames.of(leader.forward().getHost());
+        } catch (IOException e) {
+            var unsent = new ConnectException(e.getMessage());
+            unsent.initCause(e);
+            throw unsent;
         }
     }
 

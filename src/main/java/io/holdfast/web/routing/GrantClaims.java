@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Claims the grant of a ticket before the client is told of it, and only while that client is connected. Unclaimed grants
- * expire, so a client that disconnected while it waited holds nothing.
+ * Claims the grant of a ticket before it is reported to the client, and only while that client is connected. Unclaimed
+ * grants expire, so a client that disconnected while it waited holds nothing.
  *
- * <p>A client may also disconnect while its claim is being committed. The grant is then released at once, provided that no
- * other request was told of it: another request of the same owner may be claiming it too, so the claims of one ticket are
- * serialized by a lock.
+ * <p>A client may also disconnect while its claim is being committed. The grant is then released at once, provided
+ * that no other request was notified of it: another request of the same owner may be claiming it too, so the claims of
+ * one ticket are serialized by a lock.
  */
 public final class GrantClaims {
 
@@ -59,7 +59,8 @@ public final class GrantClaims {
         var current = coordinationGroup.readLocal(ticketQuery.primitive(), ticketQuery.query());
         var claim = current.claim();
         if (claim == null) {
-            // Another request of the owner has claimed the grant and was told of it, so this one must not release it.
+            // Another request of the owner has claimed the grant and was notified of it, so this one must not release
+            // it.
             return current;
         }
         submit(claim);
@@ -73,8 +74,8 @@ public final class GrantClaims {
     }
 
     /**
-     * Whether no other request can have been told of the grant of the current request, so that it may be released if the client
-     * has disconnected.
+     * Whether no other request can have been notified of the grant of the current request, so that it may be released
+     * if the client has disconnected.
      */
     public static boolean isUntold() {
         return RequestOrigin.current().isAlone();
@@ -90,8 +91,8 @@ public final class GrantClaims {
     }
 
     /**
-     * Claims a grant that an owner has but was never told of, because its client abandoned the request that waited for it, when
-     * the owner asks again. A new acquisition would count as a second grant.
+     * Claims an owner's unclaimed grant when the owner retries after abandoning the request that waited for it.
+     * Acquiring again would count as a second grant.
      *
      * @param unclaimed finds the ticket of such a grant
      * @param claim claims it under the key of the request

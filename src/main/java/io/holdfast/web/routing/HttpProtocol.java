@@ -10,17 +10,20 @@ import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * Tomcat's HTTP/1.1 protocol with the {@link PromptlyClosingEndpoint}, {@link DisconnectDetection}, and a shorter way to the
- * next request of a connection.
+ * Tomcat's HTTP/1.1 protocol with the {@link PromptlyClosingEndpoint}, {@link DisconnectDetection}, and a fast path
+ * for the next request on a connection.
  *
- * <p>After each answer, Tomcat hands the connection to its poller, which hands the next request to a new thread. On a saturated
- * node, the thread yields instead. When its turn comes again, a busy client has sent its next request.
+ * <p>After each response, Tomcat hands the connection to its poller, which hands the next request to a new thread. On
+ * a saturated node, the thread yields instead. By the time it is rescheduled, a busy client has sent its next request.
  *
  * <p>Tomcat instantiates this class by its name.
  */
 public final class HttpProtocol extends Http11NioProtocol {
 
-    /** A virtual thread that yields may run again before new ones start, so it has to end after some turns. */
+    /**
+     * A yielding virtual thread may be rescheduled ahead of new threads, so its number of turns is limited to avoid
+     * starving them.
+     */
     static final int TURNS_MAX = 16;
 
     private final BooleanSupplier isSaturated;

@@ -1,10 +1,14 @@
 package io.holdfast.web.routing;
 
+import io.holdfast.core.NearestName;
+import io.holdfast.web.JsonMembers;
 import io.holdfast.web.RequestInput;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +22,21 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 /** Turns Jackson's exceptions into error messages for the author of a JSON body. */
 final class JsonErrorText {
 
-    private static final Pattern OF_THE_SERVER = Pattern.compile(": [^:]*Feature.*");
+    private static final Pattern FEATURE_ADVICE = Pattern.compile(": [^:]*Feature.*");
 
     private JsonErrorText() {}
 
     static String explain(JacksonException e, byte[] json) {
         return switch (e) {
             case UnrecognizedPropertyException unknown ->
-                "there is no field \"" + unknown.getPropertyName() + "\" here; this request takes " + known(unknown);
+                "there is no field \"" + unknown.getPropertyName() + "\" here; this request takes " + known(unknown)
+                        + suggestion(unknown);
             case InvalidFormatException invalid ->
-                field(invalid) + " must be " + expected(invalid.getTargetType()) + ", not " + shown(invalid.getValue())
-                        + at(invalid);
+                field(invalid) + " must be " + expected(invalid) + ", not " + shown(invalid.getValue()) + at(invalid);
             case MismatchedInputException mismatched ->
-                field(mismatched) + " must be " + expected(mismatched.getTargetType()) + at(mismatched);
+                field(mismatched) + " must be " + expected(mismatched) + at(mismatched);
             case StreamConstraintsException large ->
-                "the body has more than is read here" + at(large) + ": " + large.getOriginalMessage();
+                "the body exceeds a limit of the JSON parser" + at(large) + ": " + large.getOriginalMessage();
             default ->
                 isUtf8(json)
                         ? "the body is not JSON" + at(e) + ": " + cause(e)
@@ -42,7 +46,7 @@ final class JsonErrorText {
 
     /** Jackson's message without its advice to enable a feature, which only the server could do. */
     private static String cause(JacksonException e) {
-        return OF_THE_SERVER.matcher(e.getOriginalMessage()).replaceFirst("");
+        return FEATURE_ADVICE.matcher(e.getOriginalMessage()).replaceFirst("");
     }
 
     private static boolean isUtf8(byte[] json) {
@@ -59,6 +63,15 @@ final class JsonErrorText {
         return fields == null
                 ? "none"
                 : fields.stream().map(Object::toString).sorted().collect(Collectors.joining(", "));
+    }
+
+    private static String suggestion(UnrecognizedPropertyException e) {
+        var fields = e.getKnownPropertyIds();
+        return fields == null
+                ? ""
+                : NearestName.suggestion(
+                        e.getPropertyName(),
+                        fields.stream().map(Object::toString).toList());
     }
 
     /** The path to the field, such as {@code "messages[2].delay"}. */
@@ -88,7 +101,8 @@ final class JsonErrorText {
         return path.isEmpty() ? "the body" : "\"" + path + "\"";
     }
 
-    private static String expected(@Nullable Class<?> type) {
+    private static String expected(MismatchedInputException e) {
+        Class<?> type = e.getTargetType();
         if (type == null) {
             return "of another type";
         }
@@ -99,7 +113,8 @@ final class JsonErrorText {
                             .collect(Collectors.joining(", "));
         }
         if (type == String.class) {
-            return "a string in quotes; a duration has a unit, such as \"30s\"";
+            var meaning = meaning(e);
+            return "a string in quotes" + (meaning.isEmpty() ? "" : " (" + meaning + ")");
         }
         if (type == Boolean.class) {
             return "true or false";
@@ -108,6 +123,22 @@ final class JsonErrorText {
             return "a whole number" + (type == Integer.class ? " of at most 32 bits" : " of at most 64 bits");
         }
         return type.isArray() || Iterable.class.isAssignableFrom(type) ? "an array" : "an object";
+    }
+
+    /** A hint from the field's OpenAPI documentation: its allowed values or an example. */
+    private static String meaning(MismatchedInputException e) {
+        var step = e.getPath().isEmpty() ? null : e.getPath().getLast();
+        if (step == null || !(step.from() instanceof Class<?> owner) || !owner.isRecord()) {
+            return "";
+        }
+        return Arrays.stream(owner.getRecordComponents())
+                .filter(member -> JsonMembers.name(member).equals(step.getPropertyName()))
+                .map(member -> member.getAccessor().getAnnotation(Schema.class))
+                .filter(Objects::nonNull)
+                .map(schema -> schema.description()
+                        + (schema.example().isEmpty() ? "" : "; for example \"" + schema.example() + "\""))
+                .findFirst()
+                .orElse("");
     }
 
     private static String shown(@Nullable Object value) {

@@ -1,6 +1,7 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.ProblemException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -16,6 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Parses and validates JSON request bodies, the same way for all operations. */
 public final class JsonInput {
+
+    /** A request body whose items are checked one by one, so that an invalid one does not fail the others. */
+    public interface Itemized {}
 
     private static final byte[] EMPTY = "{}".getBytes(StandardCharsets.US_ASCII);
 
@@ -38,6 +42,19 @@ public final class JsonInput {
         return mapper.readerFor(type);
     }
 
+    /** Whether the body has no content: it is blank, {@code {}} or {@code null}. */
+    public static boolean isEmpty(byte[] body) {
+        if (isBlank(body)) {
+            return true;
+        }
+        try {
+            var tree = JsonMapper.shared().readTree(body);
+            return tree.isNull() || tree.isMissingNode() || (tree.isObject() && tree.isEmpty());
+        } catch (JacksonException _) {
+            return false;
+        }
+    }
+
     /** Whether the body is empty or only white space. */
     static boolean isBlank(byte[] body) {
         for (byte octet : body) {
@@ -55,12 +72,14 @@ public final class JsonInput {
      * @throws ProblemException if it cannot be parsed, or if a page of another site sent it with a content type other than JSON
      */
     public <T> T read(BufferedRequest bufferedRequest, ObjectReader reader) {
-        checkText(bufferedRequest.body());
+        if (!reader.getValueType().isTypeOrSubTypeOf(Itemized.class)) {
+            checkText(bufferedRequest.body());
+        }
         return readParts(bufferedRequest, reader);
     }
 
     /**
-     * The same for a request whose parts are read one by one with {@link #convert}, so that an error in one part does not
+     * Reads a JSON body whose parts are read one by one with {@link #convert}, so that an error in one part does not
      * affect the others.
      */
     <T> T readParts(BufferedRequest bufferedRequest, ObjectReader reader) {
@@ -70,7 +89,7 @@ public final class JsonInput {
         return value;
     }
 
-    /** The same for an optional body: returns null if there is none, which has the same fingerprint as {@code {}}. */
+    /** Reads an optional JSON body; returns null if there is none, which has the same fingerprint as {@code {}}. */
     public <T> @Nullable T readIfSent(BufferedRequest bufferedRequest, ObjectReader reader) {
         if (!isBlank(bufferedRequest.body())) {
             return read(bufferedRequest, reader);
@@ -80,7 +99,7 @@ public final class JsonInput {
     }
 
     private void fingerprintCanonicalForm(BufferedRequest bufferedRequest) {
-        bufferedRequest.fingerprintBy(() -> canonical(bufferedRequest.body()), nodes.isCurrent());
+        bufferedRequest.fingerprintBy(() -> canonical(bufferedRequest.body()), nodes.agreed() >= FeatureBound.NAMES);
     }
 
     public <T> T read(byte[] json, Class<T> type) {
@@ -133,6 +152,13 @@ public final class JsonInput {
                 : mapper.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsBytes(tree);
     }
 
+    /** Rejects unpaired surrogates in one part of a JSON document. */
+    public static void checkText(JsonMapper mapper, JsonNode part) {
+        try (var parser = mapper.treeAsTokens(part)) {
+            checkText(parser);
+        }
+    }
+
     /** Rejects unpaired surrogates in JSON. Text that is not JSON passes: the parser rejects it later. */
     void checkText(byte[] json) {
         if (mayHaveSurrogates(json)) {
@@ -154,7 +180,7 @@ public final class JsonInput {
             if (isText && !isWhole(parser.getString())) {
                 throw ProblemException.badRequest(
                         JsonErrorText.field(parser.streamReadContext().pathAsPointer())
-                                + " has half a surrogate pair, which is no character: "
+                                + " has half a surrogate pair, which is not a valid character: "
                                 + "write both halves, such as \\ud83d\\ude00, or the character itself");
             }
         }

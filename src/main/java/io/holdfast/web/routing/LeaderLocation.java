@@ -17,7 +17,7 @@ sealed interface LeaderLocation {
     LeaderLocation HERE = new Here();
     LeaderLocation UNKNOWN = new Unknown();
 
-    /** Whether a leader is known and is another node than the given one. */
+    /** Whether a leader is known and is a node other than the given one. */
     default boolean isOtherThan(ClusterNode leader) {
         return switch (this) {
             case Here _ -> true;

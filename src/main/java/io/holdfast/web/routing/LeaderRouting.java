@@ -105,8 +105,8 @@ public final class LeaderRouting {
     }
 
     /**
-     * Forwards a read that only the leader can answer, because a grant has to be claimed before the client is told of it. Reads
-     * are never redirected, whatever the routing of mutations.
+     * Forwards a read that only the leader can answer, because a grant has to be claimed before it is reported to the
+     * client. Reads are never redirected, whatever the routing of mutations.
      */
     public void ask(HttpServletRequest request, HttpServletResponse response) throws IOException {
         var bufferedRequest = new BufferedRequest(request, new byte[0], READ_KEY, null);
@@ -126,7 +126,7 @@ public final class LeaderRouting {
         }
     }
 
-    /** The rest of the request's timeout, at most the time to wait for a leader. */
+    /** The request's remaining timeout, limited to the maximum wait for a leader. */
     private Duration remainingWait(BufferedRequest bufferedRequest) {
         var left = properties.requestTimeout().minus(bufferedRequest.age());
         return left.compareTo(properties.leaderWait()) < 0 ? left : properties.leaderWait();
@@ -152,15 +152,16 @@ public final class LeaderRouting {
                                         "this node has too many forwarded requests in flight; try again shortly"));
             case ForwardOutcome.ClientGone _ -> problems.write(bufferedRequest, response, WaitProblems.clientGone());
             case ForwardOutcome.LocalLeader _ -> {
-                // the caller goes on here
+                // the caller handles the request locally
             }
         }
         return forwardOutcome;
     }
 
     /**
-     * Whether to forward instead of redirect: if the client sent credentials, which it would lose on a redirect, or asked for
-     * it, or the node is configured so.
+     * Whether to forward instead of redirecting. True if the client sent credentials (which a redirect would drop),
+     * requested forwarding or came through a proxy (and may not be able to reach the leader), or if the node is
+     * configured to forward.
      */
     private boolean forwards(HttpServletRequest request) {
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null
@@ -170,7 +171,9 @@ public final class LeaderRouting {
         }
         var preference = request.getHeader(Api.ROUTING);
         if (preference == null) {
-            return properties.routing() == EdgeProperties.Mode.FORWARD;
+            return properties.routing() == EdgeProperties.Mode.FORWARD
+                    || request.getHeader("X-Forwarded-For") != null
+                    || request.getHeader("Forwarded") != null;
         }
         return "forward".equalsIgnoreCase(preference);
     }
@@ -188,7 +191,7 @@ public final class LeaderRouting {
     }
 
     private static Problem notHere(ClusterNode leader) {
-        return noLeader("this was forwarded to a node that does not lead; " + leader.node() + " does")
+        return noLeader("the request was forwarded to a follower; the leader is " + leader.node())
                 .with("leader", leader.node());
     }
 
@@ -205,7 +208,7 @@ public final class LeaderRouting {
         return Problem.of(
                         ProblemType.OUTCOME_UNKNOWN,
                         why + "; the request may or may not have been carried out: repeat it with the same "
-                                + Api.IDEMPOTENCY_KEY + " to learn which")
+                                + Api.IDEMPOTENCY_KEY + " to get the outcome")
                 .with("idempotencyKey", bufferedRequest.key().key())
                 .retryAfterSeconds(1);
     }

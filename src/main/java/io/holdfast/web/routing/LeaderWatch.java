@@ -29,7 +29,7 @@ public final class LeaderWatch {
         }
     }
 
-    /** A task that is cancelled when another node than the given one leads. */
+    /** A task that is cancelled when a node other than the given one leads. */
     private record LeaderTask(ClusterNode leader, Future<?> work) {}
 
     private final CoordinationGroup coordinationGroup;
@@ -57,7 +57,7 @@ public final class LeaderWatch {
         return now instanceof LeaderLocation.Unknown ? await(null, timeout) : now;
     }
 
-    /** Waits until another node than the given one leads; after the timeout returns the current state. */
+    /** Waits until a node other than the given one leads; after the timeout returns the current state. */
     LeaderLocation awaitOther(ClusterNode leader, Duration timeout) {
         var now = now();
         return now.isOtherThan(leader) ? now : await(leader, timeout);
@@ -99,7 +99,7 @@ public final class LeaderWatch {
         }
     }
 
-    /** Cancels the task as soon as another node than the given one leads. Stops watching when the task is done. */
+    /** Cancels the task as soon as a node other than the given one leads. Stops watching when the task is done. */
     void cancelUnlessLeads(ClusterNode leader, Future<?> work) {
         tasks.add(new LeaderTask(leader, work));
         startPolling();

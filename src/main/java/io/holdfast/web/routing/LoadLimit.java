@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class LoadLimit {
 
     /** Memory for a request besides its body: buffers of the connection, the stack of the thread, and objects made from them. */
-    private static final int BYTES_A_REQUEST = 64 * 1_024;
+    private static final int BYTES_PER_REQUEST = 64 * 1_024;
 
     private static final int REQUESTS_MIN = 256;
 
@@ -35,7 +35,7 @@ public final class LoadLimit {
      * @param requestsMax 0 derives the limit from the heap
      */
     public static LoadLimit of(long heapBytes, int requestsMax) {
-        int most = Math.clamp(heapBytes / BYTES_A_REQUEST, REQUESTS_MIN, Integer.MAX_VALUE);
+        int most = Math.clamp(heapBytes / BYTES_PER_REQUEST, REQUESTS_MIN, Integer.MAX_VALUE);
         return new LoadLimit(requestsMax == 0 ? most : requestsMax, heapBytes / PART_FOR_BODIES);
     }
 
@@ -62,8 +62,8 @@ public final class LoadLimit {
 
     /** The rejection of a request that exceeds a limit. */
     public static ProblemException full() {
-        return new ProblemException(
-                CapacityProblems.overloaded("this node handles as many requests as it can; try again shortly"));
+        return new ProblemException(CapacityProblems.overloaded(
+                "this node has reached its limit of concurrent requests; try again shortly"));
     }
 
     public Share share() {
@@ -77,7 +77,7 @@ public final class LoadLimit {
 
         private Share() {}
 
-        /** @throws ProblemException if so many more bytes exceed the limit */
+        /** @throws ProblemException if the additional bytes would exceed the limit */
         public void take(int bytes) {
             if (bodyBytes.addAndGet(bytes) > bodyBytesMax) {
                 bodyBytes.addAndGet(-bytes);

@@ -30,7 +30,10 @@ public final class LogPositions {
         }
     }
 
-    /** Such as {@code coordination=17}, or {@code data-1=4 data-2=9}; empty if nothing was logged. */
+    /**
+     * Formats the positions, for example as {@code coordination=17}, or {@code data-1=4 data-2=9}; empty if nothing
+     * was logged.
+     */
     public static String of(HttpServletRequest request) {
         return request.getAttribute(ATTRIBUTE) instanceof LogPositions logPositions
                 ? logPositions.noted.stream().sorted().collect(Collectors.joining(" "))

@@ -8,15 +8,18 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** How long a request may be held while it waits for something: the query parameter {@code poll} or {@code wait}. */
+/** The long-poll timeout of a request, from the query parameter {@code poll} or {@code wait}. */
 public final class PollTimeout {
+
+    /** Requests are held no longer than this: by default, HAProxy gives up after 50 s and nginx after 60 s. */
+    public static final Duration HELD_MAX = Duration.ofSeconds(45);
 
     private static final Duration DEFAULT = Duration.ofSeconds(30);
     private static final Duration MAX = Duration.ofSeconds(60);
 
     /**
-     * Reads that wait give the time in this query parameter; mutations use a body field of the same name to say that they may
-     * wait.
+     * The query parameter with the long-poll timeout of reads. Mutations use a body field of the same name to allow
+     * waiting.
      */
     private static final String WAIT = "wait";
 
@@ -28,7 +31,7 @@ public final class PollTimeout {
 
     /** Reads the parameter of this name. */
     public static Duration parse(String parameter, String text) {
-        return Duration.ofMillis(Durations.millis(parameter, text, MAX));
+        return Duration.ofMillis(Math.min(Durations.millis(parameter, text, MAX), HELD_MAX.toMillis()));
     }
 
     /** How long this request may be held; zero unless it asks to wait. */
@@ -44,7 +47,7 @@ public final class PollTimeout {
         try {
             return text == null ? otherwise : parse(name, text);
         } catch (ProblemException _) {
-            return otherwise; // rejected where it is used
+            return otherwise; // an invalid value is rejected later, when it is used
         }
     }
 
@@ -63,7 +66,7 @@ public final class PollTimeout {
             }
             return false;
         } catch (JacksonException _) {
-            return false; // rejected where it is read
+            return false; // an invalid value is rejected later, when it is parsed
         }
     }
 

@@ -38,7 +38,7 @@ final class PromptlyClosingEndpoint extends NioEndpoint {
             if (!closing) {
                 throw e;
             }
-            // In place of the connection that Tomcat expects and closes: it would log an exception as an error.
+            // Return a placeholder connection for Tomcat to close, because it would log an exception as an error.
             return SocketChannel.open();
         }
     }

@@ -14,10 +14,7 @@ import org.springframework.web.util.WebUtils;
  */
 final class RequestOrigin {
 
-    /** Request header of a forwarding node: it will claim the grant itself, after checking that its client is connected. */
-    static final String CLAIMS = "Holdfast-Claims";
-
-    /** Response header for such a node: the path of the ticket whose grant it must claim. */
+    /** Response header for a forwarding node: the path of the ticket whose grant it must claim. */
     static final String UNCLAIMED = "Holdfast-Unclaimed";
 
     private final @Nullable HttpServletRequest request;
@@ -44,7 +41,7 @@ final class RequestOrigin {
         if (request == null
                 || response == null
                 || request.getHeader(Api.FORWARDED) == null
-                || request.getHeader(CLAIMS) == null) {
+                || request.getHeader(Api.CLAIMS) == null) {
             return false;
         }
         response.setHeader(UNCLAIMED, ticketPath);
@@ -52,8 +49,8 @@ final class RequestOrigin {
     }
 
     /**
-     * Whether no other request can have been told of the grant, or can ever ask for it: this request created the ticket, and
-     * its generated key is known only to this node.
+     * Whether no other request can have been notified of the grant, or can ever ask for it: this request created the
+     * ticket, and its generated key is known only to this node.
      */
     boolean isAlone() {
         var bufferedRequest = request == null ? null : WebUtils.getNativeRequest(request, BufferedRequest.class);

@@ -14,16 +14,16 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 
 /**
- * Passes every request of the API on to the leader while this node is a spare, which has no state: neither locks and entries,
- * nor the keys of callers. So it runs before authentication, and the leader authenticates the caller by the credentials that
- * the request has. What a node tells of the cluster it answers itself.
+ * Forwards every API request to the leader while this node is a spare, which has no state, not even API keys. The
+ * filter therefore runs before authentication, and the leader checks the request's credentials. The cluster status is
+ * served locally.
  */
 public final class SpareFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
     private static final String CLUSTER = Api.V1 + "/cluster";
 
-    /** Its answer is too large to be held in memory, as that of a forwarded request is. */
+    /** A backup is too large to be buffered in memory, as forwarded responses are. */
     private static final String BACKUP = Api.V1 + "/backup";
 
     private final transient CoordinationGroup coordinationGroup;
@@ -57,7 +57,8 @@ public final class SpareFilter extends HttpFilter {
                 var bufferedRequest = requests.read(request, path, share);
                 response.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
                 if (routing.routeUnlessLeader(bufferedRequest, response)) {
-                    throw new ProblemException(LeaderRouting.noLeader("this node has just taken its place"));
+                    throw new ProblemException(
+                            LeaderRouting.noLeader("this spare has just become a member of the cluster"));
                 }
             }
         } else if (path.equals(BACKUP)) {

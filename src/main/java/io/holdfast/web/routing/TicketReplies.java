@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 
 /**
- * Awaits the tickets of one primitive and answers with their state. Subclasses say what the primitive's views of a ticket mean.
+ * Waits for the tickets of one primitive and responds with their state. Subclasses interpret the primitive's ticket
+ * views.
  *
  * @param <M> the state machine that has the tickets
  * @param <V> its view of a ticket
@@ -78,7 +79,7 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
 
     protected abstract boolean isWaiting(V ticket);
 
-    /** Whether it has a grant that must be claimed before the client is told of it. */
+    /** Whether the ticket has a grant that must be claimed before it is reported to the client. */
     protected abstract boolean isUnclaimed(V ticket);
 
     /** The command that claims the grant of a ticket. */
@@ -99,8 +100,8 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
             V ticket, long nowMillis, @Nullable Long ttlMillis, Function<Problem, ResponseEntity<Object>> refuse);
 
     /**
-     * Claims the grant that an owner has but was never told of, instead of asking for a second one. Returns null if there is
-     * none.
+     * Claims the grant that an owner was given but never notified of, instead of asking for a second one. Returns null
+     * if there is none.
      *
      * @param session the session of the owner
      * @param unclaimed finds the ticket of such a grant
@@ -124,7 +125,7 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
         return waits.stayWhileConnected(query(ticket, _ -> true), timeout);
     }
 
-    /** Reads a ticket on any node, and answers with its state, after the timeout if it still waits then. */
+    /** Long-polls a ticket on any node, and responds with its state when the wait ends or the timeout expires. */
     public final ResponseEntity<Object> poll(TicketId ticket, Duration timeout) {
         return poll(ticket, _ -> true, timeout);
     }

@@ -17,10 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Holds requests until their ticket is granted, and claims the grant before the client is told of it (long polling). */
+/**
+ * Holds requests until their ticket is granted, and claims the grant before it is reported to the client (long
+ * polling).
+ */
 public final class TicketWaits {
 
-    private static final int KEEPALIVES_A_TTL = 3;
+    private static final int KEEPALIVES_PER_TTL = 3;
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
@@ -55,16 +58,16 @@ public final class TicketWaits {
         var seen = coordinationGroup.read(ticketQuery.primitive(), ticketQuery.query());
         var session = seen.session();
         if (session != null) {
-            Caller.current().requireOwn(owners.principal(session), "the place in the queue");
+            Caller.current().requireOwn(owners.principal(session), "the ticket");
         }
         return claims.claim(ticketQuery, seen.isWaiting() && !timeout.isZero() ? await(ticketQuery, timeout) : seen);
     }
 
     /**
-     * Waits on the node that just created the ticket, so no read barrier is needed. A held request keeps the session alive that
-     * it opened: its client does not know the session before the answer, so it cannot renew it during a wait that is longer
-     * than the session's TTL. The id of that session is read from the ticket, because a repeated request has generated a new
-     * id, while the session was opened by the first attempt.
+     * Waits on the node that just created the ticket, so no read barrier is needed. A waiting request keeps its
+     * implicit session alive: the client learns the session id only from the response, so it cannot renew it during a
+     * wait that is longer than the session's TTL. The id of that session is read from the ticket, because a repeated
+     * request has generated a new id, while the session was opened by the first attempt.
      *
      * @param implicitSession the session that the request opens, if any
      */
@@ -107,7 +110,7 @@ public final class TicketWaits {
     private <M extends Machine<?>, P extends AwaitedTicket> P await(
             TicketQuery<M, P> ticketQuery, ImplicitSession implicitSession, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
-        long pause = TimeUnit.MILLISECONDS.toNanos(implicitSession.ttlMillis() / KEEPALIVES_A_TTL);
+        long pause = TimeUnit.MILLISECONDS.toNanos(implicitSession.ttlMillis() / KEEPALIVES_PER_TTL);
         var requestOrigin = RequestOrigin.current();
         while (true) {
             long next = System.nanoTime() + pause;

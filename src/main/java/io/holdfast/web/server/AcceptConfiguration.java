@@ -15,8 +15,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class AcceptConfiguration {
 
     /**
-     * Treats a request that accepts problems as one that accepts any type. Generated clients accept the types that the OpenAPI
-     * document lists for an operation, and if its success has no body, that is only the type of problems.
+     * Treats an {@code Accept} header that lists {@code application/problem+json} as accepting any type. Generated
+     * clients send only that type for operations whose success response has no body.
      */
     private static final class AcceptedTypes extends HeaderContentNegotiationStrategy {
 

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Cluster")
 class BackupController {
 
-    /** The request attribute with the reason why a backup broke off after its beginning had been sent. */
+    /** The request attribute with the reason why a backup was aborted after the response had started. */
     static final String FAILURE = BackupController.class.getName();
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupController.class);
@@ -33,11 +33,11 @@ class BackupController {
     }
 
     @GetMapping("/backup")
-    @Operation(operationId = "getBackup", summary = "Save the whole cluster", description = """
-            One tar archive with the state of all groups: locks, semaphores, elections, groups, queues with their messages, \
-            caches with their entries, settings, and the hashes of API keys. Everything that was acknowledged before the \
-            request is in it; writes go on meanwhile. A new cluster is formed from it with `holdfast.restore`. Needs the \
-            role `admin` if callers are authenticated.""")
+    @Operation(operationId = "getBackup", summary = "Back up the whole cluster", description = """
+            Returns a tar archive with the state of all groups: locks, semaphores, elections, groups, queues with their \
+            messages, caches with their entries, settings, and the hashes of API keys. Everything that was \
+            acknowledged before the request is included; writes continue during the backup. A new cluster can be restored \
+            from it with `holdfast.restore`. Requires the `admin` role if authentication is enabled.""")
     void backup(
             @Parameter(hidden = true) HttpServletRequest request,
             @Parameter(hidden = true) HttpServletResponse response)
@@ -57,7 +57,7 @@ class BackupController {
                 response.resetBuffer();
                 throw e;
             }
-            LOG.warn("a backup broke off: {}", e.toString());
+            LOG.warn("a backup was aborted: {}", e.toString());
             request.setAttribute(FAILURE, e);
         }
     }

@@ -7,6 +7,7 @@ import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.NodeSurvey.Reply;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
+import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.web.Api;
 import io.holdfast.web.server.NodeFiguresResponses.FiguresView;
 import io.holdfast.web.server.NodeFiguresResponses.Missing;
@@ -38,6 +39,7 @@ class ClusterController {
      *
      * @param leader the leader of the coordination group; null if none is known
      * @param groups the Raft groups and their leaders, the coordination group first
+     * @param quarantined the data that nodes have moved aside before they rebuilt their replicas
      */
     @Schema(name = "Cluster")
     record ClusterStatusView(
@@ -46,14 +48,17 @@ class ClusterController {
             long term,
             String clusterId,
             List<NodeView> nodes,
-            List<LedGroupView> groups) {}
+            List<LedGroupView> groups,
+            List<VerdictResponses.QuarantineView> quarantined) {}
 
     /**
      * A Raft group: one for coordination, such as locks and sessions, and others for the data of queues and caches.
      *
      * @param leader null if none is known
-     * @param nodes its members, as far as the answering node knows
-     * @param allotted the nodes to which its replicas are assigned, if not to all; while the members differ, it is being moved
+     * @param nodes its members, as far as the responding node knows
+     * @param allotted the nodes to which its replicas are assigned, unless it is on all nodes; differs from the
+     *     members during a migration
+     * @param replicas the verdict on each member's replica
      */
     @Schema(name = "LedGroup")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -62,26 +67,33 @@ class ClusterController {
             @JsonInclude @Nullable String leader,
             long term,
             List<String> nodes,
-            @Nullable List<String> allotted) {
+            @Nullable List<String> allotted,
+            List<VerdictResponses.ReplicaView> replicas) {
 
-        private static LedGroupView of(RaftGroupView group, @Nullable List<String> allotted) {
+        private static LedGroupView of(
+                RaftGroupView group, @Nullable List<String> allotted, List<ReplicaVerification.NodeReport> reports) {
             var leader = group.leader();
             var nodes = group.peers().stream()
                     .map(peer -> peer.member().node())
                     .sorted()
                     .toList();
             return new LedGroupView(
-                    group.group(), leader == null ? null : leader.node(), group.term(), nodes, allotted);
+                    group.group(),
+                    leader == null ? null : leader.node(),
+                    group.term(),
+                    nodes,
+                    allotted,
+                    VerdictResponses.replicas(group.group(), nodes, reports));
         }
     }
 
     /**
      * @param standing whether it is a voter, or is joining or leaving
-     * @param state its health according to the failure detector of the answering node
+     * @param state its health according to the failure detector of the responding node
      * @param matchIndex the last log index that it has; only the leader knows that of other nodes
-     * @param lastContactMillis time since it last answered the answering node
-     * @param figures what the node reports of itself, if that was requested
-     * @param figuresMissing why a node has no figures although they were requested
+     * @param lastContactMillis time since it last answered the responding node
+     * @param figures what the node reports about itself, if that was requested
+     * @param figuresMissing why a node has no statistics although they were requested
      */
     @Schema(name = "Node")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -97,25 +109,30 @@ class ClusterController {
             @Nullable Long lastContactMillis,
             @Nullable FiguresView figures,
 
-            @Schema(description = "NO_ANSWER: not within half a second; EARLIER_VERSION: the node is not upgraded yet")
+            @Schema(
+                    description =
+                            "NO_ANSWER: no response within half a second; EARLIER_VERSION: the node is not upgraded yet")
             @Nullable
             Missing figuresMissing) {}
 
     private final CoordinationGroup coordinationGroup;
     private final NodeSurvey survey;
+    private final ReplicaVerification verification;
 
-    ClusterController(CoordinationGroup coordinationGroup, NodeSurvey survey) {
+    ClusterController(CoordinationGroup coordinationGroup, NodeSurvey survey, ReplicaVerification verification) {
         this.coordinationGroup = coordinationGroup;
         this.survey = survey;
+        this.verification = verification;
     }
 
     @GetMapping("/cluster")
     @Operation(operationId = "getCluster", summary = "Show the nodes and the leaders", description = """
-            The cluster as the answering node sees it. This needs no majority, so look here first when other requests are \
-            answered with 503. With `figures`, each node is asked for its version, uptime, memory, disk and lag; one that \
-            does not answer within half a second is listed without them.""")
+            The cluster as the responding node sees it. This needs no majority, so look here first when other \
+            requests are answered with 503. With `figures`, each node is asked for its version, uptime, memory, disk \
+            and lag; one that does not answer within half a second is listed without them.""")
     ClusterStatusView cluster(
-            @Parameter(description = "Whether to ask the nodes for their figures") @RequestParam(defaultValue = "false")
+            @Parameter(description = "Whether to include each node's version, uptime, memory, disk and lag")
+                    @RequestParam(defaultValue = "false")
                     boolean figures) {
         var view = coordinationGroup.view();
         var group = view.coordination();
@@ -126,11 +143,18 @@ class ClusterController {
         var nodes = view.nodes().stream()
                 .map(node -> node(group, node, replies.get(node.member().node())))
                 .toList();
+        var reports = verification.all();
         var groups = view.groups().stream()
-                .map(one -> LedGroupView.of(one, view.allotments().get(one.group())))
+                .map(one -> LedGroupView.of(one, view.allotments().get(one.group()), reports))
                 .toList();
         return new ClusterStatusView(
-                view.node(), leader == null ? null : leader.node(), group.term(), view.clusterId(), nodes, groups);
+                view.node(),
+                leader == null ? null : leader.node(),
+                group.term(),
+                view.clusterId(),
+                nodes,
+                groups,
+                VerdictResponses.quarantined(reports));
     }
 
     private static NodeView node(RaftGroupView group, NodeStatus node, @Nullable Reply reply) {

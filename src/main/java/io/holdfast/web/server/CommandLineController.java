@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
-/** Serves the command line that fits this version, for everybody to install. */
+/** Serves the command-line client of this version for download. */
 @RestController
 @Hidden
 class CommandLineController {

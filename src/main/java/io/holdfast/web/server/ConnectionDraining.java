@@ -16,7 +16,7 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class ConnectionDraining implements SmartLifecycle {
 
-    /** Enough for a request to follow its connection. An idle connection holds up the shutdown for this long. */
+    /** Long enough for a request to arrive on a new connection. An idle connection delays the shutdown by this long. */
     private static final Duration LAST_REQUESTS = Duration.ofMillis(250);
 
     private final Duration whileOpen;
@@ -25,7 +25,7 @@ public final class ConnectionDraining implements SmartLifecycle {
     private volatile boolean running;
     private volatile boolean draining;
 
-    /** @param whileOpen how long new connections are still accepted; with zero, nothing is waited for */
+    /** @param whileOpen how long new connections are still accepted; zero disables draining */
     public ConnectionDraining(Duration whileOpen) {
         this(whileOpen, whileOpen.isZero() ? Duration.ZERO : LAST_REQUESTS);
     }
@@ -78,6 +78,6 @@ public final class ConnectionDraining implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return ShutdownPhases.FAREWELL;
+        return ShutdownPhases.DRAIN;
     }
 }

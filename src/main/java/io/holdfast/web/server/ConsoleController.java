@@ -15,19 +15,22 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /**
- * Serves the web console. Its files are the same for everybody, and tell nothing of the cluster: the pages ask the API, with the
- * key of their user.
+ * Serves the web console. Its files are static and contain no cluster data: the pages call the API with the user's
+ * key.
  */
 @RestController
 @Hidden
 class ConsoleController {
 
-    /** A page may run and load only what this node serves, and no text can become markup or a script. */
+    /**
+     * The content security policy: pages may load resources only from this node, and strings cannot be injected as
+     * markup or scripts.
+     */
     static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
-    /** The files have relative addresses, so the path must end with a slash. */
+    /** The console uses relative URLs, so the path must end with a slash. */
     @GetMapping("/console")
     ResponseEntity<Void> folder() {
         return ResponseEntity.status(HttpStatus.FOUND)

@@ -13,7 +13,7 @@ final class ConsoleFiles {
 
     private static final String FOLDER = "console/";
 
-    /** Only names of this form are looked up, so no path leads out of the folder. */
+    /** Only names of this form are looked up, which prevents path traversal. */
     private static final Pattern PATH = Pattern.compile("(?:[a-z]+/)?[a-z-]+\\.([a-z]+)");
 
     private static final Map<String, String> TYPES = Map.of(
@@ -36,7 +36,7 @@ final class ConsoleFiles {
         return type == null ? null : read(FOLDER + path, type);
     }
 
-    /** Any file of the jar, or null if there is none. */
+    /** Reads a resource from the jar; null if it does not exist. */
     static @Nullable ConsoleFile read(String path, String type) throws IOException {
         var resource = new ClassPathResource(path);
         if (!resource.exists()) {

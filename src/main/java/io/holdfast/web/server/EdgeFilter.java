@@ -1,6 +1,7 @@
 package io.holdfast.web.server;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.PathPrefix;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.routing.LoadLimit;
@@ -55,12 +56,12 @@ public final class EdgeFilter extends HttpFilter {
         try {
             if (request.getRequestURI().indexOf(';') >= 0) {
                 throw ProblemException.badRequest(
-                        "a path here has no semicolons; one that belongs to a name is written %3B");
+                        "a path must not contain semicolons; write a semicolon in a name as %3B");
             }
-            admit(request, response, chain);
+            admit(request, PathPrefix.applyTo(request, response), chain);
             if (request.getAttribute(BackupController.FAILURE) instanceof Exception broken) {
-                // Closes the connection: otherwise, half an archive would look like a whole one.
-                throw new CloseNowException("the backup broke off", broken);
+                // Close the connection, or a truncated archive would appear complete to the client.
+                throw new CloseNowException("the backup was aborted", broken);
             }
         } catch (ProblemException e) {
             problems.write(request, response, e.problem());

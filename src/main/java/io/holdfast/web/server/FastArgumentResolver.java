@@ -115,7 +115,7 @@ final class FastArgumentResolver implements HandlerMethodArgumentResolver {
     private @Nullable Object body(NativeWebRequest request, ObjectReader reader, boolean required) {
         var bufferedRequest = request.getNativeRequest(BufferedRequest.class);
         if (bufferedRequest == null) {
-            throw new IllegalStateException("a body that did not pass the filter");
+            throw new IllegalStateException("the request body was not buffered by the routing filter");
         }
         return required ? json.read(bufferedRequest, reader) : json.readIfSent(bufferedRequest, reader);
     }

@@ -10,12 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.web.method.HandlerMethod;
-import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
-import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
  * Finds the operation for a request through an index by method, first path segment below the root, such as {@code POST /locks},
@@ -35,7 +32,7 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
     /** Before the mapping of Actuator's endpoints, which has order -100 and tries all its patterns on every request. */
     private static final int ORDER = -200;
 
-    /** The key of a cache entry is not normalized as names are: each encoding of a text is a different key. */
+    /** Unlike names, cache keys are not normalized: different Unicode forms of a text are different keys. */
     private static final String ENTRY_KEY = "key";
 
     private Map<String, List<Operation>> index = Map.of();
@@ -95,19 +92,6 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
         return found.method();
     }
 
-    /** The operation that method and path select and whose answers the client accepts; null if it takes more to tell. */
-    @Nullable
-    HandlerMethod plainOperation(HttpServletRequest request) {
-        var path = request.getRequestURI();
-        var plain = onlyPlain(index.getOrDefault(key(request.getMethod(), path), List.of()), path);
-        return plain != null && isAccepted(plain.operation(), request) ? select(plain, path, request) : null;
-    }
-
-    private static boolean isAccepted(Operation operation, HttpServletRequest request) {
-        return request.getHeader(HttpHeaders.ACCEPT) == null
-                || operation.mapping().getProducesCondition().getMatchingCondition(request) != null;
-    }
-
     private static HandlerMethod select(Match match, String path, HttpServletRequest request) {
         var operation = match.operation();
         request.setAttribute(BEST_MATCHING_HANDLER_ATTRIBUTE, operation.method());
@@ -115,14 +99,6 @@ final class IndexedHandlerMapping extends RequestMappingHandlerMapping {
         request.setAttribute(PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE, path);
         request.setAttribute(URI_TEMPLATE_VARIABLES_ATTRIBUTE, match.variables());
         return operation.method();
-    }
-
-    /** The interceptors that apply to this request, in their order. */
-    List<HandlerInterceptor> interceptors(HandlerMethod operation, HttpServletRequest request) {
-        if (!ServletRequestPathUtils.hasParsedRequestPath(request)) {
-            ServletRequestPathUtils.parseAndCache(request);
-        }
-        return getHandlerExecutionChain(operation, request).getInterceptorList();
     }
 
     /** Normalizes the names in the path here, before access checks and controllers read them. */

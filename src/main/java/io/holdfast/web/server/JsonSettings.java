@@ -18,20 +18,20 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
 /**
- * Configures Jackson, besides {@code application.yaml}, to convert nothing with loss: numbers keep all digits and fractions,
- * and are accepted neither for strings, because a 64-bit token written as a number may have lost digits, nor for enum
- * constants.
+ * Configures Jackson, in addition to {@code application.yaml}, to avoid lossy conversions. Numbers keep their full
+ * precision. They are not coerced to enum constants or to strings, because a 64-bit token sent as a number may already
+ * have lost digits.
  */
 @Component
 final class JsonSettings implements JsonMapperBuilderCustomizer {
 
     /** Reads integers in any notation, such as 2.0 and 1e3, and rejects fractions, which Jackson would truncate. */
-    private static final class Whole<N extends Number> extends StdScalarDeserializer<N> {
+    private static final class WholeNumberDeserializer<N extends Number> extends StdScalarDeserializer<N> {
 
         private final Class<N> type;
         private final Function<Long, N> narrowed;
 
-        private Whole(Class<N> type, Function<Long, N> narrowed) {
+        private WholeNumberDeserializer(Class<N> type, Function<Long, N> narrowed) {
             super(type);
             this.type = type;
             this.narrowed = narrowed;
@@ -61,8 +61,8 @@ final class JsonSettings implements JsonMapperBuilderCustomizer {
     @Override
     public void customize(JsonMapper.Builder builder) {
         var numbers = new SimpleModule("whole numbers")
-                .addDeserializer(Integer.class, new Whole<>(Integer.class, Long::intValue))
-                .addDeserializer(Long.class, new Whole<>(Long.class, Function.identity()));
+                .addDeserializer(Integer.class, new WholeNumberDeserializer<>(Integer.class, Long::intValue))
+                .addDeserializer(Long.class, new WholeNumberDeserializer<>(Long.class, Function.identity()));
         builder.addModule(numbers)
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)

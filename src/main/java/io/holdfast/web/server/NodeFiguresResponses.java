@@ -5,35 +5,41 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON representations of what nodes report of themselves. */
+/** The JSON representations of what nodes report about themselves. */
 final class NodeFiguresResponses {
 
     private NodeFiguresResponses() {}
 
-    /** The figures of a node, as it reports them itself. */
+    /** The statistics that a node reports about itself. */
     @Schema(name = "NodeFigures")
     record FiguresView(
-            @Schema(description = "The version of the server; null if its build does not say") @Nullable
+            @Schema(description = "The version of the server; null if the build has no version information") @Nullable
             String version,
 
             long uptimeMillis,
 
-            @Schema(description = "Includes what the next garbage collection will free")
+            @Schema(description = "Heap in use, including garbage that has not been collected yet")
             long heapUsedBytes,
 
             long heapMaxBytes,
 
-            @Schema(description = "Free space on the volume of the data directory; null if the node cannot tell")
-            @Nullable
+            @Schema(description = "Free space on the volume of the data directory; null if unknown") @Nullable
             Long diskFreeBytes,
 
-            @Schema(description = "The size of that volume; null if the node cannot tell") @Nullable
+            @Schema(description = "The size of the data directory's volume; null if unknown") @Nullable
             Long diskTotalBytes,
 
             @Schema(description = "The Raft groups of which the node has a replica")
-            List<LagView> groups) {
+            List<LagView> groups,
+
+            @Schema(description = "Whether the node requires authentication; null during an upgrade") @Nullable
+            Boolean authenticationRequired,
+
+            @Schema(description = "Unrecognised settings, each with a suggested fix")
+            List<String> settingErrors) {
 
         static FiguresView of(NodeFigures figures) {
+            var settings = figures.settings();
             return new FiguresView(
                     figures.version().isEmpty() ? null : figures.version(),
                     figures.uptimeMillis(),
@@ -43,7 +49,9 @@ final class NodeFiguresResponses {
                     known(figures.diskTotalBytes()),
                     figures.groups().stream()
                             .map(group -> new LagView(group.group(), known(group.lag())))
-                            .toList());
+                            .toList(),
+                    settings == null ? null : settings.authenticationRequired(),
+                    settings == null ? List.of() : settings.errors());
         }
     }
 
@@ -54,11 +62,11 @@ final class NodeFiguresResponses {
 
             @Schema(
                     description =
-                            "Committed log entries that the node has yet to apply; null if it hears no leader, and so cannot know")
+                            "Committed log entries that the node has yet to apply; null if it has no contact with a leader")
             @Nullable
             Long lag) {}
 
-    /** Why the figures of a node are missing. */
+    /** Why a node's statistics are missing. */
     enum Missing {
         NO_ANSWER,
         EARLIER_VERSION

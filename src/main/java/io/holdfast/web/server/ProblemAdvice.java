@@ -36,7 +36,7 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 import org.springframework.web.util.DisconnectedClientHelper;
 import org.springframework.web.util.WebUtils;
 
-/** Turns the exceptions of controllers, and of Spring before them, into problems. */
+/** Converts exceptions from controllers and from Spring's request dispatch to problem responses. */
 @RestControllerAdvice
 class ProblemAdvice extends ResponseEntityExceptionHandler {
 
@@ -114,10 +114,10 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     @Nullable
     ResponseEntity<Object> uncaught(Exception e, HttpServletRequest request) {
         if (DisconnectedClientHelper.isClientDisconnectedException(e)) {
-            LOG.debug("client gone: {}", e.getMessage());
+            LOG.debug("client disconnected: {}", e.getMessage());
             return null;
         }
-        LOG.error("failed method={} path={}", request.getMethod(), request.getRequestURI(), e);
+        LOG.error("request failed method={} path={}", request.getMethod(), request.getRequestURI(), e);
         return StatusProblems.internal().answer(request.getRequestURI());
     }
 
@@ -133,7 +133,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     @Override
     protected ResponseEntity<Object> handleHttpMediaTypeNotAcceptable(
             HttpMediaTypeNotAcceptableException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
-        var detail = "answers are JSON; accept application/json";
+        var detail = "responses are JSON; accept application/json";
         return answer(Problem.of(ProblemType.NOT_ACCEPTABLE, detail), headers, request);
     }
 

@@ -1,8 +1,12 @@
 package io.holdfast.web.server;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.Problem;
+import io.holdfast.web.ProblemType;
+import io.holdfast.web.RequestInput;
 import io.holdfast.web.StatusProblems;
 import io.holdfast.web.routing.LeaderRouting;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.catalina.connector.Request;
@@ -13,6 +17,7 @@ import org.apache.coyote.ActionCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a problem for requests that Tomcat rejects before any filter runs, such as invalid HTTP. */
@@ -40,7 +45,7 @@ final class ProblemReportValve extends ErrorReportValve {
         }
         var problem = isUnread(request)
                 ? LeaderRouting.noLeader("this node is stopping")
-                : StatusProblems.of(response.getStatus());
+                : problem(request, response.getStatus());
         var path = request.getRequestURI();
         var answer = problem.answer(path == null ? "" : path);
         response.setStatus(answer.getStatusCode().value());
@@ -56,12 +61,31 @@ final class ProblemReportValve extends ErrorReportValve {
     }
 
     /**
-     * Whether Tomcat paused after it had read the request's first line. It skips the headers then, misses {@code Host} among
-     * them, and answers 400 to a request that may be right and that nothing was done with.
+     * Whether Tomcat was paused after reading the request line. It then skips the headers, finds no {@code Host}, and
+     * returns 400 for a possibly valid request that was never processed.
      */
     private static boolean isUnread(Request request) {
         return request.getConnector().getProtocolHandler() instanceof AbstractProtocol<?> protocol
                 && protocol.isPaused()
                 && request.getCoyoteRequest().getMimeHeaders().size() == 0;
+    }
+
+    private static Problem problem(Request request, int status) {
+        var host = request.getHeader(HttpHeaders.HOST);
+        return status == HttpServletResponse.SC_BAD_REQUEST && host != null && !isHost(host)
+                ? Problem.of(
+                        ProblemType.BAD_REQUEST,
+                        "the header Host must be a host name without underscores, or an address, not "
+                                + RequestInput.quoted(host) + "; let the proxy pass on the Host of its client")
+                : StatusProblems.of(status);
+    }
+
+    private static boolean isHost(String text) {
+        try {
+            var unused = org.apache.tomcat.util.http.parser.Host.parse(text);
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 }

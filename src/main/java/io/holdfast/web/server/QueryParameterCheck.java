@@ -1,29 +1,27 @@
 package io.holdfast.web.server;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.holdfast.core.NearestName;
 import io.holdfast.web.Api;
+import io.holdfast.web.JsonMembers;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.QueryParameter;
 import io.holdfast.web.RequestInput;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 
 /**
- * Rejects unknown query parameters. Ignoring a misspelled one could do something else than was asked: purge everything, pause
- * without an end, or write an entry that never expires.
+ * Rejects unknown query parameters. Ignoring a misspelled one could do something other than what was requested: purge
+ * everything, pause indefinitely, or write an entry that never expires.
  */
 final class QueryParameterCheck implements HandlerInterceptor {
 
@@ -43,20 +41,8 @@ final class QueryParameterCheck implements HandlerInterceptor {
                             .filter(argument -> argument.hasParameterAnnotation(RequestBody.class))
                             .map(MethodParameter::getParameterType)
                             .filter(Class::isRecord)
-                            .flatMap(Known::members)
+                            .flatMap(JsonMembers::of)
                             .toList());
-        }
-
-        private static Stream<String> members(Class<?> body) {
-            return Arrays.stream(body.getRecordComponents())
-                    .flatMap(member -> member.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
-                            ? members(member.getType())
-                            : Stream.of(name(member)));
-        }
-
-        private static String name(RecordComponent member) {
-            var json = member.getAccessor().getAnnotation(JsonProperty.class);
-            return json == null ? member.getName() : json.value();
         }
     }
 
@@ -66,7 +52,7 @@ final class QueryParameterCheck implements HandlerInterceptor {
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (request.getQueryString() != null
                 && handler instanceof HandlerMethod operation
-                && request.getRequestURI().startsWith(Api.V1)) {
+                && request.getServletPath().startsWith(Api.V1)) {
             check(
                     request.getParameterMap(),
                     operations.computeIfAbsent(operation.getMethod(), _ -> Known.of(operation)));
@@ -99,6 +85,11 @@ final class QueryParameterCheck implements HandlerInterceptor {
                                 + known.parameters().stream()
                                         .map(QueryParameter::shown)
                                         .sorted()
-                                        .collect(Collectors.joining(", ")));
+                                        .collect(Collectors.joining(", "))
+                                + NearestName.suggestion(
+                                        name,
+                                        known.parameters().stream()
+                                                .map(QueryParameter::shown)
+                                                .toList()));
     }
 }

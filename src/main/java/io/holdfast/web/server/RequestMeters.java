@@ -41,7 +41,7 @@ public final class RequestMeters {
                 .register(meters);
     }
 
-    /** Clients can send any method, and a tag must have few values. */
+    /** Clients can send any HTTP method, so the tag is limited to known methods to bound its cardinality. */
     private static String method(HttpServletRequest request) {
         return switch (request.getMethod()) {
             case "GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS" -> request.getMethod();

@@ -3,7 +3,9 @@ package io.holdfast.web.server;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.Api;
+import io.holdfast.web.PathPrefix;
 import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,17 +37,18 @@ class RootController {
     /** A browser is sent to the console. */
     @GetMapping("/")
     ResponseEntity<WelcomeView> welcome(
-            @RequestHeader(name = HttpHeaders.ACCEPT, required = false) @Nullable String accept) {
+            @RequestHeader(name = HttpHeaders.ACCEPT, required = false) @Nullable String accept,
+            HttpServletRequest request) {
         return prefersPages(accept)
                 ? ResponseEntity.status(HttpStatus.FOUND)
                         .location(URI.create("console/"))
                         .build()
-                : ResponseEntity.ok(links());
+                : ResponseEntity.ok(links(PathPrefix.of(request)));
     }
 
     /**
-     * Whether the most wanted type is HTML, and XHTML is accepted too. Only browsers ask like that; the HTTP client of older JDKs
-     * asks for HTML before anything else.
+     * Whether HTML is the preferred type and XHTML is accepted too. Only browsers send both; the HTTP client of older
+     * JDKs also prefers HTML.
      */
     private static boolean prefersPages(@Nullable String accept) {
         if (accept == null) {
@@ -63,7 +66,7 @@ class RootController {
         }
     }
 
-    private WelcomeView links() {
+    private WelcomeView links(String prefix) {
         var leader = coordinationGroup.leader();
         var links = new LinkedHashMap<String, String>();
         links.put("explore", "/swagger-ui.html");
@@ -73,6 +76,7 @@ class RootController {
         links.put("sessions", Api.V1 + "/sessions");
         links.put("health", "/actuator/health");
         links.put("metrics", "/actuator/prometheus");
+        links.replaceAll((_, path) -> prefix + path);
         return new WelcomeView("Holdfast", coordinationGroup.node(), leader == null ? null : leader.node(), links);
     }
 

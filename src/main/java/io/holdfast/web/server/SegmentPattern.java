@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 
 /**
- * A path pattern whose segments are literals or whole variables, such as {@code /locks/{name}/acquire}, of an operation that
- * method, path and {@code Accept} select. Matches in one pass; Spring parses a path twice.
+ * A path pattern whose segments are literals or whole variables, such as {@code /locks/{name}/acquire}, for an
+ * operation selected only by method, path and {@code Accept}. Matches in one pass; Spring parses a path twice.
  */
 final class SegmentPattern {
 

@@ -1,6 +1,7 @@
 package io.holdfast.web.server;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.web.AccessProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -23,10 +24,15 @@ final class StartupMessage implements ApplicationListener<ApplicationReadyEvent>
     public void onApplicationEvent(ApplicationReadyEvent event) {
         var environment = event.getApplicationContext().getEnvironment();
         LOG.info(
-                "serving node={} address={} port={} millis={}",
+                "serving node={} address={} port={} millis={} authentication={} tls={}",
                 coordinationGroup.node(),
                 environment.getProperty("server.address", "*"),
                 environment.getProperty("local.server.port"),
-                event.getTimeTaken() == null ? -1 : event.getTimeTaken().toMillis());
+                event.getTimeTaken() == null ? -1 : event.getTimeTaken().toMillis(),
+                event.getApplicationContext().getBean(AccessProperties.class).isRequired() ? "required" : "off",
+                environment.getProperty(
+                                "server.ssl.enabled", Boolean.class, environment.containsProperty("server.ssl.bundle"))
+                        ? "on"
+                        : "off");
     }
 }

@@ -49,10 +49,10 @@ class TomcatConfiguration {
 
         private void report(Context context) {
             if (context.getParent() instanceof StandardHost host) {
-                // A host creates a valve of the class that it names, unless it has one of that class already.
+                // Tomcat's host adds a valve of the configured class, unless one is already installed.
                 host.setErrorReportValveClass(ProblemReportValve.class.getName());
                 host.getPipeline().addValve(new ProblemReportValve(node, mapper));
-                host.getPipeline().addValve(new DisconnectDetection.Showing());
+                host.getPipeline().addValve(new DisconnectDetection.ConnectionValve());
             }
         }
 

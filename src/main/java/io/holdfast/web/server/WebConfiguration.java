@@ -17,9 +17,7 @@ import io.holdfast.web.openapi.OperationDocs;
 import io.holdfast.web.routing.AnyNodeCollection;
 import io.holdfast.web.routing.BufferedRequestReader;
 import io.holdfast.web.routing.CoordinationMutation;
-import io.holdfast.web.routing.CoordinationMutationArgumentResolver;
 import io.holdfast.web.routing.CurrentTokenCheck;
-import io.holdfast.web.routing.DataGroupMutationArgumentResolver;
 import io.holdfast.web.routing.EdgeProperties;
 import io.holdfast.web.routing.ForwardSignature;
 import io.holdfast.web.routing.Forwarder;
@@ -28,6 +26,7 @@ import io.holdfast.web.routing.JsonInput;
 import io.holdfast.web.routing.LeaderRouting;
 import io.holdfast.web.routing.LeaderWatch;
 import io.holdfast.web.routing.LoadLimit;
+import io.holdfast.web.routing.MutationArgumentResolver;
 import io.holdfast.web.routing.RoutingFilter;
 import io.holdfast.web.routing.SpareFilter;
 import io.holdfast.web.routing.TicketWaits;
@@ -149,7 +148,10 @@ class WebConfiguration {
         return registration;
     }
 
-    /** Before Spring Security. The requests keep their credentials, by which the leader knows the caller. */
+    /**
+     * Runs before Spring Security. Requests are forwarded with their credentials, so that the leader can authenticate
+     * them.
+     */
     @Bean
     FilterRegistrationBean<SpareFilter> spareFilter(
             EdgeProperties properties,
@@ -208,15 +210,20 @@ class WebConfiguration {
         return new WebMvcConfigurer() {
             @Override
             public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
-                resolvers.add(new CoordinationMutationArgumentResolver(coordinationGroup, dependencies));
-                resolvers.add(new DataGroupMutationArgumentResolver(
-                        randomIds, tokens.stream().toList(), json));
+                resolvers.add(new MutationArgumentResolver(
+                        coordinationGroup,
+                        dependencies,
+                        randomIds,
+                        tokens.stream().toList(),
+                        json));
             }
 
             /** Last, after the access checks, so that unauthorized callers learn nothing about parameters. */
             @Override
             public void addInterceptors(InterceptorRegistry interceptors) {
-                interceptors.addInterceptor(new QueryParameterCheck()).order(Ordered.LOWEST_PRECEDENCE);
+                for (var check : List.of(new QueryParameterCheck(), new HeaderCheck(), new BodyCheck())) {
+                    interceptors.addInterceptor(check).order(Ordered.LOWEST_PRECEDENCE);
+                }
             }
         };
     }
@@ -225,6 +232,8 @@ class WebConfiguration {
     ApiDocs clusterDocs() {
         return ApiDocs.of(
                 OperationDocs.of("getCluster", ClusterStatusView.class).needsNoMajority(),
+                OperationDocs.of("verifyCluster", VerificationController.VerificationView.class)
+                        .unfenced(),
                 OperationDocs.of("getBackup"));
     }
 }

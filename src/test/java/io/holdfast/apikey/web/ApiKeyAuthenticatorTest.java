@@ -8,7 +8,7 @@ import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Request;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,8 @@ class ApiKeyAuthenticatorTest {
             BearerKey.of(ApiKeyId.parse("fedcba9876543210"), new byte[BearerKey.SECRET_BYTES]);
     private static final String HERE = "127.0.0.1";
 
-    private final ReplicaConsensus coordinationGroup = new ReplicaConsensus(List.of(ApiKeyPrimitive.KEYS));
+    private final InMemoryCoordinationGroup coordinationGroup =
+            new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
     private final ApiKeyAuthenticator authenticator = new ApiKeyAuthenticator(coordinationGroup);
 
     @Test
@@ -36,12 +37,12 @@ class ApiKeyAuthenticatorTest {
         assertThatThrownBy(() -> authenticator.of(OTHER.token(), HERE)).isInstanceOf(NoLeaderException.class);
 
         assertThat(authenticator.of(OTHER.token(), HERE))
-                .as("nothing was concluded from it")
+                .as("the failed lookup was not cached")
                 .isNull();
     }
 
     @Test
-    void aKeyInTheLocalCopyNeedsNoMajority() {
+    void locallyKnownKeyIsAcceptedWithoutAMajority() {
         coordinationGroup.submit(
                 new Request(null, 0, null, new ApiKeyCommand.Begin(KNOWN.key(), "admin", KNOWN.hash())));
         coordinationGroup.failNext(() -> new NoLeaderException("no majority"));

@@ -7,8 +7,8 @@ import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.core.AccessRole;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.AccessProperties.Authentication;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.RandomIds;
-import io.holdfast.web.ReplicaConsensus;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** The creation of the first admin key. */
+/** Tests the creation of the first admin key. */
 @ExtendWith(OutputCaptureExtension.class)
 class BootstrapKeyTest {
 
     private static final Pattern SHOWN = Pattern.compile("key=(hf_[0-9a-f]{16}_[A-Za-z0-9_-]{43})");
     private static final String GIVEN = "hf_0123456789abcdef_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8";
 
-    private final ReplicaConsensus consensus = new ReplicaConsensus(List.of(ApiKeyPrimitive.KEYS));
+    private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
     private final ApiKeyAuthenticator ring = new ApiKeyAuthenticator(consensus);
 
     @Test
@@ -53,7 +53,7 @@ class BootstrapKeyTest {
 
     @Test
     void aFollowerCreatesNoKey(CapturedOutput output) {
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         assertThat(first(null).ensureKey()).isFalse();
 

@@ -4,24 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** {@code GET /me} where nobody is asked for a key. */
+/** Tests {@code GET /me} with authentication disabled. */
 @EdgeTest
 class CallerControllerTest {
 
     private static final String ME = "/api/v1/me";
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final BuildProperties build;
     private final Http http;
 
     CallerControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired BuildProperties build, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired BuildProperties build,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.build = build;
         this.http = new Http(port);
@@ -29,7 +31,7 @@ class CallerControllerTest {
     }
 
     @Test
-    void everybodyMayDoEverything() {
+    void callerHasFullAccessWithAuthenticationOff() {
         var me = http.get(ME);
 
         assertThat(me.status()).as(me.text()).isEqualTo(200);
@@ -42,14 +44,14 @@ class CallerControllerTest {
     }
 
     @Test
-    void itNeedsNoLeader() {
+    void callerEndpointWorksWithoutALeader() {
         consensus.follow(null);
 
         assertThat(http.get(ME).status()).isEqualTo(200);
     }
 
     @Test
-    void itTakesNoParameters() {
+    void callerEndpointRejectsParameters() {
         var refused = http.get(ME + "?role=admin");
 
         assertThat(refused.status()).isEqualTo(400);

@@ -14,7 +14,7 @@ class CountersByCacheTest {
     }
 
     @Test
-    void theFirstHundredHaveANameOfTheirOwn() {
+    void firstHundredCachesGetTheirOwnMetricTag() {
         for (int i = 1; i <= 100; i++) {
             assertThat(row(i)).isEqualTo("c" + i);
         }
@@ -24,7 +24,7 @@ class CountersByCacheTest {
     }
 
     @Test
-    void tenThousandAreCountedAndNoMore() {
+    void atMostTenThousandCachesAreCounted() {
         for (int i = 1; i <= 10_000; i++) {
             row(i);
         }
@@ -35,7 +35,7 @@ class CountersByCacheTest {
     }
 
     @Test
-    void whoLooksCountsNothing() {
+    void readingCountersCreatesNone() {
         assertThat(rows.find(new CacheName("c1"))).isNull();
         assertThat(row(1)).isEqualTo(rows.find(new CacheName("c1")));
     }

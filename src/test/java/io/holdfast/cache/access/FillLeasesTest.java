@@ -88,11 +88,12 @@ class FillLeasesTest {
     }
 
     private static Write write(FillLease lease) {
-        return new Write(ALICE, new NewEntry(null, Freshness.FOR_EVER, List.of()), CacheCommand.ANY_VERSION, lease);
+        return new Write(
+                ALICE, new NewEntry(null, Freshness.NEVER_EXPIRES, List.of()), CacheCommand.ANY_VERSION, lease);
     }
 
     @Test
-    void oneIsGivenTheLeaseAndTheOthersAreToldForHowLong() {
+    void oneClientGetsTheLeaseAndOthersGetItsRemainingTime() {
         granted();
         nanos = 4 * SECONDS;
 
@@ -100,7 +101,7 @@ class FillLeasesTest {
     }
 
     @Test
-    void whenItRunsOutSomebodyElseIsNext() {
+    void expiredLeasePassesToAnotherClient() {
         var first = granted();
         nanos = 10 * SECONDS;
         var late = fill(first);
@@ -114,7 +115,7 @@ class FillLeasesTest {
     }
 
     @Test
-    void itIsThePrincipalsThatGotItAndNoOthers() {
+    void leaseIsValidOnlyForItsPrincipal() {
         var lease = ((FillGranted) ask("alice")).lease();
 
         assertThat(fill("bob", lease)).isEqualTo(new Refused(Reason.FILL_FOREIGN, 0));
@@ -124,7 +125,7 @@ class FillLeasesTest {
     }
 
     @Test
-    void afterItWasGivenBackSomebodyElseIsNext() {
+    void returnedLeasePassesToAnotherClient() {
         var first = granted();
         var returned = giveBack("", first);
         var again = giveBack("", first);
@@ -138,7 +139,7 @@ class FillLeasesTest {
     }
 
     @Test
-    void anotherTermKnowsNothingOfIt() {
+    void leaseIsUnknownInAnotherTerm() {
         var lease = granted();
         term = 2;
 
@@ -147,7 +148,7 @@ class FillLeasesTest {
     }
 
     @Test
-    void whatHappensToTheKeyEndsIt() {
+    void changeToTheKeyEndsTheLease() {
         granted();
         apply(new Delete(ALICE, CacheCommand.ANY_VERSION));
 
@@ -155,14 +156,14 @@ class FillLeasesTest {
     }
 
     @Test
-    void whoHasSeenSomethingElseIsToLookAgain() {
+    void clientWithAnOutdatedVersionMustReadAgain() {
         apply(write(null));
 
         assertThat(ask()).isEqualTo(new FillPending(1));
     }
 
     @Test
-    void writesWithoutALeaseAreNobodysBusinessHere() {
+    void writesWithoutALeaseAreNotChecked() {
         assertThat(fill(null)).isNull();
     }
 }

@@ -71,6 +71,7 @@ class CacheCatalogModelTest extends CatalogModel<CacheCatalogCommand, CacheName,
     }
 
     private static CacheSettings settings(Definition it) {
-        return new CacheSettings(1_000, Freshness.FOR_EVER, 0, it.other(), CacheSettings.Backing.values()[it.fixed()]);
+        return new CacheSettings(
+                1_000, Freshness.NEVER_EXPIRES, 0, it.other(), CacheSettings.Backing.values()[it.fixed()]);
     }
 }

@@ -22,7 +22,7 @@ class CoherenceSendQueueTest {
     private static final CacheKey A = new CacheKey(new CacheName("things"), "a");
 
     private final CoherenceMessage.MessageCodec messageCodec = new CoherenceMessage.MessageCodec();
-    private final LinkedBlockingQueue<CoherenceMessage.Orders> sent = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<CoherenceMessage.HomeBatch> sent = new LinkedBlockingQueue<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /** No node answers. */
@@ -34,8 +34,8 @@ class CoherenceSendQueueTest {
         }
 
         @Override
-        public CompletableFuture<Payload> ask(String node, Payload question, Duration patience) {
-            sent.add((CoherenceMessage.Orders) messageCodec.read(question));
+        public CompletableFuture<Payload> ask(String node, Payload question, Duration timeout) {
+            sent.add((CoherenceMessage.HomeBatch) messageCodec.read(question));
             return new CompletableFuture<>();
         }
 
@@ -53,7 +53,8 @@ class CoherenceSendQueueTest {
                 }
 
                 @Override
-                public void done(String node, CoherenceMessage.Orders orders, CoherenceMessage.Done done, long nanos) {}
+                public void done(
+                        String node, CoherenceMessage.HomeBatch orders, CoherenceMessage.Done done, long nanos) {}
             },
             threads);
 
@@ -63,16 +64,16 @@ class CoherenceSendQueueTest {
         threads.shutdownNow();
     }
 
-    private CoherenceMessage.Orders next(long millis) throws InterruptedException {
+    private CoherenceMessage.HomeBatch next(long millis) throws InterruptedException {
         return sent.poll(millis, TimeUnit.MILLISECONDS);
     }
 
     @Test
-    void anOrderDoesNotWaitUntilANodeHasTakenUpWhatIsGivenBack() throws InterruptedException {
+    void invalidationDoesNotWaitForAPendingRefresh() throws InterruptedException {
         coherenceSendQueue.offer("n2", "data-0", () -> new CoherenceMessage.Offer(A, 1, null));
         assertThat(next(5_000))
                 .isNotNull()
-                .extracting(CoherenceMessage.Orders::offers)
+                .extracting(CoherenceMessage.HomeBatch::offers)
                 .isNotNull();
 
         coherenceSendQueue.order("n2", "data-0", new MessageToNode.Invalidate(A, 1, 1));

@@ -20,6 +20,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
 import io.holdfast.raft.LocalDataGroups;
+import io.holdfast.testing.Eventually;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,7 @@ final class CoherentCluster implements AutoCloseable {
     private final Map<String, CoherentEntryAccess> lines = new ConcurrentHashMap<>();
     private final AtomicLong requests = new AtomicLong();
     /** Nodes that receive no messages from others, except through the log. */
-    private final Set<String> deaf = ConcurrentHashMap.newKeySet();
+    private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
 
     private final DataSize nearBytes;
     final LocalDataGroups ports;
@@ -63,7 +64,7 @@ final class CoherentCluster implements AutoCloseable {
         var registry = new SimpleMeterRegistry();
         var part = new CoherentGroups(new CoherentGroups.Dependencies(
                 new EntryRouter(data),
-                new Muffled(nodeMessenger, deaf),
+                new LossyMessenger(nodeMessenger, unreachable),
                 gates,
                 properties,
                 clock,
@@ -74,11 +75,8 @@ final class CoherentCluster implements AutoCloseable {
         part.start();
     }
 
-    /**
-     * Drops messages to unreachable nodes. What these send themselves still arrives, as does everything through the
-     * log.
-     */
-    private record Muffled(NodeMessenger nodeMessenger, Set<String> deaf) implements NodeMessenger {
+    /** Drops messages to unreachable nodes. Their outgoing messages and log replication are unaffected. */
+    private record LossyMessenger(NodeMessenger nodeMessenger, Set<String> unreachable) implements NodeMessenger {
 
         @Override
         public String self() {
@@ -87,7 +85,7 @@ final class CoherentCluster implements AutoCloseable {
 
         @Override
         public CompletableFuture<Payload> ask(String node, Payload question, Duration timeout) {
-            return deaf.contains(node)
+            return unreachable.contains(node)
                     ? new CompletableFuture<Payload>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     : nodeMessenger.ask(node, question, timeout);
         }
@@ -98,8 +96,8 @@ final class CoherentCluster implements AutoCloseable {
         }
     }
 
-    void deafen(String node) {
-        deaf.add(node);
+    void dropMessagesTo(String node) {
+        unreachable.add(node);
     }
 
     static CacheKey key(String key) {
@@ -118,19 +116,19 @@ final class CoherentCluster implements AutoCloseable {
         return lines.get(node).read(key, ReadConsistency.LINEARIZABLE);
     }
 
-    /** What the node learns from others about the entry. */
+    /** Inspects the entry on all nodes, from the given node. */
     CoherenceInspector.Views look(String node, String key) {
         return new ClusterInspection(groups.get(node)).of(key(key), List.of("n1", "n2", "n3"));
     }
 
-    /** The numbers of copies that the node learns from others. */
-    Map<String, List<CoherenceInspector.Stock>> stocks(String node, Set<String> nodes) {
-        return new ClusterInspection(groups.get(node)).stocks(nodes);
+    /** Collects the number of copies on all nodes, from the given node. */
+    Map<String, List<CoherenceInspector.CopyCounts>> copyCountsByNode(String node, Set<String> nodes) {
+        return new ClusterInspection(groups.get(node)).copyCountsByNode(nodes);
     }
 
-    /** The invalidation counters of the node as a home. */
-    CoherenceInspector.CallBacks callBacks(String node) {
-        return new ClusterInspection(groups.get(node)).callBacks(CACHE);
+    /** Returns the node's counters for the invalidations that it sent as a home. */
+    CoherenceInspector.InvalidationCounts invalidationCounts(String node) {
+        return new ClusterInspection(groups.get(node)).invalidationCounts(CACHE);
     }
 
     /** The refresh counters of the node. */
@@ -151,7 +149,7 @@ final class CoherentCluster implements AutoCloseable {
     }
 
     CacheResult.Written write(String node, String key, String text, String... tags) {
-        return (CacheResult.Written) change(node, write(key, text, Freshness.FOR_EVER, List.of(tags)));
+        return (CacheResult.Written) change(node, write(key, text, Freshness.NEVER_EXPIRES, List.of(tags)));
     }
 
     static CacheCommand.Write write(String key, String text, Freshness freshness, List<String> tags) {
@@ -164,19 +162,18 @@ final class CoherentCluster implements AutoCloseable {
         return groups.get(node).parts().getFirst();
     }
 
-    /** Reads until the node has a copy of its own, and returns that. */
+    /** Repeats the read until the node serves it from a local copy, and returns that result. */
     ReadResult cached(String node, String key) {
-        LocalDataGroups.await(
-                () -> read(node, key).source() == ReadResult.Source.LOCAL, node + " keeps no copy of " + key);
+        Eventually.until(() -> read(node, key).source() == ReadResult.Source.LOCAL, node + " keeps no copy of " + key);
         return read(node, key);
     }
 
-    /** Gives up the leases, as a node does before it stops. */
+    /** Releases the leases, as a node does before it stops. */
     void giveUpLeases(String node) {
         groups.get(node).giveUpLeases(Duration.ofSeconds(30));
     }
 
-    /** Replaces the node's part of the protocol, as after a restart. */
+    /** Resets the node's coherence state, as a restart would. */
     void stop(String node) {
         ports.stop(node);
         groups.remove(node).close();

@@ -12,7 +12,7 @@ import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
-import io.holdfast.cache.CacheResult.StoreMet;
+import io.holdfast.cache.CacheResult.StoreAttached;
 import io.holdfast.cache.CacheResult.Written;
 import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.CacheSettings.Backing;
@@ -26,7 +26,8 @@ import io.holdfast.cache.access.ReadResult.Source;
 import io.holdfast.cache.access.ReadResult.State;
 import io.holdfast.cache.protocol.HomeCopyView;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.raft.LocalDataGroups;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.unit.DataSize;
 
+@Slow
 class CoherentEntryAccessTest {
 
     private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -66,7 +68,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void everyNodeServesFromItsOwnMemoryUntilSomebodyWrites() {
+    void everyNodeServesItsLocalCopyUntilTheEntryIsWritten() {
         cluster.write("n1", "a", "red");
         NODES.forEach(node -> assertThat(text(cluster.cached(node, "a"))).isEqualTo("red"));
 
@@ -76,7 +78,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aNodeThatHadAUseForItsCopyHasTheNextWithoutAsking() {
+    void usedCopyIsRefreshedWithoutARemoteRead() {
         cluster.write("n1", "a", "red");
         cluster.cached("n1", "a");
         cluster.cached("n3", "a");
@@ -84,10 +86,10 @@ class CoherentEntryAccessTest {
         cluster.write("n2", "a", "blue");
 
         for (var node : List.of("n1", "n3")) {
-            LocalDataGroups.await(
+            Eventually.until(
                     () -> cluster.read(node, "a", ONLY_IF_CACHED).state() == State.PRESENT, node + " has no copy");
             assertThat(text(cluster.read(node, "a", ONLY_IF_CACHED))).isEqualTo("blue");
-            LocalDataGroups.await(
+            Eventually.until(
                     () -> cluster.refreshCounts(node).equals(new RefreshCounts(1, 0)),
                     node + " does not count its refresh request");
         }
@@ -96,7 +98,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void whoWritesDropsItsCopyItselfAndKeepsWhatItHasWritten() {
+    void writerReplacesItsCopyWithTheWrittenValue() {
         cluster.write("n1", "a", "red");
         cluster.cached("n2", "a");
         var home = cluster.ports.leader();
@@ -106,12 +108,12 @@ class CoherentEntryAccessTest {
         var kept = cluster.read("n2", "a", ONLY_IF_CACHED);
         assertThat(text(kept)).isEqualTo("blue");
         assertThat(kept.copyState()).isEqualTo('E');
-        assertThat(cluster.callBacks(home).sent()).isZero();
+        assertThat(cluster.invalidationCounts(home).sent()).isZero();
         assertThat(cluster.part(home).home().view(key("a")).holders()).containsExactly("n2");
     }
 
     @Test
-    void whatAWriterHasKeptIsCalledBackAsAnythingElse() {
+    void writersCopyIsInvalidatedLikeAnyOther() {
         cluster.write("n1", "a", "red");
         cluster.cached("n2", "a");
         cluster.write("n2", "a", "blue");
@@ -122,14 +124,14 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aWriterWhoseCopyOthersHaveTooGetsItBackAsTheyDo() {
+    void writerOfASharedEntryIsRefreshedLikeOtherHolders() {
         cluster.write("n1", "a", "red");
         NODES.forEach(node -> cluster.cached(node, "a"));
 
         cluster.write("n2", "a", "blue");
 
         for (var node : NODES) {
-            LocalDataGroups.await(
+            Eventually.until(
                     () -> cluster.read(node, "a", ONLY_IF_CACHED).state() == State.PRESENT, node + " has no copy");
             assertThat(text(cluster.read(node, "a", ONLY_IF_CACHED))).isEqualTo("blue");
         }
@@ -137,7 +139,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void whoWritesWhatNobodyHasCanReadItWithoutAsking() {
+    void writerOfAnUncachedEntryReadsItLocally() {
         cluster.write("n1", "other", "red");
         cluster.cached("n2", "other");
 
@@ -147,10 +149,10 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aWriteThatIsRefusedLeavesNothing() {
+    void refusedWriteLeavesNoCopy() {
         long version = cluster.write("n1", "a", "red").version();
         cluster.cached("n2", "a");
-        var newEntry = CoherentCluster.write("a", "blue", Freshness.FOR_EVER, List.of())
+        var newEntry = CoherentCluster.write("a", "blue", Freshness.NEVER_EXPIRES, List.of())
                 .draft();
 
         var refused = cluster.change("n2", new Write(key("a"), newEntry, version + 1, null));
@@ -160,57 +162,58 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aWriteWhoseConditionDoesNotHoldCallsNobodyBack() {
+    void failedConditionalWriteInvalidatesNoCopy() {
         long version = cluster.write("n1", "a", "red").version();
         NODES.forEach(node -> cluster.cached(node, "a"));
         var home = cluster.ports.leader();
-        long before = cluster.callBacks(home).sent();
-        var newEntry = CoherentCluster.write("a", "blue", Freshness.FOR_EVER, List.of())
+        long before = cluster.invalidationCounts(home).sent();
+        var newEntry = CoherentCluster.write("a", "blue", Freshness.NEVER_EXPIRES, List.of())
                 .draft();
 
         var refused = cluster.change(home, new Write(key("a"), newEntry, version + 1, null));
 
         assertThat(refused).isEqualTo(new Refused(Reason.VERSION_DIFFERS, version));
-        assertThat(cluster.callBacks(home).sent()).isEqualTo(before);
+        assertThat(cluster.invalidationCounts(home).sent()).isEqualTo(before);
     }
 
     @Test
-    void theHomeCountsTheCopiesThatItHasCalledBack() {
+    void homeCountsInvalidatedCopies() {
         cluster.write("n1", "a", "red");
         NODES.forEach(node -> cluster.cached(node, "a"));
 
         cluster.write("n2", "a", "blue");
 
         var home = cluster.ports.leader();
-        LocalDataGroups.await(() -> cluster.callBacks(home).acknowledged() >= 2, "not all copies were acknowledged");
-        assertThat(cluster.callBacks(home).sent()).isGreaterThanOrEqualTo(2);
-        assertThat(cluster.callBacks(home).meanMillis()).isPositive();
+        Eventually.until(
+                () -> cluster.invalidationCounts(home).acknowledged() >= 2, "not all copies were acknowledged");
+        assertThat(cluster.invalidationCounts(home).sent()).isGreaterThanOrEqualTo(2);
+        assertThat(cluster.invalidationCounts(home).meanMillis()).isPositive();
         assertThat(NODES)
                 .filteredOn(node -> !node.equals(home))
-                .allSatisfy(node -> assertThat(cluster.callBacks(node)).isEqualTo(CoherenceInspector.CallBacks.NONE));
+                .allSatisfy(node -> assertThat(cluster.invalidationCounts(node))
+                        .isEqualTo(CoherenceInspector.InvalidationCounts.NONE));
     }
 
     @Test
-    void whoIsAloneKnowsAndTheHomeKnowsWhoHasWhat() {
+    void soleHolderIsExclusiveAndTheHomeTracksHolders() {
         cluster.write("n1", "a", "red");
         var alone = cluster.cached("n2", "a");
         cluster.cached("n3", "a");
         var home = cluster.part(cluster.ports.leader()).home();
 
-        LocalDataGroups.await(
-                () -> cluster.read("n2", "a").copyState() == 'S', "n2 does not hear that n3 has a copy too");
+        Eventually.until(() -> cluster.read("n2", "a").copyState() == 'S', "n2 does not hear that n3 has a copy too");
 
         assertThat(alone.copyState()).isEqualTo('E');
         assertThat(home.view(key("a")).holders()).containsExactlyInAnyOrder("n2", "n3");
     }
 
     @Test
-    void everyNodeSaysWhatItHasAndTheHomeWhatItKnows() {
+    void inspectionReportsEachCopyAndTheHomesDirectory() {
         long version = cluster.write("n1", "a", "red").version();
         cluster.cached("n2", "a");
         cluster.cached("n3", "a");
 
-        LocalDataGroups.await(() -> state("n2").equals("S"), "n2 does not say that it shares its copy");
+        Eventually.until(() -> state("n2").equals("S"), "n2 does not say that it shares its copy");
         var views = cluster.look("n1", "a");
 
         assertThat(views.nodes()).extracting(AtNode::state).containsExactly("I", "S", "S");
@@ -221,18 +224,18 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void everyNodeSaysHowMuchItHas() {
+    void everyNodeReportsItsNumberOfCopies() {
         cluster.write("n1", "a", "red");
         cluster.cached("n2", "a");
         cluster.cached("n3", "a");
 
-        var stocks = cluster.stocks("n1", Set.of("n2", "n3", "n9"));
+        var copyCountsByNode = cluster.copyCountsByNode("n1", Set.of("n2", "n3", "n9"));
 
-        assertThat(stocks).containsOnlyKeys("n2", "n3");
-        var stock = stocks.get("n3").getFirst();
-        assertThat(stock.group()).isEqualTo("data-0");
-        assertThat(stock.shared() + stock.exclusive()).isOne();
-        assertThat(stock.leaseMillis()).isBetween(1L, CoherentCluster.LEASE.toMillis());
+        assertThat(copyCountsByNode).containsOnlyKeys("n2", "n3");
+        var copyCounts = copyCountsByNode.get("n3").getFirst();
+        assertThat(copyCounts.group()).isEqualTo("data-0");
+        assertThat(copyCounts.shared() + copyCounts.exclusive()).isOne();
+        assertThat(copyCounts.leaseMillis()).isBetween(1L, CoherentCluster.LEASE.toMillis());
     }
 
     private String state(String node) {
@@ -244,7 +247,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aNodeThatDoesNotAnswerIsSaidSo() {
+    void unresponsiveNodeIsReported() {
         var gone = NODES.stream()
                 .filter(node -> !node.equals(cluster.ports.leader()))
                 .findFirst()
@@ -260,26 +263,24 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aModifiedLineIsExclusiveWhenTheStoreBehindHasIt() {
+    void modifiedCopyBecomesExclusiveAfterWriteBack() {
         var stored = new CacheKey(new CacheName("stored"), "a");
-        var settings = new CacheSettings(1 << 20, Freshness.FOR_EVER, 0, 1_000, Backing.REDIS);
+        var settings = new CacheSettings(1 << 20, Freshness.NEVER_EXPIRES, 0, 1_000, Backing.REDIS);
         cluster.change("n1", new CacheCommand.Configure(stored.cache(), 1, 1, settings, 1 << 20));
-        var newEntry =
-                CoherentCluster.write("a", "red", Freshness.FOR_EVER, List.of()).draft();
+        var newEntry = CoherentCluster.write("a", "red", Freshness.NEVER_EXPIRES, List.of())
+                .draft();
         var written = (Written) cluster.change("n1", new Write(stored, newEntry, CacheCommand.ANY_VERSION, null));
-        LocalDataGroups.await(
-                () -> cluster.read("n2", stored).copyState() == 'M', "n2 does not know that it alone has it");
-        var met = (StoreMet) cluster.change("n1", new CacheCommand.MeetStore(stored.cache(), 1, 0, "run", 0));
+        Eventually.until(() -> cluster.read("n2", stored).copyState() == 'M', "n2 does not know that it alone has it");
+        var met = (StoreAttached) cluster.change("n1", new CacheCommand.AttachStore(stored.cache(), 1, 0, "run", 0));
 
         var rows = List.of(new CacheCommand.Victim("a", written.version()));
         cluster.change("n1", new CacheCommand.Clean(stored.cache(), met.store().life(), 1, rows));
 
-        LocalDataGroups.await(
-                () -> cluster.read("n2", stored).copyState() == 'E', "n2 does not hear that the store has it");
+        Eventually.until(() -> cluster.read("n2", stored).copyState() == 'E', "n2 does not hear that the store has it");
     }
 
     @Test
-    void thatThereIsNothingIsKeptAsWellAndGoesWhenThereIsSomething() {
+    void missIsCachedUntilTheEntryIsWritten() {
         assertThat(cluster.cached("n3", "none").state()).isEqualTo(State.MISSING);
 
         cluster.write("n1", "none", "now");
@@ -288,7 +289,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aPurgeReachesEveryCopyWithTheTag() {
+    void purgeInvalidatesEveryTaggedCopy() {
         cluster.write("n1", "a", "red", "warm");
         cluster.write("n1", "b", "blue", "cold");
         NODES.forEach(node -> List.of("a", "b").forEach(key -> cluster.cached(node, key)));
@@ -302,7 +303,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void clearingReachesEveryCopy() {
+    void clearInvalidatesEveryCopy() {
         cluster.write("n1", "a", "red");
         NODES.forEach(node -> cluster.cached(node, "a"));
 
@@ -313,19 +314,19 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void whatIsOverByTimeIsShownByNobody() {
+    void noNodeServesAnExpiredEntry() {
         cluster.change("n1", CoherentCluster.write("a", "red", new Freshness(700, 0, 0), List.of()));
         cluster.read("n2", "a");
         cluster.read("n3", "a");
 
-        LocalDataGroups.await(() -> cluster.read("n1", "a").state() == State.MISSING, "it does not end");
+        Eventually.until(() -> cluster.read("n1", "a").state() == State.MISSING, "it does not end");
 
         NODES.forEach(
                 node -> assertThat(cluster.read(node, "a").state()).as(node).isEqualTo(State.MISSING));
     }
 
     @Test
-    void aWriteWaitsForANodeThatIsGoneNoLongerThanItsLease() {
+    void writeWaitsAtMostOneLeaseForAnUnreachableNode() {
         cluster.write("n1", "a", "red");
         var leader = cluster.ports.leader();
         var gone =
@@ -340,24 +341,24 @@ class CoherentEntryAccessTest {
         assertThat(text(cluster.read(leader, "a"))).isEqualTo("blue");
     }
 
-    /** The node still renews its lease, as long as the home permits it. */
+    /** The unreachable node keeps renewing its lease for as long as the home allows. */
     @Test
-    void aWriteWaitsForANodeThatIsHeardAndDoesNotHearNoLongerThanForTwoLeases() {
+    void writeWaitsAtMostTwoLeasesForANodeThatSendsButCannotReceive() {
         cluster.write("n1", "a", "red");
         var leader = cluster.ports.leader();
-        var deaf = follower(leader);
-        cluster.cached(deaf, "a");
-        cluster.deafen(deaf);
+        var unreachable = follower(leader);
+        cluster.cached(unreachable, "a");
+        cluster.dropMessagesTo(unreachable);
 
         long began = System.nanoTime();
         cluster.write(leader, "a", "blue");
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(CoherentCluster.LEASE.multipliedBy(3));
-        assertThat(text(cluster.read(deaf, "a"))).isEqualTo("blue");
+        assertThat(text(cluster.read(unreachable, "a"))).isEqualTo("blue");
         began = System.nanoTime();
         cluster.write(leader, "a", "green");
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(CoherentCluster.LEASE);
-        assertThat(text(cluster.read(deaf, "a"))).isEqualTo("green");
+        assertThat(text(cluster.read(unreachable, "a"))).isEqualTo("green");
     }
 
     private static String follower(String leader) {
@@ -365,7 +366,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void whoReadsSeldomHasACopyAllTheSame() throws InterruptedException {
+    void infrequentReaderStillGetsACopy() throws InterruptedException {
         cluster.write("n1", "a", "red");
         var seldom = follower(cluster.ports.leader());
         cluster.read(seldom, "a");
@@ -377,10 +378,10 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void whoTakesWhatMayBeOutdatedIsShownWhatTheLogHadHere() {
+    void staleTolerantReadIsServedFromTheLocalReplica() {
         cluster.write("n1", "a", "red");
         var left = follower(cluster.ports.leader());
-        LocalDataGroups.await(
+        Eventually.until(
                 () -> cluster.part(left)
                                 .node()
                                 .group()
@@ -398,7 +399,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void nobodyWaitsForANodeThatGaveItsLeaseUp() throws InterruptedException {
+    void writeDoesNotWaitForANodeThatReleasedItsLease() throws InterruptedException {
         cluster.write("n1", "a", "red");
         var leader = cluster.ports.leader();
         var parting =
@@ -417,7 +418,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void aNewHomeCallsBackWhatTheOldOneHadGranted() {
+    void newHomeInvalidatesCopiesGrantedByTheOldOne() {
         cluster.write("n1", "a", "red");
         NODES.forEach(node -> cluster.cached(node, "a"));
         var next = NODES.stream()
@@ -426,18 +427,18 @@ class CoherentEntryAccessTest {
                 .orElseThrow();
 
         cluster.ports.handOver(next);
-        LocalDataGroups.await(() -> cluster.ports.group(next).leads(), next + " does not lead");
+        Eventually.until(() -> cluster.ports.group(next).leads(), next + " does not lead");
         cluster.write(next, "a", "blue");
 
         NODES.forEach(node -> assertThat(text(cluster.read(node, "a"))).as(node).isEqualTo("blue"));
     }
 
     @Test
-    void nodesThatNobodyAsksForAnythingLetTheirLeasesEndAndAppendNothing() throws InterruptedException {
+    void idleNodesLetTheirLeasesExpireAndAppendNothing() throws InterruptedException {
         cluster.write("n1", "a", "red");
         NODES.forEach(node -> cluster.cached(node, "a"));
 
-        LocalDataGroups.await(
+        Eventually.until(
                 () -> NODES.stream().allMatch(node -> cluster.part(node).node().incarnation() == 0)
                         && cluster.part(cluster.ports.leader()).home().leases().isEmpty(),
                 "leases do not end");
@@ -455,7 +456,7 @@ class CoherentEntryAccessTest {
     }
 
     @Test
-    void whatDoesNotFitIsDroppedAndTheHomeHearsOfIt() throws IOException {
+    void evictedCopiesAreReportedToTheHome() throws IOException {
         cluster.close();
         cluster = new CoherentCluster(data.resolve("small"), DataSize.ofKilobytes(16));
         for (int i = 0; i < 100; i++) {
@@ -467,7 +468,7 @@ class CoherentEntryAccessTest {
 
         assertThat(cluster.part("n2").node().bytes()).isLessThanOrEqualTo(16 * 1_024);
         var home = cluster.part(cluster.ports.leader()).home();
-        LocalDataGroups.await(
+        Eventually.until(
                 () -> java.util.stream.IntStream.range(0, 100)
                                 .filter(i -> home.view(key("k" + i)).holders().contains("n2"))
                                 .count()
@@ -477,7 +478,7 @@ class CoherentEntryAccessTest {
 
     /** All nodes increment a counter; no reader may see it decrease, whatever happens to its home. */
     @Test
-    void nobodySeesAnythingOlderThanWhatWasWritten() throws Exception {
+    void readsNeverReturnAValueOlderThanTheLastWrite() throws Exception {
         var newest = new AtomicLong();
         var stop = new AtomicBoolean();
         var wrong = new ConcurrentLinkedQueue<String>();
@@ -517,7 +518,7 @@ class CoherentEntryAccessTest {
                     Thread.sleep(5);
                 }
             } finally {
-                // Otherwise a failure here would only be reported after the readers end.
+                // Stop the readers even on failure, or the failure would not be reported until they finish.
                 stop.set(true);
             }
             CompletableFuture.allOf(readers.toArray(CompletableFuture[]::new)).get();
@@ -527,7 +528,7 @@ class CoherentEntryAccessTest {
         assertThat(local.get()).as("of " + reads.get() + " reads").isGreaterThan(reads.get() / 4);
     }
 
-    /** Across a change of leaders. */
+    /** Reads the counter, retrying during a leader change. */
     private ReadResult readPatiently(String node) {
         for (int i = 0; ; i++) {
             try {

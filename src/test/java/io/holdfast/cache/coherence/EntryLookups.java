@@ -10,13 +10,13 @@ final class EntryLookups {
 
     private EntryLookups() {}
 
-    /** An entry that never expires, last changed when it was written. */
+    /** An entry that never expires and has not changed since it was written. */
     static EntryLookup of(Kind kind, long version) {
         return new EntryLookup(
                 kind,
                 version,
                 null,
-                Freshness.FOR_EVER,
+                Freshness.NEVER_EXPIRES,
                 List.of(),
                 0,
                 Long.MAX_VALUE,

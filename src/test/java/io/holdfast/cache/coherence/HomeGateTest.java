@@ -62,7 +62,7 @@ class HomeGateTest {
                     Kind.PRESENT,
                     1,
                     content,
-                    Freshness.FOR_EVER,
+                    Freshness.NEVER_EXPIRES,
                     tags,
                     0,
                     Long.MAX_VALUE,
@@ -109,7 +109,7 @@ class HomeGateTest {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // an inquiry says what its answer is
+        @SuppressWarnings("unchecked") // the query determines the type of its result
         public <A extends RemoteQueryResult> A askLocal(RemoteQuery<A> remoteQuery) {
             if (remoteQuery instanceof CacheQuery.OfEntry) {
                 looked++;
@@ -168,7 +168,7 @@ class HomeGateTest {
                         .grant())
                 .isNotNull();
         group.looked = 0;
-        var write = CoherentCluster.write("a", "blue", Freshness.FOR_EVER, List.of());
+        var write = CoherentCluster.write("a", "blue", Freshness.NEVER_EXPIRES, List.of());
         var admitted = CompletableFuture.supplyAsync(() -> home.admit(new Request(null, 0, null, write), Payload.NONE));
         var order = (MessageToNode.Invalidate) orders.poll(5, TimeUnit.SECONDS);
         var refreshRequest = new MessageToHome.RefreshRequest(1, LEASE);
@@ -179,7 +179,7 @@ class HomeGateTest {
     }
 
     @Test
-    void whatIsGivenBackIsLookedUpWhenItGoesAndNotBeforeTheWriterHasItsAnswer() throws Exception {
+    void refreshValueIsReadWhenSentAndDoesNotDelayTheWriter() throws Exception {
         changed().applied(false);
         int looked = group.looked;
 
@@ -191,7 +191,7 @@ class HomeGateTest {
     }
 
     @Test
-    void whoIsGivenNothingBackIsTakenForNoHolder() throws Exception {
+    void nodeThatGetsNoRefreshIsNotRecordedAsAHolder() throws Exception {
         group.entryLookup = Group.entryLookup(CopyRefresh.WEIGHT_MAX, List.of());
         changed().applied(false);
 
@@ -202,8 +202,8 @@ class HomeGateTest {
     }
 
     @Test
-    void aWriterThatMayNotKeepWhatItWroteIsTakenForNoHolder() {
-        var write = CoherentCluster.write("a", "blue", Freshness.FOR_EVER, List.of());
+    void writerWithoutAGrantIsNotRecordedAsAHolder() {
+        var write = CoherentCluster.write("a", "blue", Freshness.NEVER_EXPIRES, List.of());
         for (int bytes : List.of(10, CopyRefresh.WEIGHT_MAX)) {
             group.entryLookup = Group.entryLookup(bytes, List.of());
             var dropped = List.of(new InvalidationScope.Dropped(A, 1, Long.MAX_VALUE - 1));
@@ -217,7 +217,7 @@ class HomeGateTest {
     }
 
     @Test
-    void asMuchAsGoesAtOnceFitsIntoAMessage() throws Exception {
+    void largestBatchFitsInOneMessage() throws Exception {
         var tags = Collections.nCopies(CacheLimits.TAGS_MAX, "\u20ac".repeat(CacheLimits.TAG_LENGTH_MAX));
         int most = CopyRefresh.WEIGHT_MAX - new CachedValue(Group.entryLookup(0, tags), 0).weight();
 
@@ -227,7 +227,7 @@ class HomeGateTest {
             var offer = offers.getLast().get();
 
             var all = Collections.nCopies(CoherenceSendQueue.BATCH_MAX, offer);
-            var message = SCRIPT.write(new CoherenceMessage.Orders("data-0", all, List.of(), List.of(), List.of()));
+            var message = SCRIPT.write(new CoherenceMessage.HomeBatch("data-0", all, List.of(), List.of(), List.of()));
             assertThat(offer.shown() != null).isEqualTo(bytes <= most);
             assertThat(message.bytes().length + CoherenceSendQueue.BATCH_MAX * CacheLimits.KEY_BYTES_MAX)
                     .isLessThan(MESSAGE_BYTES_MAX);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.access.CoherenceInspector.CallBacks;
+import io.holdfast.cache.access.CoherenceInspector.InvalidationCounts;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cache.protocol.MessageToNode.Invalidate;
 import io.holdfast.cache.protocol.MessageToNode.InvalidateTags;
@@ -33,7 +33,7 @@ class HomeMetersTest {
     }
 
     @Test
-    void copiesThatAreCalledBackAreCountedByCache() {
+    void invalidationsAreCountedByCache() {
         var orders = List.of(invalidation(USERS, "a"), invalidation(USERS, "b"), invalidation(PAGES, "a"));
         var purge = new InvalidateTags(PAGES, List.of("news"), 1, 2);
         orders.forEach(meters::sent);
@@ -41,11 +41,11 @@ class HomeMetersTest {
         meters.sent(new MessageToNode.Downgrade(new CacheKey(USERS, "a"), 1, 1));
 
         meters.acknowledged(
-                new CoherenceMessage.Orders("data-0", List.of(), orders, List.of(purge), List.of()), 2_000_000);
+                new CoherenceMessage.HomeBatch("data-0", List.of(), orders, List.of(purge), List.of()), 2_000_000);
         meters.waited(PAGES);
 
-        assertThat(meters.of(USERS)).isEqualTo(new CallBacks(2, 2, 2, 0));
-        assertThat(meters.of(PAGES)).isEqualTo(new CallBacks(2, 2, 2, 1));
+        assertThat(meters.of(USERS)).isEqualTo(new InvalidationCounts(2, 2, 2, 0));
+        assertThat(meters.of(PAGES)).isEqualTo(new InvalidationCounts(2, 2, 2, 1));
         assertThat(count("holdfast.cache.invalidations", "users")).isEqualTo(4);
         assertThat(count("holdfast.cache.lease.waits", "pages")).isEqualTo(1);
         assertThat(registry.get("holdfast.cache.acknowledgement").timers())
@@ -54,7 +54,7 @@ class HomeMetersTest {
     }
 
     @Test
-    void beyondAHundredCachesAreToldAsOneInMetricsAndApartInStatistics() {
+    void cachesBeyondAHundredShareAMetricButKeepSeparateStatistics() {
         for (int number = 0; number < 105; number++) {
             meters.sent(invalidation(new CacheName("cache-" + number), "a"));
         }
@@ -65,7 +65,7 @@ class HomeMetersTest {
     }
 
     @Test
-    void ofACacheWithoutCopiesThereIsNothingToTell() {
-        assertThat(meters.of(USERS)).isEqualTo(CallBacks.NONE);
+    void cacheWithoutCopiesHasZeroCounts() {
+        assertThat(meters.of(USERS)).isEqualTo(InvalidationCounts.NONE);
     }
 }

@@ -25,13 +25,13 @@ class LeaseRenewalTest {
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     /** A home that returns every entry, and renews the lease during the request, as another thread would. */
-    private final class LookingHome implements HomeClient {
+    private final class RenewingHome implements HomeClient {
 
         @Override
-        public CoherenceMessage.Shown ask(CacheKey key, long incarnation, long deadlineNanos) {
+        public CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos) {
             leaseRenewal.tick();
             var entryLookup = EntryLookups.of(Kind.NEGATIVE, 1);
-            return new CoherenceMessage.Shown(
+            return new CoherenceMessage.ReadReply(
                     incarnation == 0 ? null : new CopyGrant(1, 1, incarnation, false), entryLookup, Long.MAX_VALUE);
         }
 
@@ -48,7 +48,7 @@ class LeaseRenewalTest {
             group,
             1 << 20,
             clock,
-            new LookingHome(),
+            new RenewingHome(),
             new RefreshMeters(new SimpleMeterRegistry()),
             Runnable::run,
             _ -> {});
@@ -70,7 +70,7 @@ class LeaseRenewalTest {
     }
 
     @Test
-    void aLeaseThatEndedUnderCopiesIsCountedOnceHoweverOftenItsRenewalFailed() {
+    void leaseThatExpiresWithCopiesIsCountedOnce() {
         read();
         read();
         assertThat(node.readable(A)).isNotNull();
@@ -85,7 +85,7 @@ class LeaseRenewalTest {
     }
 
     @Test
-    void leasesThatNobodyWantedEndUncounted() {
+    void expiryOfAnUnusedLeaseIsNotCounted() {
         read();
         pass(LEASE.multipliedBy(2));
         read();

@@ -11,7 +11,7 @@ import io.holdfast.cache.protocol.InvalidationScope;
 import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.core.Request;
-import io.holdfast.raft.LocalDataGroups;
+import io.holdfast.testing.Eventually;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -31,10 +31,10 @@ class LocalCopiesTest {
     /** A home that answers when the test tells it to. */
     private static final class OneHome implements HomeClient {
         private final AtomicInteger asked = new AtomicInteger();
-        private final AtomicReference<CompletableFuture<CoherenceMessage.Shown>> answer = new AtomicReference<>();
+        private final AtomicReference<CompletableFuture<CoherenceMessage.ReadReply>> answer = new AtomicReference<>();
 
         @Override
-        public CoherenceMessage.Shown ask(CacheKey key, long incarnation, long deadlineNanos) {
+        public CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos) {
             var waiting = Objects.requireNonNull(answer.get());
             asked.incrementAndGet();
             return waiting.join();
@@ -61,18 +61,18 @@ class LocalCopiesTest {
         return made;
     }
 
-    /** The number of the grant is the version. */
-    private static CoherenceMessage.Shown shown(long version) {
+    /** Creates a read reply that uses the version as its grant number. */
+    private static CoherenceMessage.ReadReply shown(long version) {
         var entryLookup = EntryLookups.of(Kind.PRESENT, version);
-        return new CoherenceMessage.Shown(new CopyGrant(TERM, version, LEASE, false), entryLookup, Long.MAX_VALUE);
+        return new CoherenceMessage.ReadReply(new CopyGrant(TERM, version, LEASE, false), entryLookup, Long.MAX_VALUE);
     }
 
     private static long soon() {
         return System.nanoTime() + Duration.ofSeconds(5).toNanos();
     }
 
-    private static CoherenceMessage.Orders offer(long refreshRequest, CoherenceMessage.@Nullable Shown shown) {
-        return new CoherenceMessage.Orders(
+    private static CoherenceMessage.HomeBatch offer(long refreshRequest, CoherenceMessage.@Nullable ReadReply shown) {
+        return new CoherenceMessage.HomeBatch(
                 "data-0",
                 List.of(new CoherenceMessage.Offer(A, refreshRequest, shown)),
                 List.of(),
@@ -84,28 +84,28 @@ class LocalCopiesTest {
     private static MessageToHome.RefreshRequest lose(LocalCopies side, long round) {
         assertThat(side.readable(A)).isNotNull();
         var order = new MessageToNode.Invalidate(A, TERM, round);
-        var done = side.applyOrders(
-                new CoherenceMessage.Orders("data-0", List.of(), List.of(order), List.of(), List.of()));
+        var done = side.applyBatch(
+                new CoherenceMessage.HomeBatch("data-0", List.of(), List.of(order), List.of(), List.of()));
         return Objects.requireNonNull(done.lines().getFirst().refreshRequest());
     }
 
     @Test
-    void whatAnEarlierLifeOfTheNodeHasWishedForIsNoAnswerToAReadOfThisOne() {
+    void refreshForAnEarlierIncarnationDoesNotCompleteARead() {
         home.answers(1);
         node.fetch(A, soon());
         var refreshRequest = lose(node, 1);
         long began = System.currentTimeMillis();
-        LocalDataGroups.await(() -> System.currentTimeMillis() > began, "time stands still");
+        Eventually.until(() -> System.currentTimeMillis() > began, "time stands still");
         var next = node(LEASE);
-        // As many reads as the other node had started before its refresh request.
+        // Start as many reads as the other node did before its refresh request, so that the request ids match.
         next.fetch(new CacheKey(A.cache(), "b"), soon());
-        var late = new CompletableFuture<CoherenceMessage.Shown>();
+        var late = new CompletableFuture<CoherenceMessage.ReadReply>();
         home.answer.set(late);
         int before = home.asked.get();
         var reading = CompletableFuture.supplyAsync(() -> next.fetch(A, soon()));
-        LocalDataGroups.await(() -> home.asked.get() > before, "the home is not asked");
+        Eventually.until(() -> home.asked.get() > before, "the home is not asked");
 
-        next.applyOrders(offer(refreshRequest.id(), null));
+        next.applyBatch(offer(refreshRequest.id(), null));
         late.complete(shown(2));
 
         assertThat(reading.join().held().lookup().version()).isEqualTo(2);
@@ -113,14 +113,14 @@ class LocalCopiesTest {
     }
 
     @Test
-    void whatComesOfAWishIsKept() {
+    void refreshedValueIsCached() {
         home.answers(1);
         node.fetch(A, soon());
         var refreshRequest = lose(node, 1);
         home.answers(2);
         var reading = CompletableFuture.supplyAsync(() -> node.fetch(A, soon()));
 
-        node.applyOrders(offer(refreshRequest.id(), shown(2)));
+        node.applyBatch(offer(refreshRequest.id(), shown(2)));
 
         assertThat(reading.join().held().lookup().version()).isEqualTo(2);
         assertThat(node.readable(A)).isNotNull();
@@ -128,14 +128,14 @@ class LocalCopiesTest {
     }
 
     @Test
-    void whoWaitsForAWishThatIsNotAnsweredAsks() {
+    void readFallsBackToTheHomeWhenARefreshDoesNotArrive() {
         home.answers(1);
         node.fetch(A, soon());
         var refreshRequest = lose(node, 1);
         home.answers(2);
 
         var seen = node.fetch(A, soon());
-        node.applyOrders(offer(refreshRequest.id(), shown(1)));
+        node.applyBatch(offer(refreshRequest.id(), shown(1)));
 
         assertThat(seen.held().lookup().version()).isEqualTo(2);
         assertThat(Objects.requireNonNull(node.readable(A)).value().lookup().version())
@@ -145,14 +145,14 @@ class LocalCopiesTest {
     }
 
     @Test
-    void whatIsCalledBackAgainBeforeItCameIsNotKept() {
+    void refreshInvalidatedInFlightIsNotCached() {
         home.answers(1);
         node.fetch(A, soon());
         var refreshRequest = lose(node, 1);
 
         var again = new MessageToNode.Invalidate(A, TERM, 2);
-        node.applyOrders(new CoherenceMessage.Orders("data-0", List.of(), List.of(again), List.of(), List.of()));
-        node.applyOrders(offer(refreshRequest.id(), shown(2)));
+        node.applyBatch(new CoherenceMessage.HomeBatch("data-0", List.of(), List.of(again), List.of(), List.of()));
+        node.applyBatch(offer(refreshRequest.id(), shown(2)));
 
         assertThat(node.readable(A)).isNull();
         assertThat(node.hasCopies()).isFalse();

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A thread that changes an entry is stopped at a point where another could overtake it. */
+/** Tests races between writers by pausing one thread at a point where another could overtake it. */
 @Timeout(30)
 class LocalWritesTest {
 
@@ -30,7 +30,7 @@ class LocalWritesTest {
     private static final long LEASE = 7;
     private static final Request WRITE = new Request(null, 0, null, new CacheCommand.Drop(A.cache(), 1));
 
-    /** Stops the writer after it has stored its result, which is the second time that it takes the lock. */
+    /** Pauses the writer after it has stored its result, which it does on its second acquisition of the lock. */
     private static final class Turnstile extends ReentrantLock {
         private static final long serialVersionUID = 1L;
         private static final int KEPT = 2;
@@ -60,11 +60,11 @@ class LocalWritesTest {
     private final CacheAgent<CachedValue> agent = new CacheAgent<>(near, 0);
     private final LocalWrites changes = new LocalWrites(null, agent, clock, new WritingHome(), lock);
 
-    /** Commits every change as version 1, and permits the node to keep the value. */
+    /** Commits every change as version 1, and allows the node to cache the value. */
     private static final class WritingHome implements HomeClient {
 
         @Override
-        public CoherenceMessage.Shown ask(CacheKey key, long incarnation, long deadlineNanos) {
+        public CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos) {
             throw new UnsupportedOperationException();
         }
 
@@ -73,12 +73,12 @@ class LocalWritesTest {
             var entryLookup = EntryLookups.of(Kind.PRESENT, 1);
             return new HomeClient.Changed(
                     new DataGroupReply(new CacheResult.Cleaned(0), 1, false, null),
-                    new CoherenceMessage.Shown(new CopyGrant(TERM, 1, LEASE, true), entryLookup, Long.MAX_VALUE));
+                    new CoherenceMessage.ReadReply(new CopyGrant(TERM, 1, LEASE, true), entryLookup, Long.MAX_VALUE));
         }
     }
 
     @Test
-    void whatWasCalledBackIsNotShownToAReadThatBeginsAfterThat() throws InterruptedException {
+    void invalidatedWriteIsNotServedToALaterRead() throws InterruptedException {
         var writer = writeUntilItIsKept();
 
         lock.lock();
@@ -92,7 +92,7 @@ class LocalWritesTest {
     }
 
     @Test
-    void whatWasKeptUnderALeaseThatIsGivenUpIsNotShownToAReadThatBeginsAfterThat() throws InterruptedException {
+    void copyUnderAReleasedLeaseIsNotServedToALaterRead() throws InterruptedException {
         var writer = writeUntilItIsKept();
 
         lock.lock();

@@ -38,7 +38,7 @@ class NearCacheHitsTest {
                     Kind.PRESENT,
                     1,
                     new EntryContent("text/plain", false, new Payload(new byte[1_024])),
-                    Freshness.FOR_EVER,
+                    Freshness.NEVER_EXPIRES,
                     List.of(),
                     0,
                     Long.MAX_VALUE,
@@ -90,7 +90,7 @@ class NearCacheHitsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 25, 50})
-    void aNodeHitsAtLeastAsOftenAsIfTheLeastRecentlyUsedWent(int percent) {
+    void hitRatioIsAtLeastThatOfLru(int percent) {
         int room = DISTINCT * percent / 100;
 
         double near = hitsOfANode(room) / (double) REQUESTS.length;
@@ -103,7 +103,7 @@ class NearCacheHitsTest {
         assertThat(near).isGreaterThanOrEqualTo(lru - CHANCE).isLessThanOrEqualTo(optimum);
     }
 
-    /** Reads through the near cache: requests missing entries, and keeps them if permitted. */
+    /** Reads through the near cache: fetches missing entries, and caches them if permitted. */
     private static int hitsOfANode(int room) {
         int weight = HELD.weight() + 2 * key(0).key().length();
         var near = new NearCache((long) room * weight, Runnable::run, (_, _) -> {});
@@ -130,7 +130,7 @@ class NearCacheHitsTest {
     }
 
     @Test
-    void theOptimumKeepsWhatIsNeededAgainSoonest() {
+    void optimalPolicyKeepsTheEntriesNeededSoonest() {
         int[] requests = {0, 1, 2, 0, 1, 3, 0, 1};
 
         assertThat(Replacements.hitsOfTheOptimum(requests, 2)).isEqualTo(4);

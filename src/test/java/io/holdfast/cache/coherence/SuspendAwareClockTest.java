@@ -30,23 +30,23 @@ class SuspendAwareClockTest {
     }
 
     @Test
-    void itCountsWhatPasses() {
+    void clockCountsElapsedTime() {
         assertThat(passed(() -> pass(5_000))).isEqualTo(5_000);
     }
 
     @Test
-    void itCountsWhatPassesWhileTheMachineIsSuspended() {
+    void clockCountsTimeWhileTheMachineIsSuspended() {
         assertThat(passed(() -> suspend(60_000))).isEqualTo(60_000);
     }
 
     @Test
-    void itDoesNotGoBackWithTheWallClock() {
+    void clockDoesNotGoBackWithTheWallClock() {
         assertThat(passed(() -> setBack(90_000))).isZero();
         assertThat(passed(() -> pass(5_000))).isEqualTo(5_000);
     }
 
     @Test
-    void itCountsASuspensionAfterTheWallClockWasSetBack() {
+    void clockCountsASuspensionAfterTheWallClockWasSetBack() {
         setBack(90_000);
         clock.millis();
 
@@ -54,7 +54,7 @@ class SuspendAwareClockTest {
     }
 
     @Test
-    void itCountsEachOfManySuspensions() {
+    void clockCountsRepeatedSuspensions() {
         assertThat(passed(() -> {
                     for (int i = 0; i < 10; i++) {
                         suspend(1_000);
@@ -67,11 +67,10 @@ class SuspendAwareClockTest {
     }
 
     /**
-     * Otherwise the clock would run ahead by every delay of a thread on a busy machine, and leases would expire too
-     * early.
+     * Otherwise every scheduling delay on a busy machine would advance the clock, and leases would expire too early.
      */
     @Test
-    void aThreadThatIsHeldUpBetweenTheClocksSeesNoJump() {
+    void threadPausedBetweenClockReadingsSeesNoJump() {
         var held = new boolean[1];
         var uneven = new SuspendAwareClock(() -> nanos, () -> {
             if (held[0]) {

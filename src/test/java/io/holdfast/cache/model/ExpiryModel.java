@@ -12,9 +12,9 @@ import static io.holdfast.cache.model.State.VIEW;
 import io.holdfast.cache.model.ModelBounds.Budget;
 
 /**
- * Models the expiry of entries. Real time passes outside the protocol. The clock of a home never runs faster than that,
- * and a new home continues from the time of the last log entry. An entry expires with a step in the log. No node has to
- * be told to drop its copy, because all copies have expired by then.
+ * Models the expiry of entries. Real time advances independently of the protocol. A home's clock never runs faster
+ * than real time, and a new home resumes from the timestamp of the last log entry. Expiry is committed through the
+ * log. It needs no invalidation, because all copies have expired by then.
  */
 final class ExpiryModel {
 
@@ -67,7 +67,10 @@ final class ExpiryModel {
         return isOver(state, term) && rules.keep(Rule.DUE_WAITS_FOR_THE_LOG);
     }
 
-    /** Only without the rule: reports the entry as missing before the log does. */
+    /**
+     * Reports the entry as missing before its expiry is committed. This happens only if {@link
+     * Rule#DUE_WAITS_FOR_THE_LOG} is disabled.
+     */
     boolean tellsGone(State next, int term) {
         if (!isOver(next, term)) {
             return false;
@@ -85,7 +88,7 @@ final class ExpiryModel {
         return Message.withTimeLeft(fill, state.get(DEADLINE + view) - at);
     }
 
-    /** One more than the time at which a copy expires; zero if it never does. */
+    /** Returns the copy's expiry time plus one, or zero if the copy never expires. */
     int until(State state, long answer, int sent, int left) {
         if (!bounds.has(Budget.TICKS) || state.is(Message.version(answer), ABSENT)) {
             return 0;

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Searches all states breadth first, so that the first violation found has a shortest run. */
+/** Searches the state space breadth first, so that the first violation found has the shortest possible trace. */
 final class Explorer {
 
     /**
      * The result of a search.
      *
-     * @param states number of states visited
-     * @param depth of the last one
+     * @param states the number of states visited
+     * @param depth the greatest depth reached
      * @param exhausted whether all states were visited
-     * @param broken the invariant that was violated, with the steps that led there; null if none was
+     * @param broken the violated invariant and its trace; null if there was no violation
      */
     record Finding(
             int states,
@@ -36,25 +36,25 @@ final class Explorer {
     };
 
     private final Protocol protocol;
-    private final Promises promises;
+    private final ModelInvariants promises;
     private final boolean lookInside;
     private final int statesMax;
     private final int[][] namings;
 
     private Explorer(ModelBounds bounds, Rules rules, boolean lookInside, int statesMax) {
         this.protocol = new Protocol(bounds, rules);
-        this.promises = new Promises(bounds);
+        this.promises = new ModelInvariants(bounds);
         this.lookInside = lookInside;
         this.statesMax = statesMax;
         this.namings = NAMINGS[bounds.nodes()];
     }
 
-    /** Searches the complete protocol for violations of any invariant. */
+    /** Searches for violations of any invariant, with all rules enabled. */
     static Finding search(ModelBounds bounds, int statesMax) {
         return new Explorer(bounds, Rules.ALL, true, statesMax).search();
     }
 
-    /** Searches the protocol without one rule, for violations that a client could notice. */
+    /** Searches for client-visible violations, with the given rule disabled. */
     static Finding searchWithout(Rule rule, ModelBounds bounds, int statesMax) {
         return new Explorer(bounds, Rules.without(rule), false, statesMax).search();
     }
@@ -92,7 +92,10 @@ final class Explorer {
         throw new IllegalStateException("there is a first state");
     }
 
-    /** Such a step counts even if it leads to a state that was already visited. */
+    /**
+     * Whether the step itself violates an invariant. Such a step is reported even if its resulting state was already
+     * visited.
+     */
     private static boolean isBroken(String what) {
         return what.startsWith(Protocol.BROKEN);
     }
@@ -105,20 +108,20 @@ final class Explorer {
         return promise == null && lookInside ? promises.brokenInside(after) : promise;
     }
 
-    private record Came(@Nullable State from, String by) {}
+    private record Predecessor(@Nullable State from, String by) {}
 
     /** Searches again, and records how each state was reached, to report the steps that led to the violation. */
     private String story(int depthMax) {
-        Map<Long, Came> came = new HashMap<>();
+        Map<Long, Predecessor> came = new HashMap<>();
         List<State> level = List.of(protocol.first());
-        came.put(level.getFirst().fingerprint(namings), new Came(null, "at first"));
+        came.put(level.getFirst().fingerprint(namings), new Predecessor(null, "at first"));
         var story = new StringBuilder();
         for (int depth = 0; depth < depthMax; depth++) {
             var next = new ArrayList<State>();
             for (var state : level) {
                 protocol.expand(state, (after, what, who, which) -> {
                     var by = what + " " + who + " " + (which > State.ALL ? Message.toString(which) : which);
-                    boolean isNew = came.putIfAbsent(after.fingerprint(namings), new Came(state, by)) == null;
+                    boolean isNew = came.putIfAbsent(after.fingerprint(namings), new Predecessor(state, by)) == null;
                     if (isNew) {
                         next.add(after);
                     }
@@ -135,7 +138,7 @@ final class Explorer {
         throw new IllegalStateException("the second search found less than the first");
     }
 
-    private String tell(Map<Long, Came> came, State last) {
+    private String tell(Map<Long, Predecessor> came, State last) {
         var steps = new ArrayList<String>();
         @Nullable State state = last;
         while (state != null) {

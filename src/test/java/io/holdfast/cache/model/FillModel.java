@@ -8,8 +8,8 @@ import static io.holdfast.cache.model.State.VIEW;
 import io.holdfast.cache.model.ModelBounds.Budget;
 
 /**
- * Models fill leases for a missing entry: one client loads the content, and its write counts only if nothing has
- * changed since.
+ * Models fill leases for a missing entry: one client loads the value, and its write succeeds only if the entry has not
+ * changed since the lease was granted.
  */
 final class FillModel {
 
@@ -29,7 +29,7 @@ final class FillModel {
         }
     }
 
-    /** At most one lease at a time. */
+    /** Adds a fill lease to the response if the entry is missing and no other lease is outstanding. */
     long withToken(State next, int term, long fill) {
         boolean may = next.is(next.home(term, VIEW), ABSENT)
                 && next.home(term, LAST_TOKEN) == 0
@@ -42,7 +42,7 @@ final class FillModel {
         return Message.withToken(fill, token, next.home(term, APPLIED_SEQUENCE));
     }
 
-    /** Whether a write may proceed; if so, it uses or voids the current lease. */
+    /** Returns whether the write may proceed. An admitted write consumes or invalidates the current fill lease. */
     boolean admits(State next, int term, long put) {
         int token = Message.token(put);
         if (token != 0 && token != next.home(term, LAST_TOKEN) && rules.keep(Rule.FILL_CHECKED_ON_ARRIVAL)) {

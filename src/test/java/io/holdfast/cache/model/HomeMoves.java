@@ -18,6 +18,7 @@ import static io.holdfast.cache.model.State.PUT_CONTENT;
 import static io.holdfast.cache.model.State.PUT_SESSION;
 import static io.holdfast.cache.model.State.PUT_VERSION;
 import static io.holdfast.cache.model.State.QUEUE;
+import static io.holdfast.cache.model.State.REFRESHES;
 import static io.holdfast.cache.model.State.ROUND;
 import static io.holdfast.cache.model.State.SEQUENCE;
 import static io.holdfast.cache.model.State.SESSION;
@@ -28,19 +29,18 @@ import static io.holdfast.cache.model.State.TAG_ROUND;
 import static io.holdfast.cache.model.State.TERM;
 import static io.holdfast.cache.model.State.VERSION;
 import static io.holdfast.cache.model.State.VIEW;
-import static io.holdfast.cache.model.State.WISHES;
 
 import io.holdfast.cache.model.Message.Kind;
 import io.holdfast.cache.model.ModelBounds.Budget;
 
 /**
- * The steps of the home: the leader of its group, and the previous leader, which does not know yet that it was deposed.
- * The latter cannot commit anything. Its writes and invalidations are left out, because they could only make nodes drop
- * copies.
+ * The state transitions of the homes: the current leader, and the previous leader, which does not yet know that it was
+ * deposed. The deposed leader cannot commit anything. Its writes and invalidations are not modelled, because they
+ * could only make nodes drop copies.
  */
 final class HomeMoves {
 
-    private static final int WISH_SESSION = 16;
+    private static final int REFRESH_SESSION = 16;
 
     private final ModelBounds bounds;
     private final Rules rules;
@@ -77,7 +77,7 @@ final class HomeMoves {
         if (state.home(term, PHASE) == IDLE && state.used(Budget.RECALLS) < bounds.most(Budget.RECALLS)) {
             var next = state.copy();
             next.use(Budget.RECALLS);
-            callBack(next, term);
+            invalidateCopies(next, term);
             steps.take(next, "home recalls", term, 0);
         }
         if (term == 1 && bounds.elections()) {
@@ -111,7 +111,9 @@ final class HomeMoves {
         steps.take(next, effect.broken() == null ? "home commits" : Protocol.BROKEN + effect.broken(), term, put);
     }
 
-    /** Answers the writer, with a grant if no other write follows; then the entry is free. */
+    /**
+     * Responds to the writer. If no other write is queued, the response may carry a grant, and the entry is unlocked.
+     */
     private void done(State next, int term, int put, boolean mayGrant) {
         int writer = next.writer(put);
         boolean last = next.queue(term) == 0;
@@ -125,34 +127,34 @@ final class HomeMoves {
         if (last) {
             next.home(term, PHASE, IDLE);
             for (int n = 0; n < next.nodes(); n++) {
-                answerWish(next, term, n);
+                answerRefresh(next, term, n);
             }
         }
     }
 
-    private static int wish(long invalidated) {
+    private static int refresh(long invalidated) {
         return Message.token(invalidated) == 0
                 ? 0
-                : Message.token(invalidated) + WISH_SESSION * Message.session(invalidated);
+                : Message.token(invalidated) + REFRESH_SESSION * Message.session(invalidated);
     }
 
     /**
-     * Treated like a read that was sent now: this home proposed the change after the refresh request had arrived, and
-     * it was applied.
+     * Answers a pending refresh request like a new read. Leadership is already confirmed, because the home proposed
+     * the change after the request arrived, and the change was applied.
      */
-    private void answerWish(State next, int term, int n) {
-        int wish = next.home(term, WISHES + n);
-        next.home(term, WISHES + n, 0);
-        if (wish != 0 && !expiryModel.mustWait(next, term)) {
-            fill(next, term, n, Message.get(n, wish % WISH_SESSION, wish / WISH_SESSION));
+    private void answerRefresh(State next, int term, int n) {
+        int refresh = next.home(term, REFRESHES + n);
+        next.home(term, REFRESHES + n, 0);
+        if (refresh != 0 && !expiryModel.mustWait(next, term)) {
+            fill(next, term, n, Message.get(n, refresh % REFRESH_SESSION, refresh / REFRESH_SESSION));
         }
     }
 
     private void grantTooEarly(State next, int term, int n) {
-        if (!rules.keep(Rule.WISHES_WAIT_FOR_THE_CHANGE)) {
+        if (!rules.keep(Rule.REFRESHES_WAIT_FOR_THE_CHANGE)) {
             int phase = next.home(term, PHASE);
             next.home(term, PHASE, IDLE);
-            answerWish(next, term, n);
+            answerRefresh(next, term, n);
             next.home(term, PHASE, phase);
         }
     }
@@ -204,9 +206,9 @@ final class HomeMoves {
         }
     }
 
-    /** The node has no copy of this entry any more. */
+    /** Records that the node no longer has a copy of the entry, and discards its refresh request. */
     private static void released(State next, int term, int n) {
-        next.home(term, WISHES + n, 0);
+        next.home(term, REFRESHES + n, 0);
         dropped(next, term, n);
     }
 
@@ -223,13 +225,13 @@ final class HomeMoves {
             boolean changes = next.queue(term) > 0;
             next.home(term, PHASE, changes ? PROPOSED : IDLE);
             for (int n = 0; n < next.nodes() && !changes; n++) {
-                next.home(term, WISHES + n, 0);
+                next.home(term, REFRESHES + n, 0);
             }
         }
     }
 
     /** Invalidates all copies, then proposes the queued writes. */
-    private void callBack(State next, int term) {
+    private void invalidateCopies(State next, int term) {
         int pending = 0;
         next.home(term, ROUND, next.home(term, ROUND) + 1);
         for (int n = 0; n < next.nodes(); n++) {
@@ -305,7 +307,7 @@ final class HomeMoves {
             }
             case INVALIDATED -> {
                 if (next.home(term, PHASE) == CALLING && next.home(term, ROUND) == Message.id(message)) {
-                    next.home(term, WISHES + n, wish(message));
+                    next.home(term, REFRESHES + n, refresh(message));
                     dropped(next, term, n);
                     grantTooEarly(next, term, n);
                 }
@@ -363,6 +365,6 @@ final class HomeMoves {
         if (dropped || !rules.keep(Rule.DROP_NAMES_GRANT)) {
             next.home(term, GRANTS + n, 0);
         }
-        callBack(next, term);
+        invalidateCopies(next, term);
     }
 }

@@ -8,12 +8,12 @@ import static io.holdfast.cache.model.State.TERM;
 import io.holdfast.cache.model.ModelBounds.Budget;
 
 /**
- * Models how a home confirms that it still leads: through the report of the requesting node, or by asking the other
+ * Models how a home confirms its leadership: from the term that the requesting node reports, or by polling the other
  * members.
  *
- * <p>The first home is on a member that is none of the nodes. With two nodes, the group has three members, and the home
- * and one node are a majority. With three nodes, the group has four members, or five with one that only votes if
- * members may learn late of an election; then the home and one node are no majority.
+ * <p>The first home runs on a separate member, not on one of the modelled nodes. With two nodes, the group has three
+ * members, so the home and one node form a majority. With three nodes they do not: the group has four members, plus a
+ * fifth that only votes if the bounds let members learn of an election late.
  */
 final class LeadershipModel {
 
@@ -27,29 +27,32 @@ final class LeadershipModel {
         this.rules = rules;
     }
 
-    long withTestimony(State state, int n, long get) {
-        int term = rules.keep(Rule.TESTIMONY_FOLLOWS_THE_READ) ? state.node(n, MEMBER_TERM) : 1;
-        return Message.withTestimony(get, term, state.node(n, ANEW) != 0);
+    long withTermReport(State state, int n, long get) {
+        int term = rules.keep(Rule.TERM_REPORT_FOLLOWS_THE_READ) ? state.node(n, MEMBER_TERM) : 1;
+        return Message.withTermReport(get, term, state.node(n, ANEW) != 0);
     }
 
     /**
-     * The votes of the others need no step of their own: they show whether the home leads at the moment at which they
-     * are requested.
+     * Whether the home's leadership is confirmed for this read. Polling the other members needs no separate step: the
+     * poll succeeds exactly if the home is the leader when it starts.
      */
     boolean isConfirmed(State state, long get, int term) {
         return term == state.get(TERM) || !rules.keep(Rule.READ_BARRIER) || isConfirmedBy(state, get, term);
     }
 
-    /** A later home was elected by a majority, which cannot include this home as long as it answers. */
+    /**
+     * Whether the term reported with the read and the home's own vote form a majority, which proves that no later home
+     * had been elected.
+     */
     private boolean isConfirmedBy(State state, long get, int term) {
-        boolean isInTerm = Message.term(get) == term || !rules.keep(Rule.TESTIMONY_NAMES_TERM);
-        boolean isMember = !Message.isAnew(get) || !rules.keep(Rule.TESTIMONY_NAMES_MEMBER);
-        boolean isMajority = state.nodes() == 2 || !rules.keep(Rule.TESTIMONY_IS_ONE_VOTE);
+        boolean isInTerm = Message.term(get) == term || !rules.keep(Rule.TERM_REPORT_NAMES_TERM);
+        boolean isMember = !Message.isAnew(get) || !rules.keep(Rule.TERM_REPORT_NAMES_MEMBER);
+        boolean isMajority = state.nodes() == 2 || !rules.keep(Rule.TERM_REPORT_IS_ONE_VOTE);
         boolean homeVotes = state.get(HOME_VOTED) == 0 || !rules.keep(Rule.HOME_IS_IN_ITS_TERM);
         return isInTerm && isMember && isMajority && homeVotes;
     }
 
-    /** Passes on the possible sets of voters: all nodes, or all but one, which learns of the election later. */
+    /** Visits the possible sets of voters: all nodes, or all but one, which learns of the election later. */
     void elect(State next, Elections elections) {
         boolean mayLag = next.used(Budget.LAGGARDS) < bounds.most(Budget.LAGGARDS);
         for (int laggard = NOBODY; laggard < (mayLag ? next.nodes() : 0); laggard++) {

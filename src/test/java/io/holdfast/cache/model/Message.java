@@ -1,10 +1,11 @@
 package io.holdfast.cache.model;
 
 /**
- * A message in flight, packed into a number with four bits per field, so that many can be stored, compared and hashed.
+ * A message in flight, packed into a {@code long} with four bits per field, so that it is cheap to store, compare and
+ * hash.
  *
- * <p>A grant is the number that its home assigned; the term identifies the home. Requests and answers carry the session
- * number of their node, to distinguish them from those of other sessions.
+ * <p>A grant is identified by a number that the home assigns, and a home by its term. Requests and responses carry the
+ * node's session number, which distinguishes them from those of other sessions.
  */
 final class Message {
 
@@ -12,13 +13,13 @@ final class Message {
     enum Kind {
         /** Node to home: a read, with the term of the node. */
         GET,
-        /** Within a home: a read for which a majority has confirmed the home's lead. */
+        /** Internal to a home: a read for which a majority has confirmed the home's leadership. */
         CONFIRMED,
-        /** Home to node: the content, with a grant to keep it unless that is zero. */
+        /** Home to node: the value. The node may cache it if the grant is nonzero. */
         FILL,
-        /** Node to home: a write, with the grant of the copy that was dropped for it. */
+        /** Node to home: a write. It carries the grant of the copy that the node dropped before writing. */
         PUT,
-        /** Home to node: the write was applied, with a grant to keep the value unless that is zero. */
+        /** Home to node: the write was applied. The node may cache the value if the grant is nonzero. */
         PUT_DONE,
         /** Home to node: drop your copy. */
         INVALIDATE,
@@ -60,11 +61,11 @@ final class Message {
     }
 
     /**
-     * The requesting node's vote for the home of a term.
+     * Adds the requesting node's term, which counts as a vote for the home of that term.
      *
-     * @param anew whether it has a new identity since the last election
+     * @param anew whether the node's identity has changed since the last election
      */
-    static long withTestimony(long get, int term, boolean anew) {
+    static long withTermReport(long get, int term, boolean anew) {
         return get | part(TERM, term) | part(ANEW, anew ? 1 : 0);
     }
 
@@ -100,8 +101,8 @@ final class Message {
         return of(Kind.INVALIDATED, node(invalidate), id(invalidate)) | part(TERM, term(invalidate));
     }
 
-    /** The node wants the new value: its acknowledgement contains a refresh request. */
-    static long withWish(long invalidated, int get, int session) {
+    /** Adds a request for the new value to the acknowledgement of an invalidation. */
+    static long withRefresh(long invalidated, int get, int session) {
         return invalidated | part(TOKEN, get) | part(SESSION, session);
     }
 
@@ -109,7 +110,7 @@ final class Message {
         return of(Kind.EVICTED, node, 0) | part(GRANT, grant) | part(TERM, term);
     }
 
-    /** An answer of a home, without a grant. */
+    /** Creates a home's response, without a grant. */
     static long answer(Kind kind, int node, int id, int term) {
         return of(kind, node, id) | part(TERM, term);
     }
@@ -126,12 +127,14 @@ final class Message {
         return message | part(TIME_LEFT, ticks);
     }
 
-    /** A fill lease, with what the home had applied when it granted it. */
+    /**
+     * Adds a fill lease and its basis: the last sequence number that the home had applied when it granted the lease.
+     */
     static long withToken(long message, int token, int basis) {
         return message | part(TOKEN, token) | part(BASIS, basis);
     }
 
-    /** The entry is missing; the number is the version before that. */
+    /** Marks the entry as missing. The version field then holds the version that expired. */
     static long withGone(long message) {
         return message | part(GONE, 1);
     }
@@ -203,13 +206,13 @@ final class Message {
         return read(message, ANEW) != 0;
     }
 
-    /** Whether the node sends or receives the message. */
+    /** Whether the message has a node as its sender or recipient; write-back messages do not. */
     private static boolean hasNode(long message) {
         var kind = kind(message);
         return kind != Kind.WRITE_BACK && kind != Kind.WRITTEN_BACK;
     }
 
-    /** The same message with another name for its node. */
+    /** Returns the message with its node renumbered according to the given permutation. */
     static long rename(long message, int[] names) {
         if (!hasNode(message)) {
             return message;

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Locale;
 
 /**
- * Limits how often each kind of event may happen in a run; events that are not listed never do. An election happens at
- * most once, unless it is excluded.
+ * Limits how often each kind of event may occur in a run; the default is never. In addition, one election may occur
+ * unless {@link #calm()} disables it.
  */
 final class ModelBounds {
 
-    /** An event with a budget. */
+    /** A kind of event that may occur a limited number of times. */
     enum Budget {
         /** Reads that a node sends to the home. */
         GETS,
@@ -18,7 +18,7 @@ final class ModelBounds {
         JOINS,
         /** Copies that a node evicts for lack of space. */
         EVICTIONS,
-        /** Requests that a client no longer waits for. */
+        /** Requests that a client abandons. */
         GIVE_UPS,
         /** Messages that are duplicated. */
         DUPLICATES,
@@ -26,21 +26,24 @@ final class ModelBounds {
         LAPSES,
         /** Copies that the home invalidates to shrink its directory. */
         RECALLS,
-        /** Purges of a tag that the first content has, and any write may set. */
+        /** Tag purges. The initial value has the tag, and any write may set it. */
         PURGES,
-        /** Members that learn late of an election; with any, three nodes are members of a group of five. */
+        /**
+         * Members that learn of an election late. If this budget is nonzero, a three-node model represents part of a
+         * five-member group.
+         */
         LAGGARDS,
         /** Disks that are lost after an election. */
         DISKS,
-        /** Steps of real time; with any, all content expires after two of them. */
+        /** Clock ticks. If this budget is nonzero, every value expires after two ticks. */
         TICKS,
-        /** Fill leases for the entry, which is missing at first if there are any. */
+        /** Fill leases. If this budget is nonzero, the entry is initially missing. */
         TOKENS,
         /** Refresh requests for invalidated copies. */
-        WISHES,
-        /** Writes that delete. */
+        REFRESHES,
+        /** Writes that delete the entry. */
         DELETES,
-        /** Attempts to write to the backing store; with none, there is no such store. */
+        /** Write-back attempts. If this budget is zero, the cache has no backing store. */
         WRITE_BACKS
     }
 
@@ -64,7 +67,7 @@ final class ModelBounds {
         return new ModelBounds(nodes, elections, more);
     }
 
-    /** A single leader throughout. */
+    /** Returns these bounds with elections disabled. */
     ModelBounds calm() {
         return new ModelBounds(nodes, false, most);
     }

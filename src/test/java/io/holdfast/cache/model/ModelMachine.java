@@ -22,17 +22,15 @@ import static io.holdfast.cache.model.State.VIEW;
 import io.holdfast.cache.model.ModelBounds.Budget;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The effects of applying a log entry to the replicated state. In the model, that happens at the moment of commitment.
- */
+/** Applies log entries to the replicated state. In the model, an entry is applied as soon as it is committed. */
 final class ModelMachine {
 
     /**
      * The outcome of a write.
      *
-     * @param isNew whether it was not applied before
-     * @param isRefused whether it changed nothing because a condition failed
-     * @param broken an invariant that it violated
+     * @param isNew whether the write was applied for the first time
+     * @param isRefused whether the write changed nothing because a condition failed
+     * @param broken the invariant that the write violated, or null
      */
     record Effect(
             boolean isNew, boolean isRefused, @Nullable String broken) {}
@@ -70,7 +68,7 @@ final class ModelMachine {
         return new Effect(!before, false, before ? "a write was applied twice" : null);
     }
 
-    /** All content with the tag is removed. */
+    /** Applies a purge, which removes the entry if it has the tag. */
     void purge(State next) {
         boolean carries = next.is(next.get(VERSION), TAGGED) && !next.is(next.get(VERSION), ABSENT);
         if (carries) {
@@ -81,7 +79,7 @@ final class ModelMachine {
         next.set(FLOOR, next.get(SEQUENCE));
     }
 
-    /** The content has expired. */
+    /** Removes an expired or purged entry. */
     void end(State next) {
         int dirty = next.get(DIRTY);
         change(next, ABSENT);
@@ -102,7 +100,7 @@ final class ModelMachine {
         next.set(DIRTY, bounds.has(Budget.WRITE_BACKS) ? 1 : 0);
     }
 
-    /** The current leader applies what is committed. */
+    /** Brings the current leader up to date with the committed state. */
     void applied(State next, int term) {
         next.home(term, VIEW, next.get(VERSION));
         next.home(term, APPLIED_SEQUENCE, next.get(SEQUENCE));

@@ -12,12 +12,13 @@ import static io.holdfast.cache.model.ModelBounds.Budget.LAPSES;
 import static io.holdfast.cache.model.ModelBounds.Budget.PURGES;
 import static io.holdfast.cache.model.ModelBounds.Budget.PUTS;
 import static io.holdfast.cache.model.ModelBounds.Budget.RECALLS;
+import static io.holdfast.cache.model.ModelBounds.Budget.REFRESHES;
 import static io.holdfast.cache.model.ModelBounds.Budget.TICKS;
 import static io.holdfast.cache.model.ModelBounds.Budget.TOKENS;
-import static io.holdfast.cache.model.ModelBounds.Budget.WISHES;
 import static io.holdfast.cache.model.ModelBounds.Budget.WRITE_BACKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Slow;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -28,16 +29,17 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that every run within the bounds keeps all invariants, and that each rule is needed: without it, some run
- * violates an invariant that a client can see. Larger bounds are searched with {@code -Dholdfast.soak=true}.
+ * Checks that every run within the bounds satisfies all invariants, and that each rule is necessary: without it, some
+ * run has a client-visible violation. Larger bounds are searched with {@code -Dholdfast.soak=true}.
  */
+@Slow
 class ModelTest {
 
     private static final int STATES_MAX = 40_000_000;
     private static final ModelBounds TWO = ModelBounds.nodes(2);
     private static final ModelBounds THREE = ModelBounds.nodes(3);
 
-    /** Reads and writes, with everything that can happen between them. */
+    /** Bounds that cover reads and writes, interleaved with evictions, refreshes and faults. */
     private static final List<ModelBounds> LINES = List.of(
             TWO.with(GETS, 2).with(PUTS, 2),
             TWO.with(GETS, 1).with(PUTS, 2).with(JOINS, 1).with(RECALLS, 1).calm(),
@@ -52,16 +54,16 @@ class ModelTest {
                     .with(GIVE_UPS, 1)
                     .with(DUPLICATES, 1)
                     .calm(),
-            TWO.with(GETS, 1).with(PUTS, 2).with(WISHES, 1),
-            TWO.with(GETS, 1).with(PUTS, 2).with(JOINS, 1).with(WISHES, 2).calm(),
-            TWO.with(GETS, 1).with(PUTS, 1).with(LAPSES, 1).with(RECALLS, 1).with(WISHES, 1),
-            THREE.with(GETS, 2).with(PUTS, 1).with(WISHES, 2).calm(),
+            TWO.with(GETS, 1).with(PUTS, 2).with(REFRESHES, 1),
+            TWO.with(GETS, 1).with(PUTS, 2).with(JOINS, 1).with(REFRESHES, 2).calm(),
+            TWO.with(GETS, 1).with(PUTS, 1).with(LAPSES, 1).with(RECALLS, 1).with(REFRESHES, 1),
+            THREE.with(GETS, 2).with(PUTS, 1).with(REFRESHES, 2).calm(),
             THREE.with(GETS, 2).with(PUTS, 1).with(JOINS, 1),
             THREE.with(GETS, 1).with(PUTS, 2),
             TWO.with(GETS, 2).with(PUTS, 1).with(LAGGARDS, 1).with(DISKS, 1),
             THREE.with(GETS, 2).with(PUTS, 1).with(LAGGARDS, 1));
 
-    /** Purges, expiry, fill leases and the backing store. */
+    /** Bounds that cover purges, expiry, fill leases and the backing store. */
     private static final List<ModelBounds> MORE = List.of(
             TWO.with(GETS, 2).with(PUTS, 1).with(PURGES, 1).calm(),
             TWO.with(GETS, 1).with(PUTS, 2).with(PURGES, 1).calm(),
@@ -70,8 +72,8 @@ class ModelTest {
             THREE.with(GETS, 1).with(PUTS, 1).with(PURGES, 1).calm(),
             TWO.with(GETS, 1).with(PUTS, 1).with(TICKS, 2),
             TWO.with(GETS, 2).with(TICKS, 3),
-            TWO.with(GETS, 1).with(PUTS, 1).with(TICKS, 2).with(WISHES, 1).calm(),
-            TWO.with(GETS, 1).with(PUTS, 1).with(PURGES, 1).with(WISHES, 1).calm(),
+            TWO.with(GETS, 1).with(PUTS, 1).with(TICKS, 2).with(REFRESHES, 1).calm(),
+            TWO.with(GETS, 1).with(PUTS, 1).with(PURGES, 1).with(REFRESHES, 1).calm(),
             TWO.with(GETS, 2).with(PUTS, 1).with(TICKS, 2).calm(),
             TWO.with(GETS, 1).with(PUTS, 1).with(TOKENS, 1).with(PURGES, 1),
             TWO.with(GETS, 2).with(PUTS, 2).with(TOKENS, 2).with(DELETES, 1).calm(),
@@ -93,8 +95,8 @@ class ModelTest {
             TWO.with(GETS, 1).with(PUTS, 3),
             THREE.with(GETS, 2).with(PUTS, 1).with(LAPSES, 1).with(JOINS, 1),
             THREE.with(GETS, 2).with(PUTS, 2),
-            TWO.with(GETS, 2).with(PUTS, 2).with(WISHES, 2).with(LAPSES, 1),
-            THREE.with(GETS, 2).with(PUTS, 2).with(WISHES, 2),
+            TWO.with(GETS, 2).with(PUTS, 2).with(REFRESHES, 2).with(LAPSES, 1),
+            THREE.with(GETS, 2).with(PUTS, 2).with(REFRESHES, 2),
             TWO.with(GETS, 2).with(PUTS, 1).with(PURGES, 1),
             TWO.with(GETS, 1).with(PUTS, 1).with(PURGES, 1).with(LAPSES, 1),
             TWO.with(GETS, 1).with(PUTS, 1).with(PURGES, 1).with(DUPLICATES, 1),
@@ -104,9 +106,7 @@ class ModelTest {
             TWO.with(GETS, 2).with(PUTS, 2).with(TOKENS, 2),
             TWO.with(PUTS, 2).with(DELETES, 1).with(WRITE_BACKS, 2).with(DUPLICATES, 1));
 
-    /**
-     * Leaving these out does no harm as long as the others are kept; they protect against the failure of one of those.
-     */
+    /** Rules that are redundant as long as all other rules hold. They provide defence in depth. */
     private static final Set<Rule> SPARE = EnumSet.of(Rule.ANSWER_NAMES_TERM, Rule.FILL_CHECKED_ON_ARRIVAL);
 
     static Stream<ModelBounds> bounds() {
@@ -116,7 +116,7 @@ class ModelTest {
 
     @ParameterizedTest
     @MethodSource("bounds")
-    void everyRunKeepsEveryPromise(ModelBounds bounds) {
+    void everyRunSatisfiesEveryInvariant(ModelBounds bounds) {
         var found = Explorer.search(bounds, STATES_MAX);
 
         assertThat(found.broken()).isNull();
@@ -124,11 +124,11 @@ class ModelTest {
     }
 
     static Stream<Arguments> needed() {
-        return EnumSet.complementOf(EnumSet.copyOf(SPARE)).stream().map(rule -> Arguments.of(rule, stage(rule)));
+        return EnumSet.complementOf(EnumSet.copyOf(SPARE)).stream().map(rule -> Arguments.of(rule, fixture(rule)));
     }
 
-    /** The smallest bounds within which the absence of the rule is visible. */
-    private static ModelBounds stage(Rule rule) {
+    /** Returns the smallest bounds within which disabling the rule causes a violation. */
+    private static ModelBounds fixture(Rule rule) {
         var calm = TWO.calm().with(GETS, 1).with(PUTS, 1);
         var stored = TWO.calm().with(PUTS, 2).with(WRITE_BACKS, 2);
         return switch (rule) {
@@ -144,16 +144,16 @@ class ModelTest {
             case NEW_SESSION_STARTS_EMPTY, ANSWER_NAMES_SESSION -> calm.with(LAPSES, 1);
             case HINT_NAMES_GRANT -> calm.with(GETS, 2).with(EVICTIONS, 1);
             case DROP_NAMES_GRANT -> calm.with(GETS, 2);
-            case WISHES_WAIT_FOR_THE_CHANGE -> calm.with(WISHES, 1);
+            case REFRESHES_WAIT_FOR_THE_CHANGE -> calm.with(REFRESHES, 1);
             case JOINERS_NEED_A_GRANT -> calm.with(JOINS, 1);
             case ANSWER_NAMES_REQUEST -> calm.with(GETS, 2).with(GIVE_UPS, 1);
             case WRITES_ARE_APPLIED_ONCE -> calm.with(DUPLICATES, 1);
             case REPEATED_WRITES_BRING_NO_COPY -> calm.with(PUTS, 2).with(DUPLICATES, 1);
-            case TESTIMONY_NAMES_TERM, TESTIMONY_FOLLOWS_THE_READ, TERMS_ARE_KEPT, HOME_IS_READY ->
+            case TERM_REPORT_NAMES_TERM, TERM_REPORT_FOLLOWS_THE_READ, TERMS_ARE_KEPT, HOME_IS_READY ->
                 TWO.with(GETS, 1).with(PUTS, 1);
             case HOME_IS_IN_ITS_TERM -> TWO.with(GETS, 1).with(PUTS, 1).with(LAGGARDS, 1);
-            case TESTIMONY_NAMES_MEMBER -> TWO.with(GETS, 1).with(PUTS, 1).with(DISKS, 1);
-            case TESTIMONY_IS_ONE_VOTE -> THREE.with(GETS, 1).with(PUTS, 1).with(LAGGARDS, 1);
+            case TERM_REPORT_NAMES_MEMBER -> TWO.with(GETS, 1).with(PUTS, 1).with(DISKS, 1);
+            case TERM_REPORT_IS_ONE_VOTE -> THREE.with(GETS, 1).with(PUTS, 1).with(LAGGARDS, 1);
             case READ_BARRIER, ALL_MAY_HOLD_AFTER_ELECTION, ANSWER_NAMES_TERM ->
                 TWO.with(GETS, 1).with(PUTS, 1);
             case PURGES_INVALIDATE_READS, PURGES_INVALIDATE_WRITES, TAG_IS_LOCKED, PURGE_ACKNOWLEDGED_BEFORE_PROPOSED ->
@@ -170,14 +170,14 @@ class ModelTest {
 
     @ParameterizedTest
     @MethodSource("needed")
-    void withoutTheRuleSomeRunBreaksAPromise(Rule rule, ModelBounds bounds) {
+    void removingARuleViolatesAnInvariant(Rule rule, ModelBounds bounds) {
         var found = Explorer.searchWithout(rule, bounds, STATES_MAX);
 
         assertThat(found.broken()).as("without %s: %s", rule, found).isNotNull();
     }
 
     @Test
-    void theTermInAnAnswerIsNotNeededAsLongAsTheOtherRulesAreKept() {
+    void termCheckOnRepliesIsRedundantGivenTheOtherRules() {
         var found = Explorer.searchWithout(
                 Rule.ANSWER_NAMES_TERM, TWO.with(GETS, 2).with(PUTS, 1).with(LAPSES, 1), STATES_MAX);
 
@@ -186,7 +186,7 @@ class ModelTest {
     }
 
     @Test
-    void whetherAFillLeaseIsTheLastNeedNotBeAskedAsLongAsItIsCheckedWhenApplied() {
+    void latestFillLeaseCheckIsRedundantGivenTheCheckOnApply() {
         var found = Explorer.searchWithout(
                 Rule.FILL_CHECKED_ON_ARRIVAL,
                 TWO.with(GETS, 2).with(PUTS, 2).with(TOKENS, 2).calm(),
@@ -197,8 +197,8 @@ class ModelTest {
     }
 
     @Test
-    void aBrokenPromiseIsToldWithTheStepsThatLedToIt() {
-        var found = Explorer.searchWithout(Rule.READ_BARRIER, stage(Rule.READ_BARRIER), STATES_MAX);
+    void violationIsReportedWithItsTrace() {
+        var found = Explorer.searchWithout(Rule.READ_BARRIER, fixture(Rule.READ_BARRIER), STATES_MAX);
 
         assertThat(found.broken())
                 .startsWith("a read was answered with 0 though 1 was committed")

@@ -30,7 +30,7 @@ import static io.holdfast.cache.model.State.VERSION;
 import io.holdfast.cache.model.ModelBounds.Budget;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a node: it reads, writes, evicts copies, and follows the orders of the home. */
+/** The state transitions of a node: it reads, writes, evicts copies, and handles messages from the home. */
 final class NodeMoves {
 
     private final ModelBounds bounds;
@@ -62,7 +62,7 @@ final class NodeMoves {
         if (get == 0 && !canRead(state, n) && may(state, Budget.GETS)) {
             var next = state.copy();
             int id = beginGet(next, n);
-            next.send(leadershipModel.withTestimony(next, n, Message.get(n, id, next.node(n, SESSION))));
+            next.send(leadershipModel.withTermReport(next, n, Message.get(n, id, next.node(n, SESSION))));
             steps.take(next, "asks to read", n, id);
         }
         if (get != 0 && state.node(n, JOIN_START) == 0 && !canRead(state, n) && may(state, Budget.JOINS)) {
@@ -81,7 +81,7 @@ final class NodeMoves {
         return Math.max(state.get(VERSION), state.get(TOLD_GONE));
     }
 
-    /** All kinds of writes that the bounds include. */
+    /** Generates a step for each kind of write that the bounds allow. */
     private void puts(State state, int n, Steps steps) {
         put(state, n, 0, false, steps);
         if (bounds.has(Budget.PURGES)) {
@@ -184,7 +184,7 @@ final class NodeMoves {
         }
     }
 
-    /** Handles a message that was taken off the network; returns the invariant that this violated, or null. */
+    /** Handles a delivered message. Returns the violated invariant, or null if there is none. */
     @Nullable
     String follow(State next, long message) {
         int n = Message.node(message);
@@ -264,7 +264,7 @@ final class NodeMoves {
     }
 
     private void invalidate(State next, int n, long invalidate) {
-        boolean wishes = canRead(next, n) && next.node(n, GET) == 0 && may(next, Budget.WISHES);
+        boolean refreshes = canRead(next, n) && next.node(n, GET) == 0 && may(next, Budget.REFRESHES);
         drop(next, n);
         if (next.node(n, GET) != 0 && rules.keep(Rule.READS_ARE_INVALIDATED)) {
             next.node(n, GET_INVALIDATED, 1);
@@ -274,9 +274,9 @@ final class NodeMoves {
         }
         hear(next, n, invalidate);
         long done = Message.invalidated(invalidate);
-        if (wishes) {
-            next.use(Budget.WISHES);
-            done = Message.withWish(done, beginGet(next, n), next.node(n, SESSION));
+        if (refreshes) {
+            next.use(Budget.REFRESHES);
+            done = Message.withRefresh(done, beginGet(next, n), next.node(n, SESSION));
         }
         next.send(done);
     }
@@ -290,7 +290,10 @@ final class NodeMoves {
         return id;
     }
 
-    /** The tags of reads in flight are not known yet; those of writes are. */
+    /**
+     * Handles a purge. A read in flight is always invalidated, because the tags of its result are not yet known; a
+     * write in flight is invalidated only if it has the tag.
+     */
     private void invalidateTag(State next, int n, long invalidate) {
         if (next.node(n, LINE) != State.INVALID && next.is(next.node(n, LINE_VERSION), State.TAGGED)) {
             drop(next, n);
@@ -325,7 +328,7 @@ final class NodeMoves {
         next.node(n, LINE_UNTIL, 0);
     }
 
-    /** A client that has joined sends its own read, like any other that starts now. */
+    /** Clears the read in flight. A retry by a client that had joined it is modelled as an ordinary new read. */
     private static void forgetGet(State next, int n) {
         next.node(n, GET, 0);
         next.node(n, GET_INVALIDATED, 0);

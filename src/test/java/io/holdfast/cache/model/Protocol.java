@@ -12,12 +12,12 @@ import static io.holdfast.cache.model.State.TERM;
 import io.holdfast.cache.model.ModelBounds.Budget;
 
 /**
- * All possible next steps. A message may be handled at any later time or never, so loss and delay need no steps of
- * their own.
+ * Generates all successors of a state. A message may be delivered at any later time or never, so loss and delay need
+ * no separate steps.
  */
 final class Protocol {
 
-    /** The description of a step that violated an invariant starts with this. */
+    /** The prefix of the description of a step that violates an invariant. */
     static final String BROKEN = "!";
 
     private final ModelBounds bounds;
@@ -38,7 +38,7 @@ final class Protocol {
         return State.first(bounds);
     }
 
-    /** Passes on every state that can follow this one. */
+    /** Visits every state that can follow this one. */
     void expand(State state, Steps steps) {
         Steps tidied = (after, what, who, which) -> {
             after.forget(message -> isDead(after, message));
@@ -110,7 +110,7 @@ final class Protocol {
         return next;
     }
 
-    /** Whether the recipient of the message would do nothing, now and at any later time. */
+    /** Whether the recipient would ignore the message, now and at any later time. */
     private boolean isDead(State state, long message) {
         int n = Message.node(message);
         int id = Message.id(message);

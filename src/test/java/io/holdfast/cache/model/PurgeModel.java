@@ -41,9 +41,7 @@ final class PurgeModel {
         }
     }
 
-    /**
-     * Every session is asked, whatever copies it is known to have, because there is no list of the copies with a tag.
-     */
+    /** Starts a purge. The invalidation goes to every live session, because the home does not track copies by tag. */
     private void begin(State state, int term, Steps steps) {
         var next = state.copy();
         int purge = next.use(Budget.PURGES);
@@ -61,7 +59,7 @@ final class PurgeModel {
         steps.take(next, "home begins to purge", term, purge);
     }
 
-    /** The node has no copies with the tag any more. */
+    /** Records that the node no longer has any copies with the tag. */
     void released(State next, int term, int n) {
         if (next.home(term, TAG_PHASE) != CALLING) {
             return;

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * A state of the model: an array of small numbers, and the messages in flight. A number is addressed by the name of its
- * position: global, of a node, or of the home of a term.
+ * A state of the model: an array of small integers, and the messages in flight. The constants are offsets into the
+ * array's global, per-node and per-home sections.
  */
 final class State {
 
     static final int PUTS_MAX = 3;
-    /** Changes of the content, and purges that changed nothing. */
+    /** The maximum sequence number. Content changes and no-op purges each consume one. */
     static final int SEQUENCE_MAX = 7;
 
     static final int HOMES = 2;
-    /** Stands for any grant of an earlier home. */
+    /** A wildcard that matches any grant issued by an earlier home. */
     static final int ALL = 15;
 
-    // global: what is committed, and what has been done so far
+    // global state: the committed data and the history of the run
 
     /** The term of the last elected leader. */
     static final int TERM = 0;
@@ -35,22 +35,22 @@ final class State {
     static final int PUT_VERSION = WRITER + PUTS_MAX;
     /** The session in which each write was sent. */
     static final int PUT_SESSION = PUT_VERSION + PUTS_MAX;
-    /** Proposed writes whose lock was released; only without the rule. */
+    /** Proposed writes whose lock was released early; used only if {@link Rule#LOCKED_UNTIL_APPLIED} is disabled. */
     static final int ORPHANS = PUT_SESSION + PUTS_MAX;
 
-    /** The last committed step, including purges of other content. */
+    /** The last committed sequence number. Purges advance it even if they do not affect the entry. */
     static final int SEQUENCE = ORPHANS + PUTS_MAX;
-    /** The step of the last purge. */
+    /** The sequence number of the last purge. */
     static final int FLOOR = SEQUENCE + 1;
     /** The properties of each version: {@link #TAGGED}, {@link #ABSENT}. */
     static final int CONTENT = FLOOR + 1;
-    /** When each version expires, by the time of the log. */
+    /** The expiry time of each version, in cluster time. */
     static final int DEADLINE = CONTENT + SEQUENCE_MAX + 1;
     /** Real time. */
     static final int NOW = DEADLINE + SEQUENCE_MAX + 1;
-    /** The time of the log, which is that of its last entry. */
+    /** Cluster time: the timestamp of the last log entry. */
     static final int STAMP = NOW + 1;
-    /** One more than the version that a client was told is missing before it was; zero if there is none. */
+    /** The version, plus one, that was prematurely reported as missing; zero if there is none. */
     static final int TOLD_GONE = STAMP + 1;
     /** Whether the committed version still has to be written back. */
     static final int DIRTY = TOLD_GONE + 1;
@@ -62,15 +62,15 @@ final class State {
     static final int PUT_CONTENT = HORIZON + 1;
     /** When each write was sent. */
     static final int PUT_SENT = PUT_CONTENT + PUTS_MAX;
-    /** One more than the basis of the fill lease of each write; zero if it has none. */
+    /** For each write, the sequence number at which its fill lease was granted, plus one; zero without a lease. */
     static final int PUT_BASIS = PUT_SENT + PUTS_MAX;
 
-    /** Whether the home of the first term has itself voted for the second. */
+    /** Whether the first term's home voted in the election of the second term. */
     static final int HOME_VOTED = PUT_BASIS + PUTS_MAX;
 
     private static final int WHOLE = HOME_VOTED + 1;
 
-    // of a node
+    // per-node state
 
     /** The node's copy: none, shared, exclusive or modified. */
     static final int LINE = 0;
@@ -82,9 +82,9 @@ final class State {
     static final int GET = 4;
 
     static final int GET_INVALIDATED = 5;
-    /** What was committed when the read began; its answer must not be older. */
+    /** The committed version when the read began; the read must not return an older one. */
     static final int GET_START = 6;
-    /** One more than the same for a read that joined; zero if there is none. */
+    /** The committed version, plus one, when a second read joined; zero if none did. */
     static final int JOIN_START = 7;
     /** The writes in flight, one bit each. */
     static final int PUTS = 8;
@@ -92,16 +92,16 @@ final class State {
     static final int PUTS_INVALIDATED = 9;
     /** How often the node has reopened a session. */
     static final int SESSION = 10;
-    /** Whether that session is in the replicated state. */
+    /** Whether the node's current session exists in the replicated state. */
     static final int LIVE = 11;
     /** Whether the node's lease is valid. */
     static final int LEASE = 12;
-    /** Whether the end of the lease is proposed. */
+    /** Whether the expiry of the node's lease has been proposed. */
     static final int EXPIRING = 13;
     /** The last term that the node knows. */
     static final int HEARD = 14;
 
-    /** One more than the time at which its copy expires; zero if it never does. */
+    /** The expiry time of the node's copy plus one; zero if the copy never expires. */
     static final int LINE_UNTIL = 15;
     /** When the node sent its read. */
     static final int GET_SENT = 16;
@@ -110,16 +110,16 @@ final class State {
 
     static final int TOKEN_BASIS = 18;
 
-    /** The term of the node as a member of the group. */
+    /** The node's current Raft term. */
     static final int MEMBER_TERM = 19;
     /** Whether the node has lost its disk since the election, and votes under a new identity. */
     static final int ANEW = 20;
 
     private static final int NODE = 21;
 
-    // of a home
+    // per-home state
 
-    /** The number of the last grant to each node; zero is none, {@link #ALL} any grant of earlier homes. */
+    /** The number of the last grant to each node; zero if none, {@link #ALL} if an earlier home may have issued one. */
     static final int GRANTS = 0;
     /** The last number assigned to a grant. */
     static final int GRANTED = 3;
@@ -127,32 +127,32 @@ final class State {
     static final int PHASE = 4;
     /** The number of the current round of invalidations. */
     static final int ROUND = 5;
-    /** The nodes that still have to acknowledge it, one bit each. */
+    /** The nodes that have not yet acknowledged the current round, one bit each. */
     static final int PENDING = 6;
-    /** Writes in the order of the log. */
+    /** The queued writes, in log order. */
     static final int QUEUE = 7;
     /** The version that the home has applied. */
     static final int VIEW = QUEUE + PUTS_MAX;
-    /** How many of its proposals survived the end of its lead; it may still learn of them. */
+    /** The number of a deposed home's proposals that were committed, but that it has not yet applied. */
     static final int SURVIVED = VIEW + 1;
 
-    /** Whether the tag is free, is being invalidated, or its purge is proposed. */
+    /** The phase of the purge: idle, invalidating copies, or proposed. */
     static final int TAG_PHASE = SURVIVED + 1;
 
     static final int TAG_PENDING = TAG_PHASE + 1;
     /** The purge in flight. */
     static final int TAG_ROUND = TAG_PENDING + 1;
-    /** The time by this home's clock. */
+    /** The current time on this home's clock. */
     static final int CLOCK = TAG_ROUND + 1;
-    /** The last fill lease that it granted, unless it was voided; zero if there is none. */
+    /** The home's outstanding fill lease; zero if there is none. */
     static final int LAST_TOKEN = CLOCK + 1;
-    /** The last step that it has applied. */
+    /** The last sequence number that the home has applied. */
     static final int APPLIED_SEQUENCE = LAST_TOKEN + 1;
 
-    /** The refresh request of each node: the number of its read, and its session times sixteen. */
-    static final int WISHES = APPLIED_SEQUENCE + 1;
+    /** The pending refresh request of each node, encoded as the read id plus 16 times the session number. */
+    static final int REFRESHES = APPLIED_SEQUENCE + 1;
 
-    private static final int HOME = WISHES + 3;
+    private static final int HOME = REFRESHES + 3;
 
     static final int TAGGED = 1;
     static final int ABSENT = 2;
@@ -167,7 +167,7 @@ final class State {
     static final int IDLE = 0;
     /** Copies are being invalidated. */
     static final int CALLING = 1;
-    /** Writes are proposed. */
+    /** The change has been proposed but not yet applied. */
     static final int PROPOSED = 2;
 
     private static final long[] NO_MESSAGES = {};
@@ -176,7 +176,7 @@ final class State {
     private final byte[] cells;
     private long[] messages;
 
-    /** The properties of a version. */
+    /** Whether the version has the given property: {@link #TAGGED} or {@link #ABSENT}. */
     boolean is(int version, int what) {
         return (cells[CONTENT + version] & what) != 0;
     }
@@ -187,7 +187,7 @@ final class State {
         this.messages = messages;
     }
 
-    /** One leader, every node with a session and no copy, and initial content. */
+    /** Returns the initial state, in which the first home is the leader, and every node has a session but no copy. */
     static State first(ModelBounds bounds) {
         int nodes = bounds.nodes();
         var state = new State(nodes, new byte[WHOLE + HOMES * HOME + nodes * NODE], NO_MESSAGES);
@@ -225,7 +225,7 @@ final class State {
         return cells[USED + budget.ordinal()];
     }
 
-    /** Uses the budget, and returns how much of it is used now. */
+    /** Consumes one unit of the budget, and returns the total consumed so far. */
     int use(ModelBounds.Budget budget) {
         return ++cells[USED + budget.ordinal()];
     }
@@ -305,7 +305,7 @@ final class State {
         messages = rest;
     }
 
-    /** Removes messages that can have no effect any more, so that states that only differ in these become equal. */
+    /** Removes messages that can no longer have an effect, so that otherwise identical states become equal. */
     void forget(LongPredicate dead) {
         for (int i = messages.length - 1; i >= 0; i--) {
             if (dead.test(messages[i])) {
@@ -337,7 +337,7 @@ final class State {
             int tagPending = 0;
             for (int n = 0; n < nodes; n++) {
                 named[home + GRANTS + names[n]] = cells[home + GRANTS + n];
-                named[home + WISHES + names[n]] = cells[home + WISHES + n];
+                named[home + REFRESHES + names[n]] = cells[home + REFRESHES + n];
                 pending |= ((cells[home + PENDING] >> n) & 1) << names[n];
                 tagPending |= ((cells[home + TAG_PENDING] >> n) & 1) << names[n];
             }

@@ -10,8 +10,8 @@ import static io.holdfast.cache.model.State.VERSION;
 import io.holdfast.cache.model.ModelBounds.Budget;
 
 /**
- * Models the backing store. Attempts to write back can be delayed without limit: the home that made them may have been
- * paused, and may not lead any more.
+ * Models the backing store. A write-back can be delayed indefinitely: the home that sent it may have been paused, and
+ * may no longer be the leader.
  */
 final class WriteBackModel {
 

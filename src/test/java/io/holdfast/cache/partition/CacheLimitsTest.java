@@ -27,16 +27,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CacheLimitsTest {
 
-    private static final Freshness WINDOWS = Freshness.FOR_EVER;
+    private static final Freshness WINDOWS = Freshness.NEVER_EXPIRES;
 
     @Test
     void aKeyHasAtMost512Bytes() {
-        var most = new CacheKey(CacheStage.USERS, "ö".repeat(CacheLimits.KEY_BYTES_MAX / 2));
+        var most = new CacheKey(CacheFixture.USERS, "ö".repeat(CacheLimits.KEY_BYTES_MAX / 2));
 
         assertThat(most.key()).hasSize(256);
-        assertThatIllegalArgumentException().isThrownBy(() -> new CacheKey(CacheStage.USERS, most.key() + "x"));
-        assertThatIllegalArgumentException().isThrownBy(() -> new CacheKey(CacheStage.USERS, ""));
-        assertThatIllegalArgumentException().isThrownBy(() -> new CacheKey(CacheStage.USERS, "\ud800"));
+        assertThatIllegalArgumentException().isThrownBy(() -> new CacheKey(CacheFixture.USERS, most.key() + "x"));
+        assertThatIllegalArgumentException().isThrownBy(() -> new CacheKey(CacheFixture.USERS, ""));
+        assertThatIllegalArgumentException().isThrownBy(() -> new CacheKey(CacheFixture.USERS, "\ud800"));
     }
 
     @Test
@@ -61,87 +61,87 @@ class CacheLimitsTest {
     }
 
     @Test
-    void aBatchHasAtMostAThousandKeysAndNoneTwice() {
+    void batchIsLimitedToAThousandDistinctKeys() {
         var items = IntStream.rangeClosed(0, CacheLimits.BATCH_MAX)
                 .mapToObj(i -> new Item("key" + i, new NewEntry(null, WINDOWS, List.of()), CacheCommand.ANY_VERSION))
                 .toList();
 
-        assertThat(new WriteAll(CacheStage.USERS, items.subList(1, items.size()), true).items())
+        assertThat(new WriteAll(CacheFixture.USERS, items.subList(1, items.size()), true).items())
                 .hasSize(1_000);
-        assertThatIllegalArgumentException().isThrownBy(() -> new WriteAll(CacheStage.USERS, items, true));
+        assertThatIllegalArgumentException().isThrownBy(() -> new WriteAll(CacheFixture.USERS, items, true));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new WriteAll(CacheStage.USERS, List.of(items.getFirst(), items.getFirst()), true));
+                .isThrownBy(() -> new WriteAll(CacheFixture.USERS, List.of(items.getFirst(), items.getFirst()), true));
     }
 
     @Test
-    void aBatchFitsIntoAnEntryOfTheLog() {
+    void batchMustFitInOneLogEntry() {
         var half = new EntryContent("a/b", false, new Payload(new byte[CacheLimits.VALUE_BYTES_MAX]));
         var items = IntStream.range(0, 2)
                 .mapToObj(i -> new Item("key" + i, new NewEntry(half, WINDOWS, List.of()), CacheCommand.ANY_VERSION))
                 .toList();
 
-        assertThatIllegalArgumentException().isThrownBy(() -> new WriteAll(CacheStage.USERS, items, true));
+        assertThatIllegalArgumentException().isThrownBy(() -> new WriteAll(CacheFixture.USERS, items, true));
     }
 
     @Test
-    void moreTombstonesThanAreRememberedMakeOlderLeasesVoid() {
-        var stage = new CacheStage();
-        long basis = stage.see("bob").basis();
+    void exceedingTheTombstoneLimitInvalidatesOlderFillLeases() {
+        var fixture = new CacheFixture();
+        long basis = fixture.see("bob").basis();
         for (int i = 0; i < CacheLimits.TOMBSTONES_MAX; i++) {
-            stage.ask(new Delete(CacheStage.key("key" + i), CacheCommand.ANY_VERSION));
+            fixture.ask(new Delete(CacheFixture.key("key" + i), CacheCommand.ANY_VERSION));
         }
-        var before = stage.fill("other", CacheStage.newEntry("1", WINDOWS), basis);
+        var before = fixture.fill("other", CacheFixture.newEntry("1", WINDOWS), basis);
 
-        stage.ask(new Delete(CacheStage.key("alice"), CacheCommand.ANY_VERSION));
+        fixture.ask(new Delete(CacheFixture.key("alice"), CacheCommand.ANY_VERSION));
 
         assertThat(before).isInstanceOf(CacheResult.Written.class);
-        assertThat(stage.view().tombstones()).isEqualTo(CacheLimits.TOMBSTONES_MAX);
-        assertThat(stage.fill("bob", CacheStage.newEntry("1", WINDOWS), basis))
+        assertThat(fixture.view().tombstones()).isEqualTo(CacheLimits.TOMBSTONES_MAX);
+        assertThat(fixture.fill("bob", CacheFixture.newEntry("1", WINDOWS), basis))
                 .isEqualTo(new Refused(Reason.FILL_VOID, 0));
     }
 
     @Test
-    void morePurgesThanAreRememberedAreRefusedUntilTheEarlierAreSwept() {
-        var stage = new CacheStage();
-        stage.written("alice", "1", "people");
+    void purgesBeyondTheLimitAreRefusedUntilEarlierOnesAreSwept() {
+        var fixture = new CacheFixture();
+        fixture.written("alice", "1", "people");
         for (int i = 0; i < CacheLimits.FLOORS_MAX; i++) {
-            stage.ask(new Purge(CacheStage.USERS, List.of("tag" + i), true));
+            fixture.ask(new Purge(CacheFixture.USERS, List.of("tag" + i), true));
         }
 
-        var refused = stage.ask(new Purge(CacheStage.USERS, List.of("people"), false));
-        stage.pass(0);
-        var taken = stage.ask(new Purge(CacheStage.USERS, List.of("people"), false));
+        var refused = fixture.ask(new Purge(CacheFixture.USERS, List.of("people"), false));
+        fixture.pass(0);
+        var taken = fixture.ask(new Purge(CacheFixture.USERS, List.of("people"), false));
 
         assertThat(refused).isEqualTo(new Refused(Reason.PURGES_MAX, 0));
         assertThat(taken).isInstanceOf(CacheResult.Purged.class);
-        assertThat(stage.view().floors()).isEqualTo(CacheLimits.FLOORS_MAX);
+        assertThat(fixture.view().floors()).isEqualTo(CacheLimits.FLOORS_MAX);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-0", "007", "-9223372036854775808", "9223372036854775807"})
     void decimalTextIsANumber(String text) {
-        assertThat(DecimalText.read(CacheStage.text(text))).isEqualTo(Long.parseLong(text));
+        assertThat(DecimalText.read(CacheFixture.text(text))).isEqualTo(Long.parseLong(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "+1", "1.0", " 1", "9223372036854775808", "-9223372036854775809", "1e3"})
-    void otherTextIsNone(String text) {
-        assertThat(DecimalText.read(CacheStage.text(text))).isNull();
+    void nonDecimalTextIsNotANumber(String text) {
+        assertThat(DecimalText.read(CacheFixture.text(text))).isNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "ö", "€", "𝄞", "aö€𝄞z"})
-    void textIsEncodedAsEverywhere(String text) {
+    void textIsEncodedAsStandardUtf8(String text) {
         assertThat(Utf8.encode(text)).isEqualTo(text.getBytes(StandardCharsets.UTF_8));
         assertThat(Utf8.decode(Utf8.encode(text), 0, Utf8.encode(text).length)).isEqualTo(text);
     }
 
     @Test
-    void keysWithTheSameRootLieTogether() {
-        var one = new CacheKey(CacheStage.USERS, "{alice}/name");
-        var other = new CacheKey(CacheStage.USERS, "mail/{alice}");
+    void keysWithTheSameHashTagAreColocated() {
+        var one = new CacheKey(CacheFixture.USERS, "{alice}/name");
+        var other = new CacheKey(CacheFixture.USERS, "mail/{alice}");
 
         assertThat(one.rooted()).isEqualTo(other.rooted());
-        assertThat(new CacheKey(CacheStage.USERS, "a{}b").rooted()).isEqualTo("users/a{}b");
+        assertThat(new CacheKey(CacheFixture.USERS, "a{}b").rooted()).isEqualTo("users/a{}b");
     }
 }

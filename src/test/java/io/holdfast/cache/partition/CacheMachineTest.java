@@ -1,9 +1,9 @@
 package io.holdfast.cache.partition;
 
-import static io.holdfast.cache.partition.CacheStage.MINUTE;
-import static io.holdfast.cache.partition.CacheStage.USERS;
-import static io.holdfast.cache.partition.CacheStage.key;
-import static io.holdfast.cache.partition.CacheStage.newEntry;
+import static io.holdfast.cache.partition.CacheFixture.MINUTE;
+import static io.holdfast.cache.partition.CacheFixture.USERS;
+import static io.holdfast.cache.partition.CacheFixture.key;
+import static io.holdfast.cache.partition.CacheFixture.newEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.CacheCommand;
@@ -39,97 +39,97 @@ import org.junit.jupiter.api.Test;
 
 class CacheMachineTest {
 
-    private final CacheStage stage = new CacheStage();
+    private final CacheFixture fixture = new CacheFixture();
 
     @Test
-    void versionsGrowOverADelete() {
-        long first = stage.written("alice", "1");
-        stage.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
+    void versionsKeepIncreasingAcrossADelete() {
+        long first = fixture.written("alice", "1");
+        fixture.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
 
-        long second = stage.written("alice", "2");
+        long second = fixture.written("alice", "2");
 
         assertThat(second).isGreaterThan(first);
-        assertThat(stage.see("alice").version()).isEqualTo(second);
+        assertThat(fixture.see("alice").version()).isEqualTo(second);
     }
 
     @Test
-    void aWriteThatNamesAnotherVersionIsRefusedAndToldTheOneThereIs() {
-        long version = stage.written("alice", "1");
+    void writeWithTheWrongVersionIsRefusedWithTheCurrentVersion() {
+        long version = fixture.written("alice", "1");
 
-        var refused = stage.ask(new Write(key("alice"), newEntry("2", MINUTE), version - 1, null));
-        var taken = stage.ask(new Write(key("alice"), newEntry("3", MINUTE), version, null));
+        var refused = fixture.ask(new Write(key("alice"), newEntry("2", MINUTE), version - 1, null));
+        var taken = fixture.ask(new Write(key("alice"), newEntry("3", MINUTE), version, null));
 
         assertThat(refused).isEqualTo(new Refused(Reason.VERSION_DIFFERS, version));
         assertThat(taken).isInstanceOf(Written.class);
     }
 
     @Test
-    void anEntryThatIsKeptForErrorsOnlyDoesNotStandInTheWayOfANewOne() {
-        stage.write("alice", newEntry("1", new Freshness(1_000, 0, 60_000)));
-        stage.pass(1_000);
+    void staleIfErrorEntryDoesNotBlockACreate() {
+        fixture.write("alice", newEntry("1", new Freshness(1_000, 0, 60_000)));
+        fixture.pass(1_000);
 
-        var kept = stage.see("alice");
-        var created = stage.ask(new Write(key("alice"), newEntry("2", MINUTE), CacheCommand.NO_VERSION, null));
+        var kept = fixture.see("alice");
+        var created = fixture.ask(new Write(key("alice"), newEntry("2", MINUTE), CacheCommand.NO_VERSION, null));
 
         assertThat(kept.kind()).isEqualTo(Kind.STALE_IF_ERROR);
-        assertThat(created).isEqualTo(new Written(stage.sequence(), true, false));
+        assertThat(created).isEqualTo(new Written(fixture.sequence(), true, false));
     }
 
     @Test
-    void whatIsDueIsNeitherShownNorCalledGoneBeforeAStepSaysSo() {
-        stage.write("alice", newEntry("1", MINUTE));
-        stage.passUnseen(60_000);
+    void entryPastItsTtlIsReportedAsDueUntilATickExpiresIt() {
+        fixture.write("alice", newEntry("1", MINUTE));
+        fixture.passUnseen(60_000);
 
-        var due = stage.see("alice");
-        stage.tick();
+        var due = fixture.see("alice");
+        fixture.tick();
 
         assertThat(due.kind()).isEqualTo(Kind.DUE);
         assertThat(due.content()).isNull();
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.MISSING);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.MISSING);
     }
 
     @Test
-    void aWindowOfStalenessShowsTheEntryForLonger() {
-        stage.write("alice", newEntry("1", new Freshness(1_000, 500, 0)));
+    void staleWindowKeepsTheEntryReadable() {
+        fixture.write("alice", newEntry("1", new Freshness(1_000, 500, 0)));
 
-        stage.pass(1_200);
+        fixture.pass(1_200);
 
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.PRESENT);
-        assertThat(stage.see("alice").freshMillis()).isEqualTo(-200);
-        assertThat(stage.see("alice").shownMillis()).isEqualTo(300);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").freshMillis()).isEqualTo(-200);
+        assertThat(fixture.see("alice").shownMillis()).isEqualTo(300);
     }
 
     @Test
-    void aHardPurgeEndsWhatCarriesTheTagAtOnce() {
-        stage.written("alice", "1", "people", "vip");
-        stage.written("bob", "1", "people");
-        stage.written("printer", "1", "things");
+    void hardPurgeRemovesTaggedEntriesImmediately() {
+        fixture.written("alice", "1", "people", "vip");
+        fixture.written("bob", "1", "people");
+        fixture.written("printer", "1", "things");
 
-        stage.ask(new Purge(USERS, List.of("people"), false));
-        stage.written("carol", "1", "people");
+        fixture.ask(new Purge(USERS, List.of("people"), false));
+        fixture.written("carol", "1", "people");
 
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.MISSING);
-        assertThat(stage.see("bob").kind()).isEqualTo(Kind.MISSING);
-        assertThat(stage.see("printer").kind()).isEqualTo(Kind.PRESENT);
-        assertThat(stage.see("carol").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.MISSING);
+        assertThat(fixture.see("bob").kind()).isEqualTo(Kind.MISSING);
+        assertThat(fixture.see("printer").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("carol").kind()).isEqualTo(Kind.PRESENT);
     }
 
     @Test
-    void aSoftPurgeMakesStaleWhatCarriesTheTag() {
-        stage.write("alice", newEntry("1", new Freshness(60_000, 5_000, 0), "people"));
-        stage.pass(1_000);
+    void softPurgeMakesTaggedEntriesStale() {
+        fixture.write("alice", newEntry("1", new Freshness(60_000, 5_000, 0), "people"));
+        fixture.pass(1_000);
 
-        stage.ask(new Purge(USERS, List.of("people"), true));
-        stage.pass(2_000);
+        fixture.ask(new Purge(USERS, List.of("people"), true));
+        fixture.pass(2_000);
 
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.PRESENT);
-        assertThat(stage.see("alice").freshMillis()).isEqualTo(-2_000);
-        assertThat(stage.see("alice").shownMillis()).isEqualTo(3_000);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").freshMillis()).isEqualTo(-2_000);
+        assertThat(fixture.see("alice").shownMillis()).isEqualTo(3_000);
     }
 
     @Test
-    void aClearCostsOneStepAndTheRestIsDoneBitByBit() {
-        var narrow = new CacheStage(new InMemoryKeyValueStore(), 10, Backing.NONE, 1 << 30);
+    void clearTakesOneStepAndSweepsIncrementally() {
+        var narrow = new CacheFixture(new InMemoryKeyValueStore(), 10, Backing.NONE, 1 << 30);
         for (int i = 0; i < 95; i++) {
             narrow.written("key" + i, "1");
         }
@@ -145,99 +145,100 @@ class CacheMachineTest {
     }
 
     @Test
-    void aFillIsVoidOnceTheKeyWasDeletedThoughNothingWasThere() {
-        long basis = stage.see("alice").basis();
-        stage.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
+    void deletingAMissingKeyInvalidatesItsFillLease() {
+        long basis = fixture.see("alice").basis();
+        fixture.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
 
-        var refused = stage.fill("alice", newEntry("old", MINUTE), basis);
-        var taken =
-                stage.fill("alice", newEntry("new", MINUTE), stage.see("alice").basis());
+        var refused = fixture.fill("alice", newEntry("old", MINUTE), basis);
+        var taken = fixture.fill(
+                "alice", newEntry("new", MINUTE), fixture.see("alice").basis());
 
         assertThat(refused).isEqualTo(new Refused(Reason.FILL_VOID, 0));
         assertThat(taken).isInstanceOf(Written.class);
     }
 
     @Test
-    void aFillIsVoidOnceItsTagWasPurged() {
-        long basis = stage.see("alice").basis();
-        stage.ask(new Purge(USERS, List.of("people"), true));
+    void fillIsRejectedAfterItsTagWasPurged() {
+        long basis = fixture.see("alice").basis();
+        fixture.ask(new Purge(USERS, List.of("people"), true));
 
-        assertThat(stage.fill("alice", newEntry("old", MINUTE, "people"), basis))
+        assertThat(fixture.fill("alice", newEntry("old", MINUTE, "people"), basis))
                 .isEqualTo(new Refused(Reason.FILL_VOID, 0));
-        assertThat(stage.fill("alice", newEntry("old", MINUTE, "things"), basis))
+        assertThat(fixture.fill("alice", newEntry("old", MINUTE, "things"), basis))
                 .isInstanceOf(Written.class);
     }
 
     @Test
-    void aFillIsVoidAfterAWriteThatIsOverAlready() {
-        long basis = stage.see("alice").basis();
-        stage.write("alice", newEntry("new", new Freshness(10, 0, 0)));
-        stage.pass(10);
+    void fillIsRejectedAfterAWriteThatHasSinceExpired() {
+        long basis = fixture.see("alice").basis();
+        fixture.write("alice", newEntry("new", new Freshness(10, 0, 0)));
+        fixture.pass(10);
 
-        assertThat(stage.fill("alice", newEntry("old", MINUTE), basis)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        assertThat(fixture.fill("alice", newEntry("old", MINUTE), basis)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
     }
 
     @Test
-    void whatIsToBeCheckedForAFillIsForgottenInTimeAndThenAnOlderLeaseIsVoid() {
-        stage.written("bob", "1");
-        long basis = stage.see("alice").basis();
-        stage.ask(new Delete(key("bob"), CacheCommand.ANY_VERSION));
+    void expiredTombstonesInvalidateOlderFillLeases() {
+        fixture.written("bob", "1");
+        long basis = fixture.see("alice").basis();
+        fixture.ask(new Delete(key("bob"), CacheCommand.ANY_VERSION));
 
-        stage.pass(CacheLimits.FILL_MILLIS_MAX);
+        fixture.pass(CacheLimits.FILL_MILLIS_MAX);
 
-        assertThat(stage.view().tombstones()).isZero();
-        assertThat(stage.fill("bob", newEntry("old", MINUTE), basis)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        assertThat(fixture.view().tombstones()).isZero();
+        assertThat(fixture.fill("bob", newEntry("old", MINUTE), basis)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
     }
 
     @Test
-    void aNumberIsCountedWhereItStands() {
-        var first = stage.ask(new Increment(key("hits"), 5, Freshness.FOR_EVER, CacheCommand.ANY_VERSION));
-        var second = stage.ask(new Increment(key("hits"), -7, Freshness.FOR_EVER, CacheCommand.ANY_VERSION));
-        long version = stage.written("name", "alice");
+    void counterIsIncrementedInPlace() {
+        var first = fixture.ask(new Increment(key("hits"), 5, Freshness.NEVER_EXPIRES, CacheCommand.ANY_VERSION));
+        var second = fixture.ask(new Increment(key("hits"), -7, Freshness.NEVER_EXPIRES, CacheCommand.ANY_VERSION));
+        long version = fixture.written("name", "alice");
 
-        assertThat(first).isEqualTo(new Counted(stage.sequence() - 2, 5, true));
-        assertThat(second).isEqualTo(new Counted(stage.sequence() - 1, -2, false));
-        assertThat(stage.see("hits").content()).isEqualTo(CacheStage.text("-2"));
-        assertThat(stage.ask(new Increment(key("name"), 1, Freshness.FOR_EVER, CacheCommand.ANY_VERSION)))
+        assertThat(first).isEqualTo(new Counted(fixture.sequence() - 2, 5, true));
+        assertThat(second).isEqualTo(new Counted(fixture.sequence() - 1, -2, false));
+        assertThat(fixture.see("hits").content()).isEqualTo(CacheFixture.text("-2"));
+        assertThat(fixture.ask(new Increment(key("name"), 1, Freshness.NEVER_EXPIRES, CacheCommand.ANY_VERSION)))
                 .isEqualTo(new Refused(Reason.NOT_A_NUMBER, version));
     }
 
     @Test
-    void aNumberDoesNotRunOver() {
-        long version = stage.written("hits", Long.toString(Long.MAX_VALUE));
+    void counterOverflowIsRefused() {
+        long version = fixture.written("hits", Long.toString(Long.MAX_VALUE));
 
-        var refused = stage.ask(new Increment(key("hits"), 1, Freshness.FOR_EVER, CacheCommand.ANY_VERSION));
+        var refused = fixture.ask(new Increment(key("hits"), 1, Freshness.NEVER_EXPIRES, CacheCommand.ANY_VERSION));
 
         assertThat(refused).isEqualTo(new Refused(Reason.OVERFLOW, version));
     }
 
     @Test
-    void anAtomicBatchIsWrittenWhollyOrNotAtAll() {
-        long version = stage.written("alice", "1");
+    void atomicBatchIsAllOrNothing() {
+        long version = fixture.written("alice", "1");
         var items = List.of(
                 new Item("alice", newEntry("2", MINUTE), version + 1),
                 new Item("bob", newEntry("2", MINUTE), CacheCommand.ANY_VERSION));
 
-        var atomic = (Batched) stage.ask(new WriteAll(USERS, items, true));
-        var bob = stage.see("bob").kind();
-        var each = (Batched) stage.ask(new WriteAll(USERS, items, false));
+        var atomic = (Batched) fixture.ask(new WriteAll(USERS, items, true));
+        var bob = fixture.see("bob").kind();
+        var each = (Batched) fixture.ask(new WriteAll(USERS, items, false));
 
         assertThat(atomic.done()).isFalse();
         assertThat(atomic.items().getFirst().refused()).isEqualTo(Reason.VERSION_DIFFERS);
         assertThat(bob).isEqualTo(Kind.MISSING);
         assertThat(each.done()).isTrue();
-        assertThat(stage.see("bob").kind()).isEqualTo(Kind.PRESENT);
-        assertThat(stage.see("alice").version()).isEqualTo(version);
+        assertThat(fixture.see("bob").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").version()).isEqualTo(version);
     }
 
     @Test
-    void whoWasWrittenLeastRecentlyGoesFirst() {
-        var small = new CacheStage(Backing.NONE, 500);
+    void leastRecentlyWrittenEntryIsEvictedFirst() {
+        var small = new CacheFixture(Backing.NONE, 500);
         long alice = small.written("alice", "1");
         small.written("bob", "1");
-        var crowded = small.write("carol", newEntry("1", Freshness.FOR_EVER));
+        var crowded = small.write("carol", newEntry("1", Freshness.NEVER_EXPIRES));
 
-        var victims = ((CacheQueryResult.Victims) small.machine().query(new CacheQuery.Crowd(USERS, 10), small.now()));
+        var victims = ((CacheQueryResult.Victims)
+                small.machine().query(new CacheQuery.SelectVictims(USERS, 10), small.now()));
         small.ask(new Evict(USERS, victims.victims()));
 
         assertThat(((Written) crowded).crowded()).isTrue();
@@ -247,18 +248,18 @@ class CacheMachineTest {
     }
 
     @Test
-    void whoeverWasWrittenAfterHeWasChosenStays() {
-        long chosen = stage.written("alice", "1");
-        stage.written("alice", "2");
+    void victimRewrittenAfterSelectionIsNotEvicted() {
+        long chosen = fixture.written("alice", "1");
+        fixture.written("alice", "2");
 
-        stage.ask(new Evict(USERS, List.of(new CacheCommand.Victim("alice", chosen))));
+        fixture.ask(new Evict(USERS, List.of(new CacheCommand.Victim("alice", chosen))));
 
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.PRESENT);
     }
 
     @Test
-    void writesAreRefusedFarAboveWhatIsKept() {
-        var small = new CacheStage(Backing.NONE, 1_000);
+    void writesAreRefusedFarAboveTheSizeLimit() {
+        var small = new CacheFixture(Backing.NONE, 1_000);
         var large = new NewEntry(
                 new EntryContent("a/b", false, new Payload(new byte[CacheLimits.VALUE_BYTES_MAX])), MINUTE, List.of());
         for (int i = 0; i < 4; i++) {
@@ -270,27 +271,27 @@ class CacheMachineTest {
     }
 
     @Test
-    void floorsAreForgottenWhenNothingOlderIsLeft() {
-        stage.written("alice", "1", "people");
-        stage.ask(new Purge(USERS, List.of("people", "things"), false));
-        stage.pass(0);
+    void purgeFloorsAreDroppedWhenNoOlderEntryRemains() {
+        fixture.written("alice", "1", "people");
+        fixture.ask(new Purge(USERS, List.of("people", "things"), false));
+        fixture.pass(0);
 
-        int swept = stage.view().floors();
-        stage.pass(CacheLimits.FILL_MILLIS_MAX);
+        int swept = fixture.view().floors();
+        fixture.pass(CacheLimits.FILL_MILLIS_MAX);
 
         assertThat(swept).isEqualTo(2);
-        assertThat(stage.view().floors()).isZero();
-        assertThat(stage.machine().nextDeadline()).isEmpty();
+        assertThat(fixture.view().floors()).isZero();
+        assertThat(fixture.machine().nextDeadline()).isEmpty();
     }
 
     @Test
-    void aRenewalKeepsANodeFromBeingExpired() {
-        stage.ask(new OpenNode("n1", 7, 3_000));
-        stage.ask(new RenewNode("n1", 7, 1));
+    void renewalPreventsNodeLeaseExpiry() {
+        fixture.ask(new OpenNode("n1", 7, 3_000));
+        fixture.ask(new RenewNode("n1", 7, 1));
 
-        var late = stage.ask(new ExpireNode("n1", 7, 0));
-        var right = stage.ask(new ExpireNode("n1", 7, 1));
-        var gone = stage.ask(new RenewNode("n1", 7, 2));
+        var late = fixture.ask(new ExpireNode("n1", 7, 0));
+        var right = fixture.ask(new ExpireNode("n1", 7, 1));
+        var gone = fixture.ask(new RenewNode("n1", 7, 2));
 
         assertThat(late).isEqualTo(new NodeKnown(false, 7, 1));
         assertThat(right).isEqualTo(new NodeKnown(true, 0, 0));
@@ -298,12 +299,12 @@ class CacheMachineTest {
     }
 
     @Test
-    void anEarlierIncarnationComesTooLate() {
-        stage.ask(new OpenNode("n1", 7, 3_000));
+    void earlierIncarnationIsRefused() {
+        fixture.ask(new OpenNode("n1", 7, 3_000));
 
-        var late = stage.ask(new OpenNode("n1", 6, 3_000));
-        var again = stage.ask(new OpenNode("n1", 7, 3_000));
-        var next = stage.ask(new OpenNode("n1", 8, 3_000));
+        var late = fixture.ask(new OpenNode("n1", 6, 3_000));
+        var again = fixture.ask(new OpenNode("n1", 7, 3_000));
+        var next = fixture.ask(new OpenNode("n1", 8, 3_000));
 
         assertThat(late).isEqualTo(new NodeKnown(false, 7, 0));
         assertThat(again).isEqualTo(new NodeKnown(true, 7, 0));
@@ -311,24 +312,24 @@ class CacheMachineTest {
     }
 
     @Test
-    void aCacheThatWasDeletedAndMadeAgainBeginsEmpty() {
-        stage.written("alice", "1");
-        var settings = new CacheSettings(1_000, Freshness.FOR_EVER, 0, 1_000, Backing.NONE);
+    void recreatedCacheStartsEmpty() {
+        fixture.written("alice", "1");
+        var settings = new CacheSettings(1_000, Freshness.NEVER_EXPIRES, 0, 1_000, Backing.NONE);
         var again = new CacheCommand.Configure(USERS, 9, 9, settings, 1_000);
 
-        var refused = stage.ask(again);
-        stage.ask(new CacheCommand.Drop(USERS, 8));
-        stage.ask(again);
+        var refused = fixture.ask(again);
+        fixture.ask(new CacheCommand.Drop(USERS, 8));
+        fixture.ask(again);
 
         assertThat(refused).isEqualTo(new Refused(Reason.EARLIER_CACHE, 1));
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.MISSING);
-        assertThat(stage.view().birth()).isEqualTo(9);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.MISSING);
+        assertThat(fixture.view().birth()).isEqualTo(9);
     }
 
     @Test
-    void anIdleMachineHasNothingToDo() {
-        stage.written("alice", "1");
+    void idleMachineHasNoDeadline() {
+        fixture.written("alice", "1");
 
-        assertThat(stage.machine().nextDeadline()).isEmpty();
+        assertThat(fixture.machine().nextDeadline()).isEmpty();
     }
 }

@@ -6,26 +6,28 @@ import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.Freshness;
 import io.holdfast.testing.DiscardingKeyValueStore;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.UsedHeap;
 import org.junit.jupiter.api.Test;
 
-/** Measures the heap that an entry takes, with a key-value store that keeps nothing. */
+/** Measures the heap usage per entry, with a key-value store that discards all writes. */
+@Slow
 class CacheMemoryTest {
 
     private static final int ENTRIES = 300_000;
 
     @Test
-    void anEntryTakesSomeHundredBytesWhateverItsSize() {
-        var newEntry = CacheStage.newEntry("x".repeat(10_000), new Freshness(3_600_000, 0, 0));
+    void entryUsesAFewHundredBytesOfHeapRegardlessOfSize() {
+        var newEntry = CacheFixture.newEntry("x".repeat(10_000), new Freshness(3_600_000, 0, 0));
 
         long bytes = UsedHeap.keptBy(() -> {
-            var stage = new CacheStage(new DiscardingKeyValueStore(), CacheLimits.STEP_MAX, Backing.NONE, 1L << 40);
+            var fixture = new CacheFixture(new DiscardingKeyValueStore(), CacheLimits.STEP_MAX, Backing.NONE, 1L << 40);
             for (int i = 0; i < ENTRIES; i++) {
-                stage.write("user:" + i, newEntry);
-                stage.happened();
+                fixture.write("user:" + i, newEntry);
+                fixture.happened();
             }
-            assertThat(stage.machine().entryCount()).isEqualTo(ENTRIES);
-            return stage;
+            assertThat(fixture.machine().entryCount()).isEqualTo(ENTRIES);
+            return fixture;
         });
 
         assertThat(bytes / (double) ENTRIES).isBetween(150.0, 350.0);

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the machine with a naive implementation, in results, events and views, after each of many random moves. A
- * failure reports its seed and the shortest sequence of moves that fails.
+ * Compares the state machine's results, events and views with those of a naive implementation after each random
+ * operation. A failure reports its seed and a minimal failing sequence.
  */
 class CacheModelTest {
 
@@ -19,15 +19,15 @@ class CacheModelTest {
     private static final int CASES_SOAKING = 200_000;
 
     @Test
-    void theMachineAgreesWithTheNaiveCaches() {
+    void machineMatchesTheReferenceModel() {
         SeededRandom.seeds(CASES, CASES_SOAKING)
                 .forEach(seed ->
                         CommandShrinker.run(seed, CacheMove.draw(new SeededRandom(seed), MOVES), CacheRun::inOneStep));
     }
 
-    /** Then commands reach purged entries before the sweep does, and expired ones before a timer step. */
+    /** The sweep runs one row at a time, so commands encounter purged and expired entries that are not yet removed. */
     @Test
-    void theMachineAgreesWithThemWhileItIsStillSweeping() {
+    void machineMatchesTheReferenceModelWhileSweeping() {
         SeededRandom.seeds(CASES, CASES_SOAKING)
                 .filter(seed -> seed % 2 == 0)
                 .forEach(seed ->
@@ -35,7 +35,7 @@ class CacheModelTest {
     }
 
     @Test
-    void everyKindOfMoveIsDrawn() {
+    void generatorCoversEveryOperationType() {
         var kinds = CacheMove.draw(new SeededRandom(1), 2_000).stream()
                 .map(Object::getClass)
                 .collect(Collectors.toSet());

@@ -11,7 +11,7 @@ import io.holdfast.testing.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A random operation on caches. Each makes sense whatever was done before, so that any of them can be left out. */
+/** A random cache operation. It is valid in any state, so the shrinker can remove any operation from a sequence. */
 sealed interface CacheMove {
 
     List<CacheName> CACHES = List.of(new CacheName("a"), new CacheName("b"));
@@ -27,36 +27,39 @@ sealed interface CacheMove {
         WRONG
     }
 
-    record Make(CacheName cache, int births, boolean newer, CacheSettings settings, long bytesMax)
+    record ConfigureMove(CacheName cache, int births, boolean newer, CacheSettings settings, long bytesMax)
             implements CacheMove {}
 
-    record Remove(CacheName cache, int births) implements CacheMove {}
+    record DropMove(CacheName cache, int births) implements CacheMove {}
 
     /** @param basis age of the fill lease in steps; negative for a write without a lease */
-    record Put(CacheName cache, String key, NewEntry draft, Condition condition, int basis) implements CacheMove {}
-
-    record Take(CacheName cache, String key, Condition condition) implements CacheMove {}
-
-    record Count(CacheName cache, String key, long by, Freshness windows, Condition condition) implements CacheMove {}
-
-    record PutAll(CacheName cache, List<String> keys, List<NewEntry> drafts, List<Condition> conditions, boolean atomic)
+    record WriteMove(CacheName cache, String key, NewEntry draft, Condition condition, int basis)
             implements CacheMove {}
 
-    record TakeAll(CacheName cache, List<String> keys, List<Condition> conditions, boolean atomic)
+    record DeleteMove(CacheName cache, String key, Condition condition) implements CacheMove {}
+
+    record IncrementMove(CacheName cache, String key, long by, Freshness windows, Condition condition)
             implements CacheMove {}
 
-    record Sweep(CacheName cache, List<String> tags, boolean soft) implements CacheMove {}
+    record WriteAllMove(
+            CacheName cache, List<String> keys, List<NewEntry> drafts, List<Condition> conditions, boolean atomic)
+            implements CacheMove {}
 
-    record Empty(CacheName cache) implements CacheMove {}
+    record DeleteAllMove(CacheName cache, List<String> keys, List<Condition> conditions, boolean atomic)
+            implements CacheMove {}
 
-    /** @param outdated whether it names versions that do not exist any more */
-    record Shrink(CacheName cache, int most, boolean outdated) implements CacheMove {}
+    record PurgeMove(CacheName cache, List<String> tags, boolean soft) implements CacheMove {}
+
+    record ClearMove(CacheName cache) implements CacheMove {}
+
+    /** @param outdated whether the eviction refers to versions that no longer exist */
+    record EvictMove(CacheName cache, int most, boolean outdated) implements CacheMove {}
 
     /** @param place selects one of the dirty entries */
     record WriteBack(CacheName cache, int place, boolean outdated) implements CacheMove {}
 
     /** The backing store has restarted. */
-    record Meet(CacheName cache, boolean lost) implements CacheMove {}
+    record AttachStoreMove(CacheName cache, boolean lost) implements CacheMove {}
 
     /**
      * An entry is loaded from the backing store.
@@ -67,7 +70,7 @@ sealed interface CacheMove {
 
     record Pass(long millis) implements CacheMove {}
 
-    /** The machine is saved with its key-value store, and loaded into a new one. */
+    /** Saves the state machine and its key-value store, and loads them into a new instance. */
     record Reload() implements CacheMove {}
 
     static List<CacheMove> draw(SeededRandom seededRandom, int count) {
@@ -86,27 +89,27 @@ sealed interface CacheMove {
         int dice = seededRandom.below(100);
         if (dice < 27) {
             int basis = seededRandom.percent(60) ? -1 : seededRandom.below(12);
-            return new Put(
+            return new WriteMove(
                     cache, key, newEntry(seededRandom, seededRandom.percent(10)), condition(seededRandom), basis);
         }
         if (dice < 35) {
-            return new Take(cache, key, condition(seededRandom));
+            return new DeleteMove(cache, key, condition(seededRandom));
         }
         if (dice < 42) {
             long by = seededRandom.percent(85) ? seededRandom.between(-5, 5) : seededRandom.bits();
-            return new Count(cache, key, by, freshness(seededRandom), condition(seededRandom));
+            return new IncrementMove(cache, key, by, freshness(seededRandom), condition(seededRandom));
         }
         if (dice < 48) {
             return batch(seededRandom, cache);
         }
         if (dice < 56) {
-            return new Sweep(cache, keysOf(seededRandom, TAGS), seededRandom.percent(50));
+            return new PurgeMove(cache, keysOf(seededRandom, TAGS), seededRandom.percent(50));
         }
         if (dice < 58) {
-            return new Empty(cache);
+            return new ClearMove(cache);
         }
         if (dice < 62) {
-            return new Shrink(cache, 1 + seededRandom.below(3), seededRandom.percent(20));
+            return new EvictMove(cache, 1 + seededRandom.below(3), seededRandom.percent(20));
         }
         if (dice < 70) {
             return new WriteBack(cache, seededRandom.below(3), seededRandom.percent(20));
@@ -115,24 +118,24 @@ sealed interface CacheMove {
             return new LookUp(cache, key, seededRandom.percent(70) ? 0 : seededRandom.below(12));
         }
         if (dice < 75) {
-            return new Meet(cache, seededRandom.percent(40));
+            return new AttachStoreMove(cache, seededRandom.percent(40));
         }
         if (dice < 77) {
             return seededRandom.percent(70)
                     ? make(seededRandom, cache, tight, seededRandom.percent(20) ? 1 : 0)
-                    : new Remove(cache, seededRandom.percent(30) ? 0 : -1);
+                    : new DropMove(cache, seededRandom.percent(30) ? 0 : -1);
         }
         return dice < 97 ? new Pass(seededRandom.percent(95) ? seededRandom.between(0, 1_200) : 61_000) : new Reload();
     }
 
-    private static Make make(SeededRandom seededRandom, CacheName cache, boolean tight, int births) {
+    private static ConfigureMove make(SeededRandom seededRandom, CacheName cache, boolean tight, int births) {
         long bytesMax = tight ? 2_000_000 + seededRandom.below(4_000_000) : 1 << 30;
         var backing = cache.equals(CACHES.getFirst()) ? Backing.NONE : seededRandom.pick(List.of(Backing.values()));
-        return new Make(
+        return new ConfigureMove(
                 cache,
                 births,
                 seededRandom.percent(80),
-                new CacheSettings(bytesMax, Freshness.FOR_EVER, 0, 1_000, backing),
+                new CacheSettings(bytesMax, Freshness.NEVER_EXPIRES, 0, 1_000, backing),
                 bytesMax);
     }
 
@@ -141,13 +144,13 @@ sealed interface CacheMove {
         var conditions = keys.stream().map(_ -> condition(seededRandom)).toList();
         boolean atomic = seededRandom.percent(50);
         return seededRandom.percent(60)
-                ? new PutAll(
+                ? new WriteAllMove(
                         cache,
                         keys,
                         keys.stream().map(_ -> newEntry(seededRandom, false)).toList(),
                         conditions,
                         atomic)
-                : new TakeAll(cache, keys, conditions, atomic);
+                : new DeleteAllMove(cache, keys, conditions, atomic);
     }
 
     private static List<String> keysOf(SeededRandom seededRandom, List<String> all) {

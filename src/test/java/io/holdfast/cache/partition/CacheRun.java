@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Applies moves to the machine and to the naive caches, and compares them after each. */
+/** Applies each operation to both the state machine and the naive caches, and compares the outcomes. */
 final class CacheRun {
 
     private final int stepMax;
@@ -50,13 +50,14 @@ final class CacheRun {
         times.add(0L);
     }
 
-    /** One timer step does all due work. */
+    /** Runs the operations on a state machine that does all due work in a single timer step. */
     static void inOneStep(List<CacheMove> moves) {
         play(new CacheRun(CacheLimits.STEP_MAX), moves);
     }
 
     /**
-     * One timer step visits one row. The size limit is high, because purged entries take space until they are swept.
+     * Runs the operations on a state machine that sweeps one row per timer step. The size limit is raised, because
+     * purged entries occupy space until they are swept.
      */
     static void rowByRow(List<CacheMove> moves) {
         play(new CacheRun(1), moves);
@@ -83,9 +84,9 @@ final class CacheRun {
             case CacheMove.Pass pass -> now += pass.millis();
             case CacheMove.Reload _ -> reload();
             default -> {
-                if (move instanceof CacheMove.Empty) {
-                    // Deletions that were recorded before are not written back again; whether there was one depends on
-                    // the sweep.
+                if (move instanceof CacheMove.ClearMove) {
+                    // Finish the sweep first: a clear does not write back earlier deletions again, and whether any
+                    // exist depends on the sweep's progress.
                     settle();
                 }
                 passTime();
@@ -121,7 +122,7 @@ final class CacheRun {
 
     private @Nullable CacheCommand commandOf(CacheMove move) {
         return switch (move) {
-            case CacheMove.Make make -> {
+            case CacheMove.ConfigureMove make -> {
                 births += make.births();
                 versions += make.newer() ? 1 : 0;
                 var there = naive.get(make.cache());
@@ -129,30 +130,30 @@ final class CacheRun {
                 long bytesMax = isPatient() ? 1 << 30 : make.bytesMax();
                 yield new CacheCommand.Configure(make.cache(), births, versions, settings, bytesMax);
             }
-            case CacheMove.Remove remove -> new CacheCommand.Drop(remove.cache(), births + remove.births());
-            case CacheMove.Put put -> write(put);
-            case CacheMove.Take take ->
+            case CacheMove.DropMove remove -> new CacheCommand.Drop(remove.cache(), births + remove.births());
+            case CacheMove.WriteMove put -> write(put);
+            case CacheMove.DeleteMove take ->
                 new CacheCommand.Delete(
                         new CacheKey(take.cache(), take.key()), version(take.cache(), take.key(), take.condition()));
-            case CacheMove.Count count ->
+            case CacheMove.IncrementMove count ->
                 new CacheCommand.Increment(
                         new CacheKey(count.cache(), count.key()),
                         count.by(),
                         count.windows(),
                         version(count.cache(), count.key(), count.condition()));
-            case CacheMove.PutAll all -> writeAll(all);
-            case CacheMove.TakeAll all -> deleteAll(all);
-            case CacheMove.Sweep sweep -> new CacheCommand.Purge(sweep.cache(), sweep.tags(), sweep.soft());
-            case CacheMove.Empty empty -> new CacheCommand.Clear(empty.cache());
-            case CacheMove.Shrink shrink -> evict(shrink);
+            case CacheMove.WriteAllMove all -> writeAll(all);
+            case CacheMove.DeleteAllMove all -> deleteAll(all);
+            case CacheMove.PurgeMove sweep -> new CacheCommand.Purge(sweep.cache(), sweep.tags(), sweep.soft());
+            case CacheMove.ClearMove empty -> new CacheCommand.Clear(empty.cache());
+            case CacheMove.EvictMove shrink -> evict(shrink);
             case CacheMove.WriteBack back -> clean(back);
-            case CacheMove.Meet meet -> meet(meet);
+            case CacheMove.AttachStoreMove meet -> meet(meet);
             case CacheMove.LookUp look -> lookUp(look);
             case CacheMove.Pass _, CacheMove.Reload _ -> throw new IllegalArgumentException("no command: " + move);
         };
     }
 
-    private CacheCommand write(CacheMove.Put put) {
+    private CacheCommand write(CacheMove.WriteMove put) {
         long basis = basis(put.basis());
         return new CacheCommand.Write(
                 new CacheKey(put.cache(), put.key()),
@@ -163,14 +164,14 @@ final class CacheRun {
 
     private long basis(int steps) {
         long basis = Math.max(0, sequence - steps);
-        // A lease older than the maximum lifetime may be void, because the changes to check it against are forgotten.
+        // Avoid leases older than the maximum lifetime: the change history needed to validate them may be gone.
         while (basis < sequence && times.get((int) basis) < now - CacheLimits.FILL_MILLIS_MAX + 1_000) {
             basis++;
         }
         return basis;
     }
 
-    private CacheCommand writeAll(CacheMove.PutAll all) {
+    private CacheCommand writeAll(CacheMove.WriteAllMove all) {
         var items = IntStream.range(0, all.keys().size())
                 .mapToObj(i -> new Item(
                         all.keys().get(i),
@@ -180,7 +181,7 @@ final class CacheRun {
         return new CacheCommand.WriteAll(all.cache(), items, all.atomic());
     }
 
-    private CacheCommand deleteAll(CacheMove.TakeAll all) {
+    private CacheCommand deleteAll(CacheMove.DeleteAllMove all) {
         var items = IntStream.range(0, all.keys().size())
                 .mapToObj(i -> new Removal(
                         all.keys().get(i),
@@ -199,10 +200,10 @@ final class CacheRun {
         };
     }
 
-    /** Evicts the least recently written entries if the cache is too large; otherwise the chosen one. */
-    private @Nullable CacheCommand evict(CacheMove.Shrink shrink) {
-        var crowd =
-                ((CacheQueryResult.Victims) machine.query(new CacheQuery.Crowd(shrink.cache(), shrink.most()), now));
+    /** Evicts the least recently written entries if the cache is too large; otherwise its first entries. */
+    private @Nullable CacheCommand evict(CacheMove.EvictMove shrink) {
+        var crowd = ((CacheQueryResult.Victims)
+                machine.query(new CacheQuery.SelectVictims(shrink.cache(), shrink.most()), now));
         var cache = naive.get(shrink.cache());
         if (cache == null) {
             return null;
@@ -247,7 +248,7 @@ final class CacheRun {
             return null;
         }
         if (store(back.cache()).life() == 0) {
-            return meet(new CacheMove.Meet(back.cache(), false));
+            return meet(new CacheMove.AttachStoreMove(back.cache(), false));
         }
         var row = dirty.get(back.place() % dirty.size());
         boolean matches = !back.outdated()
@@ -270,19 +271,19 @@ final class CacheRun {
         return view.store() == null ? BackingStoreWatermark.START : view.store();
     }
 
-    private @Nullable CacheCommand meet(CacheMove.Meet meet) {
+    private @Nullable CacheCommand meet(CacheMove.AttachStoreMove meet) {
         var cache = naive.get(meet.cache());
         if (cache == null) {
             return null;
         }
         var store = store(meet.cache());
         boolean loses = meet.lost() && store.mark() > 0;
-        return new CacheCommand.MeetStore(meet.cache(), cache.birth, store.life(), "run", loses ? 0 : store.mark());
+        return new CacheCommand.AttachStore(meet.cache(), cache.birth, store.life(), "run", loses ? 0 : store.mark());
     }
 
     /**
-     * Entries that Redis would have removed by now, or whose freshness one of several purges has ended, are not
-     * compared.
+     * Returns a command that reloads the entry from the backing store. Returns null for entries that cannot be
+     * compared: those that Redis would have removed by now, and those made stale by one of several purges.
      */
     private @Nullable CacheCommand lookUp(CacheMove.LookUp look) {
         var cache = naive.get(look.cache());
@@ -290,7 +291,7 @@ final class CacheRun {
         if (stored == null || stored.keptUntil() <= now || (stored.purges > 1 && !stored.hasEnded)) {
             return null;
         }
-        long left = stored.freshUntil == NaiveCache.NEVER ? CacheQueryResult.FOR_EVER : stored.freshUntil - now;
+        long left = stored.freshUntil == NaiveCache.NEVER ? CacheQueryResult.NEVER_EXPIRES : stored.freshUntil - now;
         return new CacheCommand.Reload(
                 new CacheKey(look.cache(), look.key()),
                 store(look.cache()).epoch(),
@@ -327,7 +328,7 @@ final class CacheRun {
             cache.undecided = undecided(command, actual.result());
         }
         if (cache != null && isPatient() && isVoid(command, actual.result())) {
-            // An entry that expired before a purge may be ended by either of them.
+            // An entry that expired before a purge may be removed by either the expiry or the purge.
             cache.refused++;
             cache.fillsVoid++;
             return;
@@ -342,7 +343,10 @@ final class CacheRun {
         }
     }
 
-    /** The keys for which the machine defers to the backing store. It may know less than the naive cache does. */
+    /**
+     * Returns the keys for which the state machine defers to the backing store. The naive cache may know their state
+     * even though the state machine does not.
+     */
     private static List<String> undecided(CacheCommand command, Object result) {
         var keys = new ArrayList<String>();
         command.keys(key -> keys.add(key.key()));
@@ -385,8 +389,8 @@ final class CacheRun {
         if (cache == null) {
             return new Refused(Reason.NO_CACHE, 0);
         }
-        if (command instanceof CacheCommand.Clean || command instanceof CacheCommand.MeetStore) {
-            if (command instanceof CacheCommand.MeetStore meet && cache.isBacked()) {
+        if (command instanceof CacheCommand.Clean || command instanceof CacheCommand.AttachStore) {
+            if (command instanceof CacheCommand.AttachStore meet && cache.isBacked()) {
                 cache.meet(meet.found() < known.mark());
             }
             return null;
@@ -517,7 +521,7 @@ final class CacheRun {
                 "tally");
     }
 
-    /** Builds the message only on failure, which is cheaper than an assertion. */
+    /** Asserts equality. For speed, AssertJ is called only if the values differ. */
     private static void same(@Nullable Object expected, @Nullable Object actual, Object what) {
         if (expected == null ? actual != null : !expected.equals(actual)) {
             assertThat(actual).as("%s", what).isEqualTo(expected);

@@ -7,7 +7,7 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQueryResult.Kind;
 import io.holdfast.cache.CacheResult;
-import io.holdfast.cache.CacheResult.Each;
+import io.holdfast.cache.CacheResult.ItemResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheSettings;
@@ -38,14 +38,15 @@ final class NaiveCache {
         long version;
         long written;
         long freshUntil;
-        Freshness freshness = Freshness.FOR_EVER;
+        Freshness freshness = Freshness.NEVER_EXPIRES;
         List<String> tags = List.of();
 
         @Nullable
         EntryContent content;
 
         /**
-         * An entry in the backing store, with the number of purges of its tags since, and whether one of them ended it.
+         * For an entry in the backing store: the number of purges of its tags since it was stored. {@link #hasEnded}
+         * is set if one of them removed it.
          */
         int purges;
 
@@ -85,14 +86,16 @@ final class NaiveCache {
     CacheSettings settings;
     long bytesMax;
     final TreeMap<String, Entry> entries = new TreeMap<>();
-    /** Changes that the backing store lacks: true for a deletion. */
+    /** The keys that have not been written back yet; the value is true for a deletion. */
     final TreeMap<String, Boolean> dirty = new TreeMap<>();
 
     /** The content of the backing store. */
     final TreeMap<String, Entry> stored = new TreeMap<>();
-    /** Keys of the command for which the machine cannot tell whether the store has them. */
+    /**
+     * The keys of the current command for which the state machine cannot tell whether the backing store has an entry.
+     */
     List<String> undecided = List.of();
-    /** Keys about which only the backing store can tell anything. */
+    /** Keys whose state only the backing store knows. */
     final TreeSet<String> onlyStored = new TreeSet<>();
 
     private final Map<String, Long> changed = new LinkedHashMap<>();
@@ -356,13 +359,14 @@ final class NaiveCache {
     }
 
     private CacheResult writeAll(CacheCommand.WriteAll all) {
-        var each = new ArrayList<Each>();
+        var each = new ArrayList<ItemResult>();
         long weight = 0;
         for (var item : all.items()) {
             weight += weight(item.draft());
             var reason = refusal(item.key(), item.ifVersion(), item.draft());
             reason = reason == null && room(0, weight) == Reason.FULL ? Reason.FULL : reason;
-            each.add(new Each(reason == null ? at.sequence() : versionOf(item.key()), !isShown(item.key()), reason));
+            each.add(new ItemResult(
+                    reason == null ? at.sequence() : versionOf(item.key()), !isShown(item.key()), reason));
         }
         if (isUndone(each, all.atomic())) {
             return undone(each);
@@ -376,10 +380,11 @@ final class NaiveCache {
     }
 
     private CacheResult deleteAll(CacheCommand.DeleteAll all) {
-        var each = new ArrayList<Each>();
+        var each = new ArrayList<ItemResult>();
         for (var item : all.items()) {
             var reason = refusal(item.key(), item.ifVersion());
-            each.add(new Each(reason == null ? at.sequence() : versionOf(item.key()), isShown(item.key()), reason));
+            each.add(new ItemResult(
+                    reason == null ? at.sequence() : versionOf(item.key()), isShown(item.key()), reason));
         }
         if (isUndone(each, all.atomic())) {
             return undone(each);
@@ -392,14 +397,14 @@ final class NaiveCache {
         return new CacheResult.Batched(each, true, bytes() > bytesMax);
     }
 
-    private static boolean isUndone(List<Each> each, boolean atomic) {
+    private static boolean isUndone(List<ItemResult> each, boolean atomic) {
         return atomic && each.stream().anyMatch(one -> one.refused() != null);
     }
 
-    private CacheResult undone(List<Each> each) {
+    private CacheResult undone(List<ItemResult> each) {
         refused++;
         var none = each.stream()
-                .map(one -> one.refused() == null ? new Each(0, false, null) : one)
+                .map(one -> one.refused() == null ? new ItemResult(0, false, null) : one)
                 .toList();
         return new CacheResult.Batched(none, false, false);
     }
@@ -430,7 +435,7 @@ final class NaiveCache {
         return new CacheResult.Purged(at.sequence());
     }
 
-    /** The store has the current state of the key. */
+    /** Writes the key's current state to the backing store and marks the key as clean. */
     void clean(String key) {
         if (dirty.remove(key)) {
             stored.remove(key);

@@ -1,8 +1,8 @@
 package io.holdfast.cache.partition;
 
-import static io.holdfast.cache.partition.CacheStage.USERS;
-import static io.holdfast.cache.partition.CacheStage.key;
-import static io.holdfast.cache.partition.CacheStage.newEntry;
+import static io.holdfast.cache.partition.CacheFixture.USERS;
+import static io.holdfast.cache.partition.CacheFixture.key;
+import static io.holdfast.cache.partition.CacheFixture.newEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.CacheCommand;
@@ -31,15 +31,15 @@ class PartitionRedistributionTest {
 
     private static final long BYTES_MAX = 1_000_000;
 
-    /** A group of the backup. */
+    /** A data group of the cluster that was backed up. */
     private static final class Old {
 
         private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
-        private final CacheStage stage;
+        private final CacheFixture fixture;
 
         private Old(Backing backing, long millis) {
-            stage = new CacheStage(store, CacheLimits.STEP_MAX, backing, BYTES_MAX);
-            stage.pass(millis);
+            fixture = new CacheFixture(store, CacheLimits.STEP_MAX, backing, BYTES_MAX);
+            fixture.pass(millis);
         }
     }
 
@@ -52,15 +52,15 @@ class PartitionRedistributionTest {
             long sequence = 0;
             long millis = 0;
             for (var old : olds) {
-                sequence = Math.max(sequence, old.stage.sequence());
-                millis = Math.max(millis, old.stage.now());
+                sequence = Math.max(sequence, old.fixture.sequence());
+                millis = Math.max(millis, old.fixture.now());
             }
             groups = InMemoryGroups.of(count, new Stamp(sequence, millis));
             var redistribution = new PartitionRedistribution(groups);
             for (var old : olds) {
                 var rows = new Rows();
-                old.stage.machine().save(rows);
-                var last = new Stamp(old.stage.sequence(), old.stage.now());
+                old.fixture.machine().save(rows);
+                var last = new Stamp(old.fixture.sequence(), old.fixture.now());
                 redistribution.add(new OldGroup(last, millis - last.millis(), old.store), rows.source(), 1);
             }
             for (int group = 0; group < count; group++) {
@@ -91,14 +91,14 @@ class PartitionRedistributionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 8})
-    void entriesKeepVersionContentAndTheirTime(int count) {
+    void entriesKeepVersionContentAndTtl(int count) {
         var first = new Old(Backing.NONE, 0);
         var second = new Old(Backing.NONE, 5_000_000);
         for (int i = 0; i < 50; i++) {
-            first.stage.write("a" + i, newEntry("text" + i, new Freshness(60_000, 1_000, 2_000), "people"));
-            second.stage.write("b" + i, newEntry("text" + i, new Freshness(30_000, 0, 0)));
+            first.fixture.write("a" + i, newEntry("text" + i, new Freshness(60_000, 1_000, 2_000), "people"));
+            second.fixture.write("b" + i, newEntry("text" + i, new Freshness(30_000, 0, 0)));
         }
-        first.stage.passUnseen(500);
+        first.fixture.passUnseen(500);
 
         var restored = new New(count, first, second);
 
@@ -114,7 +114,7 @@ class PartitionRedistributionTest {
     }
 
     private static void assertSame(Old old, New restored, String key) {
-        var before = old.stage.see(key);
+        var before = old.fixture.see(key);
         assertThat(before.kind()).isEqualTo(Kind.PRESENT);
         assertThat(restored.see(key))
                 .usingRecursiveComparison()
@@ -122,19 +122,19 @@ class PartitionRedistributionTest {
                 .isEqualTo(before);
     }
 
-    /** The sequence of the first group is far ahead, so its purges would end everything of the second. */
+    /** The first group's sequence is far ahead, so its purges would otherwise remove all entries of the second. */
     @Test
-    void purgesEndOnlyWhatTheyEndedInTheirOwnGroup() {
+    void purgesAffectOnlyEntriesFromTheirOriginalGroup() {
         var first = new Old(Backing.NONE, 0);
         var second = new Old(Backing.NONE, 0);
-        first.stage.written("purged", "1", "people");
-        first.stage.write("stale", newEntry("1", new Freshness(60_000, 60_000, 0), "things"));
+        first.fixture.written("purged", "1", "people");
+        first.fixture.write("stale", newEntry("1", new Freshness(60_000, 60_000, 0), "things"));
         for (int i = 0; i < 100; i++) {
-            first.stage.written("other", "1");
+            first.fixture.written("other", "1");
         }
-        second.stage.written("alice", "1", "people", "things");
-        first.stage.ask(new CacheCommand.Purge(USERS, List.of("people"), false));
-        first.stage.ask(new CacheCommand.Purge(USERS, List.of("things"), true));
+        second.fixture.written("alice", "1", "people", "things");
+        first.fixture.ask(new CacheCommand.Purge(USERS, List.of("people"), false));
+        first.fixture.ask(new CacheCommand.Purge(USERS, List.of("things"), true));
 
         var restored = new New(1, first, second);
 
@@ -145,10 +145,10 @@ class PartitionRedistributionTest {
     }
 
     @Test
-    void aLeaseOfTheOldClusterFillsNothingAndANewOneDoes() {
+    void onlyFillLeasesOfTheNewClusterAreValid() {
         var old = new Old(Backing.NONE, 0);
-        long basis = old.stage.see("alice").basis();
-        old.stage.ask(new CacheCommand.Delete(key("alice"), CacheCommand.ANY_VERSION));
+        long basis = old.fixture.see("alice").basis();
+        old.fixture.ask(new CacheCommand.Delete(key("alice"), CacheCommand.ANY_VERSION));
         var restored = new New(2, old);
 
         var refused = fill(restored, basis, 1_000);
@@ -160,18 +160,21 @@ class PartitionRedistributionTest {
 
     private static CacheResult fill(New restored, long basis, long sequence) {
         var write = new CacheCommand.Write(
-                key("alice"), newEntry("1", Freshness.FOR_EVER), CacheCommand.ANY_VERSION, new FillLease(1, 1, basis));
+                key("alice"),
+                newEntry("1", Freshness.NEVER_EXPIRES),
+                CacheCommand.ANY_VERSION,
+                new FillLease(1, 1, basis));
         return restored.home("alice")
                 .apply(new Stamp(sequence, restored.groups.last().millis()), write)
                 .result();
     }
 
     @Test
-    void aBackingStoreGetsEverythingAgain() {
+    void allEntriesAreWrittenBackAgain() {
         var backing = Backing.values()[Backing.values().length - 1];
         var old = new Old(backing, 0);
-        old.stage.written("alice", "1");
-        old.stage.ask(new CacheCommand.Delete(key("bob"), CacheCommand.ANY_VERSION));
+        old.fixture.written("alice", "1");
+        old.fixture.ask(new CacheCommand.Delete(key("bob"), CacheCommand.ANY_VERSION));
 
         var restored = new New(1, old);
         var machine = restored.machines.getFirst();

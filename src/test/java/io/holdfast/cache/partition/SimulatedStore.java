@@ -9,8 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the scripts in Redis, with a store that is saved from time to time and sometimes restarted from an older
- * file.
+ * Simulates Redis and the write-back scripts. The store is saved occasionally, and may restart from an outdated dump.
  */
 final class SimulatedStore {
 
@@ -18,43 +17,43 @@ final class SimulatedStore {
      * An entry in the store.
      *
      * @param content null for a tombstone
-     * @param attempt the number of the last attempt when it was written
+     * @param attempt the number of write-back attempts that had been sent when the entry was stored
      */
     record Kept(long version, @Nullable EntryContent content, List<String> tags, long attempt) {}
 
     /**
-     * A row to write.
+     * An attempt to write a page of dirty rows.
      *
-     * @param term of the leader that sends it
+     * @param term the term of the leader that sends it
      */
     record Attempt(long term, BackingStoreWatermark least, CacheQueryResult.DirtyRows page) {}
 
     /** The outcome of a write. */
     sealed interface Told {}
 
-    /** @param mark the new mark of the store */
+    /** @param mark the store's new watermark */
     record Wrote(long mark) implements Told {}
 
     record Changed(String run, long mark) implements Told {}
 
-    record Outrun() implements Told {}
+    record Superseded() implements Told {}
 
     /** @param known false if the store has restarted or lost data */
     record Found(boolean known, @Nullable Kept kept) {}
 
-    /** How far a key space was written, how often, and in which term. */
+    /** The metadata of an epoch: the highest sequence number written, the number of writes, and the highest term. */
     private record Meta(long step, long count, long term) {
         static final Meta NONE = new Meta(0, 0, 0);
     }
 
-    private final StoreGround context;
+    private final StoreAssumptions context;
     private Map<String, Kept> rows = new TreeMap<>();
     private Map<Long, Meta> metas = new TreeMap<>();
     private Map<String, Kept> savedRows = new TreeMap<>();
     private Map<Long, Meta> savedMetas = new TreeMap<>();
     private int runs = 1;
 
-    SimulatedStore(StoreGround context) {
+    SimulatedStore(StoreAssumptions context) {
         this.context = context;
     }
 
@@ -90,14 +89,14 @@ final class SimulatedStore {
         }
         var meta = meta(least);
         if (meta.term() > attempt.term() && keep(StoreRule.WRITES_NAME_THE_TERM)) {
-            return new Outrun();
+            return new Superseded();
         }
         var page = attempt.page();
         if (page.rows().isEmpty()) {
             return new Wrote(mark(least));
         }
         if (meta.step() > page.basis() && keep(StoreRule.WRITES_NAME_THE_STEP)) {
-            return new Outrun();
+            return new Superseded();
         }
         page.rows().forEach(row -> write(place(least.epoch(), row.key()), row, attempts));
         metas.put(
@@ -128,7 +127,7 @@ final class SimulatedStore {
         }
     }
 
-    /** Forgets tombstones that were written before this attempt. */
+    /** Removes the tombstones that were written before the given attempt. */
     void forget(long attempt) {
         rows.values().removeIf(kept -> kept.content() == null && kept.attempt() < attempt);
     }
@@ -146,7 +145,7 @@ final class SimulatedStore {
         savedMetas = new TreeMap<>(metas);
     }
 
-    /** Whether data that it had is missing. */
+    /** Restarts the store from its saved state; returns whether data was lost. */
     boolean restart() {
         runs++;
         return setBack();
@@ -165,7 +164,7 @@ final class SimulatedStore {
         metas.clear();
     }
 
-    /** Whether it still is in the known state. */
+    /** Whether the store still has the given run id and has reached the given watermark. */
     boolean isAs(BackingStoreWatermark known) {
         return run().equals(known.run()) && mark(known) >= known.mark();
     }

@@ -1,6 +1,8 @@
 package io.holdfast.cache.partition;
 
-/** The rules that keep a cache consistent with its backing store. A run can leave one out to show that it is needed. */
+/**
+ * The rules that keep a cache consistent with its backing store. A run can disable one to show that it is necessary.
+ */
 enum StoreRule {
     /** The store accepts only versions that are newer than its own. */
     STORE_TAKES_ONLY_NEWER,
@@ -8,25 +10,28 @@ enum StoreRule {
     DELETES_LEAVE_A_MARK,
     /** The store refuses writes from a leader of an earlier term than the last writer's. */
     WRITES_NAME_THE_TERM,
-    /** The store refuses writes with the state of an earlier step than the last one written. */
+    /** The store rejects a write whose log sequence number is lower than that of the last accepted write. */
     WRITES_NAME_THE_STEP,
-    /** The mark is the step whose state was written, not the number of writes. */
+    /** The watermark is the log sequence number of the written state, not a count of writes. */
     MARKS_ARE_STEPS,
     /** The store refuses writes if it has restarted without the writer knowing. */
     WRITES_NAME_THE_RUN,
-    /** The store refuses writes if its mark is lower than the one the writer knows. */
+    /** The store rejects a write if its watermark is lower than the writer expects. */
     WRITES_NAME_THE_MARK,
-    /** Data in the store is valid only in the run, and with at least the mark, that the log has recorded. */
+    /**
+     * A read from the store is valid only if the store has the run id recorded in the log, and has reached the
+     * recorded watermark.
+     */
     READS_NAME_RUN_AND_MARK,
     /** Only the versions that were written are marked as clean, not later ones. */
     CLEAN_NAMES_VERSION,
-    /** Writes from before the last contact with the store do not mark anything as clean. */
+    /** A write sent before the last reconnect to the store does not mark any entry as clean. */
     CLEAN_NAMES_LIFE,
-    /** After a loss, a new epoch with other keys begins in the store. */
+    /** After the store loses data, a new epoch begins, with a separate key space. */
     A_LOSS_BEGINS_AN_EPOCH,
-    /** After a loss, everything is written to the store again. */
+    /** After the store loses data, all entries are written back again. */
     A_LOSS_MAKES_DIRTY,
-    /** Entries that the store lacks are not evicted. */
+    /** An entry is not evicted until it has been written back. */
     WHAT_IS_DIRTY_STAYS,
     /** Deletions and expirations are written back too. */
     ENDS_ARE_WRITTEN_BACK,

@@ -2,10 +2,10 @@ package io.holdfast.cache.partition;
 
 import io.holdfast.cache.BackingStoreWatermark;
 import io.holdfast.cache.CacheCommand;
+import io.holdfast.cache.CacheCommand.AttachStore;
 import io.holdfast.cache.CacheCommand.Clean;
 import io.holdfast.cache.CacheCommand.Delete;
 import io.holdfast.cache.CacheCommand.Evict;
-import io.holdfast.cache.CacheCommand.MeetStore;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.Reload;
 import io.holdfast.cache.CacheCommand.Victim;
@@ -23,7 +23,7 @@ import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cache.Freshness;
-import io.holdfast.cache.partition.StoreGround.Assumption;
+import io.holdfast.cache.partition.StoreAssumptions.Assumption;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
@@ -38,9 +38,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Simulates a cache machine with a backing store that restarts from older files, leaders that write back and do not
- * notice when they are deposed, and readers that look up evicted entries. All messages are delayed. The expected value
- * of each key is tracked separately and compared.
+ * Simulates a cache state machine and its backing store. The store restarts from outdated dumps, deposed leaders keep
+ * writing back, readers look up evicted entries, and all messages are delayed. Each key is checked against a
+ * separately tracked expected value.
  */
 final class StoreSimulation {
 
@@ -61,36 +61,36 @@ final class StoreSimulation {
     /** A message in flight. */
     private sealed interface Letter {
         /**
-         * To the store.
+         * A write-back to the store.
          *
-         * @param number the leader waits only for its last attempt
+         * @param number the attempt number; the leader waits only for its latest attempt
          */
         record Writing(long number, SimulatedStore.Attempt attempt) implements Letter {}
 
-        /** To the store, when it is full. */
+        /** A request to free memory in a full store. */
         record Clearing(long epoch, List<CacheQueryResult.DirtyRow> waiting) implements Letter {}
 
-        /** To the log. */
+        /** A command for the log. */
         record Order(CacheCommand command) implements Letter {}
 
-        /** To the store. */
+        /** A lookup in the store. */
         record Reading(String key, BackingStoreWatermark least, FillLease lookup) implements Letter {}
     }
 
     private final SeededRandom random;
-    private final StoreGround context;
+    private final StoreAssumptions context;
     private final CacheMachine machine = new CacheMachine(new InMemoryKeyValueStore(), 2);
     private final SimulatedStore store;
     private final List<Letter> network = new ArrayList<>();
-    /** Delayed attempts to write, with the time at which they arrive. */
+    /** Delayed write-back attempts and their arrival times. */
     private final Map<Letter.Writing, Long> late = new LinkedHashMap<>();
     /** The expected value of each key; null if there should be no entry. */
     private final Map<String, String> truth = new TreeMap<>();
 
     private final TreeSet<String> tagged = new TreeSet<>();
-    /** Entries that only a store had that has lost data: they may be gone. */
+    /** Entries that existed only in the store when it lost data, and so may be missing. */
     private final TreeSet<String> excused = new TreeSet<>();
-    /** The last time at which each key should have had no entry. */
+    /** For each key, the last sequence number at which it was expected to be absent. */
     private final Map<String, Long> nothingAt = new TreeMap<>();
 
     private long sequence;
@@ -101,22 +101,22 @@ final class StoreSimulation {
     private long life;
     private long mark;
     private long values;
-    /** Whether the store has lost data in this epoch, even if it has received it again since. */
+    /** Whether the store has lost data in this epoch, even if that data has since been rewritten. */
     private boolean hasLost;
 
     private boolean calm;
 
-    private StoreSimulation(long seed, StoreGround context) {
+    private StoreSimulation(long seed, StoreAssumptions context) {
         this.random = new SeededRandom(seed);
         this.context = context;
         this.store = new SimulatedStore(context);
-        var settings = new CacheSettings(1 << 30, Freshness.FOR_EVER, 0, 1_000, CacheSettings.Backing.REDIS);
+        var settings = new CacheSettings(1 << 30, Freshness.NEVER_EXPIRES, 0, 1_000, CacheSettings.Backing.REDIS);
         apply(new CacheCommand.Configure(CACHE, 1, 1, settings, 1 << 30));
         KEYS.forEach(key -> nothingAt.put(key, sequence));
     }
 
-    /** Runs a schedule; throws the violation if there is one. */
-    static void run(long seed, int steps, StoreGround context) {
+    /** Runs the simulation for one seed, and throws if an invariant is violated. */
+    static void run(long seed, int steps, StoreAssumptions context) {
         var world = new StoreSimulation(seed, context);
         for (int i = 0; i < steps; i++) {
             world.step();
@@ -133,7 +133,7 @@ final class StoreSimulation {
         long epoch = epoch();
         var result = machine.apply(new Stamp(++sequence, now), command).result();
         if (epoch() != epoch) {
-            if (hasLost && command instanceof MeetStore) {
+            if (hasLost && command instanceof AttachStore) {
                 excuse();
             }
             hasLost = false;
@@ -204,7 +204,7 @@ final class StoreSimulation {
             tagged.remove(key);
         }
         var content = new EntryContent("text/plain", false, new Payload(Utf8.encode(value)));
-        var newEntry = new NewEntry(content, Freshness.FOR_EVER, isTagged ? List.of(TAG) : List.of());
+        var newEntry = new NewEntry(content, Freshness.NEVER_EXPIRES, isTagged ? List.of(TAG) : List.of());
         apply(new Write(key(key), newEntry, CacheCommand.ANY_VERSION, null));
     }
 
@@ -225,12 +225,12 @@ final class StoreSimulation {
         }
         apply(new Evict(CACHE, victims));
         if (see(key).version() == 0 && !store.isAs(known())) {
-            // The entry is only in the store now, and a loss there has not been noticed yet.
+            // The entry was evicted before a data loss in the store was detected, so it may be lost.
             excused.add(key);
         }
     }
 
-    /** The leader's thread works sequentially; an attempt that it has given up may still take effect. */
+    /** Starts a write-back attempt. The leader sends one at a time, but an abandoned attempt may still take effect. */
     private void writeBack() {
         if (awaited != 0 && !random.percent(calm ? 0 : 10)) {
             return;
@@ -268,9 +268,9 @@ final class StoreSimulation {
         }
         long itsLife = attempt.least().life();
         switch (told) {
-            case SimulatedStore.Outrun _ -> {}
+            case SimulatedStore.Superseded _ -> {}
             case SimulatedStore.Changed changed ->
-                network.add(new Letter.Order(new MeetStore(CACHE, 1, itsLife, changed.run(), changed.mark())));
+                network.add(new Letter.Order(new AttachStore(CACHE, 1, itsLife, changed.run(), changed.mark())));
             case SimulatedStore.Wrote wrote -> {
                 if (isAwaited) {
                     mark = Math.max(mark, wrote.mark());
@@ -305,7 +305,7 @@ final class StoreSimulation {
             boolean wasNothing = !truth.containsKey(letter.key())
                     || nothingAt.getOrDefault(letter.key(), -1L)
                             >= letter.lookup().basis();
-            // A write in the meantime makes this answer void: the log refuses to rely on it.
+            // The state machine ignores this result if the key or the epoch has changed since the lookup began.
             boolean isVoid = see(letter.key()).changed() > letter.lookup().basis()
                     || known().epoch() != letter.least().epoch();
             if (!wasNothing && !isVoid && !excused.contains(letter.key())) {
@@ -315,13 +315,13 @@ final class StoreSimulation {
             return;
         }
         var tags = keep(StoreRule.PURGES_REACH_THE_STORE) ? kept.tags() : List.<String>of();
-        var newEntry = new NewEntry(kept.content(), Freshness.FOR_EVER, tags);
+        var newEntry = new NewEntry(kept.content(), Freshness.NEVER_EXPIRES, tags);
         network.add(new Letter.Order(new Reload(
                 key(letter.key()),
                 letter.least().epoch(),
                 kept.version(),
                 newEntry,
-                CacheQueryResult.FOR_EVER,
+                CacheQueryResult.NEVER_EXPIRES,
                 letter.lookup())));
     }
 
@@ -359,9 +359,9 @@ final class StoreSimulation {
                         .toList();
                 yield new Clean(CACHE, ofLife, clean.mark(), rows);
             }
-            case MeetStore meet
+            case AttachStore meet
             when !keep(StoreRule.A_LOSS_MAKES_DIRTY) ->
-                new MeetStore(CACHE, 1, meet.life(), meet.run(), Math.max(meet.found(), known().mark()));
+                new AttachStore(CACHE, 1, meet.life(), meet.run(), Math.max(meet.found(), known().mark()));
             case Reload reload ->
                 new Reload(
                         reload.key(),
@@ -393,7 +393,7 @@ final class StoreSimulation {
         }
     }
 
-    /** Some or all tombstones have expired. */
+    /** Expires some or all tombstones. */
     private void forget() {
         long eldest = Stream.concat(network.stream(), late.keySet().stream())
                 .mapToLong(letter -> letter instanceof Letter.Writing writing ? writing.number() : Long.MAX_VALUE)
@@ -427,7 +427,7 @@ final class StoreSimulation {
         }
     }
 
-    /** Entries that only the store had may be gone after a loss. */
+    /** Records a data loss: entries that existed only in the store are now allowed to be missing. */
     private void excuse() {
         hasLost = true;
         for (var key : KEYS) {
@@ -454,7 +454,7 @@ final class StoreSimulation {
         }
     }
 
-    /** Without further failures, everything is written back in the end, and evicted entries are found again. */
+    /** Stops injecting faults, and checks that all entries are written back and can be reloaded after eviction. */
     private void end() {
         calm = true;
         settle();

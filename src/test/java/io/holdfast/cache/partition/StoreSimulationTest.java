@@ -8,8 +8,9 @@ import static io.holdfast.cache.partition.StoreRule.WRITES_NAME_THE_TERM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.holdfast.cache.partition.StoreGround.Assumption;
+import io.holdfast.cache.partition.StoreAssumptions.Assumption;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Slow;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -25,29 +26,26 @@ class StoreSimulationTest {
     private static final int SEEDS_WITHOUT_A_RULE = 50_000;
     private static final int STEPS = 300;
 
-    /**
-     * Leaving these out does no harm as long as each attempt to write carries the step of its state; without that they
-     * would be needed.
-     */
+    /** Rules that are redundant as long as each write-back attempt carries its log sequence number. */
     private static final Set<StoreRule> SPARE =
             EnumSet.of(WRITES_NAME_THE_TERM, STORE_TAKES_ONLY_NEWER, DELETES_LEAVE_A_MARK);
 
     /**
-     * Their absence is rarely visible, because a wrong mark usually reveals it first; {@link WriteBackStateTest} covers
-     * them.
+     * Rules whose removal rarely causes a violation here, because the watermark check usually masks it. {@link
+     * WriteBackStateTest} covers them.
      */
     private static final Set<StoreRule> RARE = EnumSet.of(CLEAN_NAMES_LIFE);
 
-    /** Where the search begins for a rule that few seeds need: those before do not. */
+    /** The first seed to try for each rule whose removal causes a violation with only a few seeds. */
     private static final Map<StoreRule, Integer> FIRST_SEEDS = Map.of(
             WRITES_NAME_THE_STEP, 11_900, StoreRule.MARKS_ARE_STEPS, 1_200, StoreRule.WRITES_NAME_THE_RUN, 2_300);
 
     @Test
-    void nothingIsLostAndNothingIsStaleWhateverFails() {
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, StoreGround.WHOLE));
+    void noEntryIsLostOrStaleUnderRandomFaults() {
+        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, StoreAssumptions.WHOLE));
     }
 
-    private static void holds(long seed, StoreGround context) {
+    private static void holds(long seed, StoreAssumptions context) {
         assertThatCode(() -> StoreSimulation.run(seed, STEPS, context))
                 .as("seed " + seed)
                 .doesNotThrowAnyException();
@@ -59,11 +57,12 @@ class StoreSimulationTest {
 
     @ParameterizedTest
     @MethodSource("needed")
-    void withoutTheRuleSomeSeedBreaksIt(StoreRule rule) {
-        breaks(StoreGround.without(rule), FIRST_SEEDS.getOrDefault(rule, 1));
+    @Slow
+    void removingARuleViolatesAnInvariant(StoreRule rule) {
+        breaks(StoreAssumptions.without(rule), FIRST_SEEDS.getOrDefault(rule, 1));
     }
 
-    private static void breaks(StoreGround context, long firstSeed) {
+    private static void breaks(StoreAssumptions context, long firstSeed) {
         var broken = "";
         for (long seed = firstSeed; seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
             try {
@@ -77,42 +76,46 @@ class StoreSimulationTest {
     }
 
     @Test
-    void theStepAloneKeepsLateWritesOut() {
-        var context = StoreGround.without(WRITES_NAME_THE_TERM, STORE_TAKES_ONLY_NEWER, DELETES_LEAVE_A_MARK);
+    void watermarkAloneRejectsLateWrites() {
+        var context = StoreAssumptions.without(WRITES_NAME_THE_TERM, STORE_TAKES_ONLY_NEWER, DELETES_LEAVE_A_MARK);
 
         SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, context));
     }
 
     @Test
-    void whatWasDeletedDoesToo_ifItIsRememberedForLongEnough() {
-        var context = StoreGround.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM)
+    void tombstonesRejectLateWritesIfKeptLongEnough() {
+        var context = StoreAssumptions.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM)
                 .assuming(Assumption.TOMBSTONES_OUTLIVE_ATTEMPTS);
 
         SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, context));
     }
 
     @Test
-    void theTermDoesToo_ifNoLeaderOvertakesItself() {
-        var context = StoreGround.without(WRITES_NAME_THE_STEP).assuming(Assumption.LEADERS_SEND_IN_ORDER);
+    void termRejectsLateWritesIfALeadersWritesStayInOrder() {
+        var context = StoreAssumptions.without(WRITES_NAME_THE_STEP).assuming(Assumption.LEADERS_SEND_IN_ORDER);
 
         SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, context));
     }
 
-    /** The rules that would be needed if attempts did not carry the step of their state. */
-    static Stream<StoreGround> neededThen() {
+    /**
+     * Configurations that each lack a safeguard which becomes necessary if write-back attempts do not carry their log
+     * sequence number.
+     */
+    static Stream<StoreAssumptions> neededThen() {
         return Stream.of(
-                StoreGround.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM),
-                StoreGround.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM, STORE_TAKES_ONLY_NEWER)
+                StoreAssumptions.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM),
+                StoreAssumptions.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM, STORE_TAKES_ONLY_NEWER)
                         .assuming(Assumption.TOMBSTONES_OUTLIVE_ATTEMPTS),
-                StoreGround.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM, DELETES_LEAVE_A_MARK)
+                StoreAssumptions.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM, DELETES_LEAVE_A_MARK)
                         .assuming(Assumption.TOMBSTONES_OUTLIVE_ATTEMPTS),
-                StoreGround.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM)
+                StoreAssumptions.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM)
                         .assuming(Assumption.LEADERS_SEND_IN_ORDER));
     }
 
     @ParameterizedTest
     @MethodSource("neededThen")
-    void withoutItSomeSeedBreaksIt(StoreGround context) {
+    @Slow
+    void removingAnAssumptionViolatesAnInvariant(StoreAssumptions context) {
         breaks(context, 1);
     }
 }

@@ -1,19 +1,19 @@
 package io.holdfast.cache.partition;
 
-import static io.holdfast.cache.partition.CacheStage.MINUTE;
-import static io.holdfast.cache.partition.CacheStage.USERS;
-import static io.holdfast.cache.partition.CacheStage.key;
-import static io.holdfast.cache.partition.CacheStage.newEntry;
+import static io.holdfast.cache.partition.CacheFixture.MINUTE;
+import static io.holdfast.cache.partition.CacheFixture.USERS;
+import static io.holdfast.cache.partition.CacheFixture.key;
+import static io.holdfast.cache.partition.CacheFixture.newEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.BackingStoreWatermark;
 import io.holdfast.cache.CacheCommand;
+import io.holdfast.cache.CacheCommand.AttachStore;
 import io.holdfast.cache.CacheCommand.Clean;
 import io.holdfast.cache.CacheCommand.Clear;
 import io.holdfast.cache.CacheCommand.Delete;
 import io.holdfast.cache.CacheCommand.Evict;
 import io.holdfast.cache.CacheCommand.Increment;
-import io.holdfast.cache.CacheCommand.MeetStore;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.NoteMissing;
 import io.holdfast.cache.CacheCommand.Purge;
@@ -37,12 +37,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A cache with a backing store. */
+/** Tests the write-back state of a cache with a backing store. */
 class WriteBackStateTest {
 
     private static final String RUN = "run1";
 
-    private final CacheStage stage = new CacheStage(new InMemoryKeyValueStore(), 2, Backing.REDIS, 1 << 30);
+    private final CacheFixture fixture = new CacheFixture(new InMemoryKeyValueStore(), 2, Backing.REDIS, 1 << 30);
 
     @BeforeEach
     void meet() {
@@ -50,61 +50,62 @@ class WriteBackStateTest {
     }
 
     private void meet(String run, long found) {
-        stage.ask(new MeetStore(USERS, 1, store().life(), run, found));
+        fixture.ask(new AttachStore(USERS, 1, store().life(), run, found));
     }
 
     private BackingStoreWatermark store() {
-        return stage.view().store();
+        return fixture.view().store();
     }
 
     private CacheResult clean(long mark, String key, long version) {
-        return stage.ask(new Clean(USERS, store().life(), mark, List.of(new Victim(key, version))));
+        return fixture.ask(new Clean(USERS, store().life(), mark, List.of(new Victim(key, version))));
     }
 
     /** Writes an entry and evicts it, so that only the store has it; returns its version there. */
     private long stored(String key, NewEntry newEntry) {
-        long version = ((Written) stage.write(key, newEntry)).version();
+        long version = ((Written) fixture.write(key, newEntry)).version();
         clean(store().mark() + 1, key, version);
-        stage.ask(new Evict(USERS, List.of(new Victim(key, version))));
-        assertThat(stage.see(key).mayBeInStore()).isTrue();
+        fixture.ask(new Evict(USERS, List.of(new Victim(key, version))));
+        assertThat(fixture.see(key).mayBeInStore()).isTrue();
         return version;
     }
 
     private FillLease lookup(String key) {
-        return new FillLease(1, 1, stage.see(key).basis());
+        return new FillLease(1, 1, fixture.see(key).basis());
     }
 
     private CacheResult reload(String key, long version, NewEntry newEntry, FillLease lookup) {
-        return stage.ask(new Reload(key(key), store().epoch(), version, newEntry, CacheQueryResult.FOR_EVER, lookup));
+        return fixture.ask(
+                new Reload(key(key), store().epoch(), version, newEntry, CacheQueryResult.NEVER_EXPIRES, lookup));
     }
 
     @Test
-    void whatTheStoreDoesNotHaveIsDirtyUntilItIsToldCleanAtThatVersion() {
-        long first = stage.written("alice", "1");
-        long second = stage.written("alice", "2");
+    void entryIsDirtyUntilItsVersionIsMarkedClean() {
+        long first = fixture.written("alice", "1");
+        long second = fixture.written("alice", "2");
 
         var early = clean(1, "alice", first);
-        var dirty = stage.dirty();
+        var dirty = fixture.dirty();
         var right = clean(2, "alice", second);
 
         assertThat(early).isEqualTo(new Cleaned(0));
         assertThat(dirty).hasSize(1);
         assertThat(right).isEqualTo(new Cleaned(1));
-        assertThat(stage.dirty()).isEmpty();
+        assertThat(fixture.dirty()).isEmpty();
         assertThat(store().mark()).isEqualTo(2);
     }
 
     @Test
-    void endsAreDirtyTooInTheOrderOfVersions() {
-        stage.written("alice", "1", "people");
-        stage.written("bob", "1");
-        stage.write("carol", newEntry("1", new Freshness(1_000, 0, 0)));
-        stage.ask(new Delete(key("bob"), CacheCommand.ANY_VERSION));
-        stage.ask(new Purge(USERS, List.of("people"), false));
-        stage.pass(0);
-        stage.pass(1_000);
+    void deletionsAreDirtyInVersionOrder() {
+        fixture.written("alice", "1", "people");
+        fixture.written("bob", "1");
+        fixture.write("carol", newEntry("1", new Freshness(1_000, 0, 0)));
+        fixture.ask(new Delete(key("bob"), CacheCommand.ANY_VERSION));
+        fixture.ask(new Purge(USERS, List.of("people"), false));
+        fixture.pass(0);
+        fixture.pass(1_000);
 
-        var dirty = stage.dirty();
+        var dirty = fixture.dirty();
 
         assertThat(dirty).extracting(CacheQueryResult.DirtyRow::key).containsExactly("bob", "alice", "carol");
         assertThat(dirty).allMatch(CacheQueryResult.DirtyRow::gone);
@@ -115,216 +116,218 @@ class WriteBackStateTest {
     }
 
     @Test
-    void whatIsDirtyIsNotEvicted() {
-        long version = stage.written("alice", "1");
+    void dirtyEntryIsNotEvicted() {
+        long version = fixture.written("alice", "1");
 
-        var evicted = stage.ask(new Evict(USERS, List.of(new Victim("alice", version))));
+        var evicted = fixture.ask(new Evict(USERS, List.of(new Victim("alice", version))));
 
         assertThat(evicted).isEqualTo(new CacheResult.Evicted(0));
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.PRESENT);
     }
 
     @Test
-    void nothingIsCleanThatWasWrittenInAnotherLifeOfTheStore() {
-        long version = stage.written("alice", "1");
+    void writeBackWithADifferentStoreRunIdMarksNothingClean() {
+        long version = fixture.written("alice", "1");
         long before = store().life();
         meet("run2", 0);
 
-        var late = stage.ask(new Clean(USERS, before, 1, List.of(new Victim("alice", version))));
+        var late = fixture.ask(new Clean(USERS, before, 1, List.of(new Victim("alice", version))));
 
         assertThat(late).isEqualTo(new Cleaned(0));
         assertThat(store().mark()).isZero();
     }
 
     @Test
-    void aStoreThatHasLostNothingIsGivenNothingAnew() {
-        clean(7, "alice", stage.written("alice", "1"));
+    void intactStoreIsNotRewritten() {
+        clean(7, "alice", fixture.written("alice", "1"));
         long epoch = store().epoch();
 
         meet("run2", 7);
 
         assertThat(store().epoch()).isEqualTo(epoch);
-        assertThat(stage.dirty()).isEmpty();
+        assertThat(fixture.dirty()).isEmpty();
     }
 
     @Test
-    void aStoreThatHasLostSomethingIsGivenEverythingAnewBitByBit() {
+    void storeThatLostDataIsRewrittenIncrementally() {
         for (int i = 0; i < 7; i++) {
-            clean(i + 1, "key" + i, stage.written("key" + i, "1"));
+            clean(i + 1, "key" + i, fixture.written("key" + i, "1"));
         }
         long epoch = store().epoch();
         meet("run2", 3);
-        var victim = new Victim("key5", stage.see("key5").version());
+        var victim = new Victim("key5", fixture.see("key5").version());
 
-        var evicted = stage.ask(new Evict(USERS, List.of(victim)));
-        boolean atOnce = stage.see("key6").dirty();
-        int steps = stage.pass(0);
+        var evicted = fixture.ask(new Evict(USERS, List.of(victim)));
+        boolean atOnce = fixture.see("key6").dirty();
+        int steps = fixture.pass(0);
 
         assertThat(evicted).isEqualTo(new CacheResult.Evicted(0));
         assertThat(atOnce).isTrue();
         assertThat(steps).isGreaterThan(2);
-        assertThat(stage.dirty()).hasSize(7);
+        assertThat(fixture.dirty()).hasSize(7);
         assertThat(store().epoch()).isGreaterThan(epoch);
         assertThat(store().mark()).isZero();
     }
 
-    /** Otherwise a late attempt could lack rows of an earlier one, and hide that the store has lost them. */
+    /** Otherwise a delayed write-back could omit older rows, and so hide that the store has lost them. */
     @Test
-    void whatIsDirtyWaitsUntilAllThatComesBeforeItIsDirtyToo() {
+    void dirtyEntryWaitsUntilAllOlderEntriesAreMarkedDirty() {
         for (int i = 0; i < 7; i++) {
-            clean(i + 1, "key" + i, stage.written("key" + i, "1"));
+            clean(i + 1, "key" + i, fixture.written("key" + i, "1"));
         }
-        stage.written("dirty", "1");
+        fixture.written("dirty", "1");
         meet("run2", 3);
-        stage.written("new", "1");
+        fixture.written("new", "1");
 
-        var first = stage.dirty();
-        stage.tick();
-        var second = stage.dirty();
-        stage.pass(0);
+        var first = fixture.dirty();
+        fixture.tick();
+        var second = fixture.dirty();
+        fixture.pass(0);
 
         assertThat(first).isEmpty();
         assertThat(second).extracting(CacheQueryResult.DirtyRow::key).containsExactly("key0", "key1");
-        assertThat(stage.dirty()).hasSize(9);
-        assertThat(stage.dirty()).extracting(CacheQueryResult.DirtyRow::version).isSorted();
+        assertThat(fixture.dirty()).hasSize(9);
+        assertThat(fixture.dirty())
+                .extracting(CacheQueryResult.DirtyRow::version)
+                .isSorted();
     }
 
     @Test
-    void whatWasSeenOfTheStoreBeforeItWasMetAnewChangesNothing() {
-        clean(7, "alice", stage.written("alice", "1"));
+    void observationFromBeforeTheStoreWasReattachedIsIgnored() {
+        clean(7, "alice", fixture.written("alice", "1"));
         long before = store().life();
         meet("run2", 7);
 
-        stage.ask(new MeetStore(USERS, 1, before, "run1", 0));
+        fixture.ask(new AttachStore(USERS, 1, before, "run1", 0));
 
         assertThat(store().run()).isEqualTo("run2");
-        assertThat(stage.dirty()).isEmpty();
+        assertThat(fixture.dirty()).isEmpty();
     }
 
     @Test
-    void whatOnlyTheStoreHadIsTakenUpAgainAndIsClean() {
+    void entryReloadedFromTheStoreIsClean() {
         long version = stored("alice", newEntry("1", MINUTE));
 
         var result = reload("alice", version, newEntry("1", MINUTE), lookup("alice"));
 
         assertThat(result).isInstanceOf(Written.class);
-        assertThat(stage.see("alice").content()).isEqualTo(CacheStage.text("1"));
-        assertThat(stage.see("alice").version()).isGreaterThan(version);
-        assertThat(stage.dirty()).isEmpty();
+        assertThat(fixture.see("alice").content()).isEqualTo(CacheFixture.text("1"));
+        assertThat(fixture.see("alice").version()).isGreaterThan(version);
+        assertThat(fixture.dirty()).isEmpty();
     }
 
     @Test
-    void nothingIsTakenUpThatHasChangedSinceItWasLookedUp() {
+    void entryChangedSinceItsLookupIsNotReloaded() {
         long version = stored("alice", newEntry("1", MINUTE));
         var lookup = lookup("alice");
-        stage.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
+        fixture.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
         var first = reload("alice", version, newEntry("1", MINUTE), lookup);
-        clean(9, "alice", stage.dirty().getFirst().version());
+        clean(9, "alice", fixture.dirty().getFirst().version());
 
         var second = reload("alice", version, newEntry("1", MINUTE), lookup);
 
         assertThat(first).isEqualTo(new Refused(Reason.FILL_VOID, 0));
         assertThat(second).isEqualTo(new Refused(Reason.FILL_VOID, 0));
-        assertThat(stage.see("alice").mayBeInStore())
+        assertThat(fixture.see("alice").mayBeInStore())
                 .as("it is known that the store has its end")
                 .isFalse();
     }
 
     @Test
-    void nothingIsTakenUpFromAnotherEpoch() {
+    void entryFromAnotherEpochIsNotReloaded() {
         long version = stored("alice", newEntry("1", MINUTE));
         var lookup = lookup("alice");
         long epoch = store().epoch();
         meet("run2", 0);
 
-        var late = stage.ask(
-                new Reload(key("alice"), epoch, version, newEntry("1", MINUTE), CacheQueryResult.FOR_EVER, lookup));
+        var late = fixture.ask(new Reload(
+                key("alice"), epoch, version, newEntry("1", MINUTE), CacheQueryResult.NEVER_EXPIRES, lookup));
 
         assertThat(late).isEqualTo(new Refused(Reason.FILL_VOID, 0));
     }
 
     @Test
-    void aClearBeginsAnotherEpochAndLeavesNothingToWrite() {
-        stage.written("alice", "1");
+    void clearStartsANewEpochAndLeavesNoDirtyEntries() {
+        fixture.written("alice", "1");
         long version = stored("bob", newEntry("1", MINUTE));
         long epoch = store().epoch();
-        stage.ask(new Clear(USERS));
-        stage.pass(0);
+        fixture.ask(new Clear(USERS));
+        fixture.pass(0);
         var lookup = lookup("bob");
 
-        var late = stage.ask(
-                new Reload(key("bob"), epoch, version, newEntry("1", MINUTE), CacheQueryResult.FOR_EVER, lookup));
+        var late = fixture.ask(
+                new Reload(key("bob"), epoch, version, newEntry("1", MINUTE), CacheQueryResult.NEVER_EXPIRES, lookup));
 
         assertThat(late).isEqualTo(new Refused(Reason.FILL_VOID, 0));
         assertThat(store().epoch()).isGreaterThan(epoch);
-        assertThat(stage.dirty()).isEmpty();
+        assertThat(fixture.dirty()).isEmpty();
     }
 
     @Test
-    void whatWasPurgedSinceItWasStoredIsNotTakenUpAndTheStoreHearsOfIt() {
+    void purgedEntryIsNotReloadedAndItsDeletionIsWrittenBack() {
         var people = newEntry("1", MINUTE, "people");
         long version = stored("alice", people);
-        stage.ask(new Purge(USERS, List.of("people"), false));
-        stage.ask(new Purge(USERS, List.of("people"), true));
-        stage.pass(CacheLimits.FILL_MILLIS_MAX + 1);
+        fixture.ask(new Purge(USERS, List.of("people"), false));
+        fixture.ask(new Purge(USERS, List.of("people"), true));
+        fixture.pass(CacheLimits.FILL_MILLIS_MAX + 1);
 
         reload("alice", version, people, lookup("alice"));
 
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.MISSING);
-        assertThat(stage.dirty()).singleElement().matches(CacheQueryResult.DirtyRow::gone);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.MISSING);
+        assertThat(fixture.dirty()).singleElement().matches(CacheQueryResult.DirtyRow::gone);
     }
 
     @Test
-    void whatWasSoftlyPurgedIsTakenUpStale() {
+    void softPurgedEntryIsReloadedAsStale() {
         var people = newEntry("1", new Freshness(60_000, 120_000, 0), "people");
         long version = stored("alice", people);
-        stage.ask(new Purge(USERS, List.of("people"), true));
-        stage.pass(1_000);
+        fixture.ask(new Purge(USERS, List.of("people"), true));
+        fixture.pass(1_000);
 
         reload("alice", version, people, lookup("alice"));
 
-        assertThat(stage.see("alice").kind()).isEqualTo(Kind.PRESENT);
-        assertThat(stage.see("alice").freshMillis()).isEqualTo(-1_000);
+        assertThat(fixture.see("alice").kind()).isEqualTo(Kind.PRESENT);
+        assertThat(fixture.see("alice").freshMillis()).isEqualTo(-1_000);
     }
 
     @Test
-    void whatDependsOnAnEntryThatOnlyTheStoreMayHaveIsNotDecidedHere() {
+    void commandThatDependsOnAStoreOnlyEntryNeedsALookup() {
         stored("alice", newEntry("1", MINUTE));
         var elsewhere = new Refused(Reason.ELSEWHERE, 0);
 
-        assertThat(stage.ask(new Increment(key("alice"), 1, MINUTE, CacheCommand.ANY_VERSION)))
+        assertThat(fixture.ask(new Increment(key("alice"), 1, MINUTE, CacheCommand.ANY_VERSION)))
                 .isEqualTo(elsewhere);
-        assertThat(stage.ask(new Write(key("alice"), newEntry("2", MINUTE), CacheCommand.NO_VERSION, null)))
+        assertThat(fixture.ask(new Write(key("alice"), newEntry("2", MINUTE), CacheCommand.NO_VERSION, null)))
                 .isEqualTo(elsewhere);
-        assertThat(stage.ask(new Delete(key("alice"), CacheCommand.SOME_VERSION)))
+        assertThat(fixture.ask(new Delete(key("alice"), CacheCommand.SOME_VERSION)))
                 .isEqualTo(elsewhere);
     }
 
     @Test
-    void whatTheStoreIsKnownNotToHaveIsDecidedHereForAWhile() {
-        var noted = stage.ask(new NoteMissing(key("alice"), lookup("alice")));
+    void recordedStoreMissAvoidsLookupsForAWhile() {
+        var noted = fixture.ask(new NoteMissing(key("alice"), lookup("alice")));
         var write = new Write(key("alice"), newEntry("2", MINUTE), CacheCommand.NO_VERSION, null);
-        var early = stage.see("alice").mayBeInStore();
-        stage.pass(CacheLimits.FILL_MILLIS_MAX + 1);
+        var early = fixture.see("alice").mayBeInStore();
+        fixture.pass(CacheLimits.FILL_MILLIS_MAX + 1);
 
         assertThat(noted).isEqualTo(new NotStored());
         assertThat(early).isFalse();
-        assertThat(stage.ask(write)).isEqualTo(new Refused(Reason.ELSEWHERE, 0));
-        stage.ask(new NoteMissing(key("alice"), lookup("alice")));
-        assertThat(stage.ask(write)).isInstanceOf(Written.class);
+        assertThat(fixture.ask(write)).isEqualTo(new Refused(Reason.ELSEWHERE, 0));
+        fixture.ask(new NoteMissing(key("alice"), lookup("alice")));
+        assertThat(fixture.ask(write)).isInstanceOf(Written.class);
     }
 
     @Test
-    void thatTheStoreDoesNotHaveItIsNotNotedIfTheKeyHasChangedSince() {
+    void storeMissIsNotRecordedIfTheKeyHasChanged() {
         var lookup = lookup("alice");
         stored("alice", newEntry("1", MINUTE));
 
-        assertThat(stage.ask(new NoteMissing(key("alice"), lookup))).isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        assertThat(fixture.ask(new NoteMissing(key("alice"), lookup))).isEqualTo(new Refused(Reason.FILL_VOID, 0));
     }
 
     @Test
-    void moreThanHalfTheRoomIsNotLetWaitForTheStore() {
-        var small = new CacheStage(Backing.REDIS, 2_000);
+    void dirtyBytesAreLimitedToHalfTheCapacity() {
+        var small = new CacheFixture(Backing.REDIS, 2_000);
         for (int i = 0; i < 5; i++) {
             small.written("key" + i, "1");
         }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class CacheAgentTest {
 
-    private static final long FOR_EVER = Long.MAX_VALUE;
+    private static final long NEVER_EXPIRES = Long.MAX_VALUE;
     private static final long TERM = 3;
     private static final long LEASE = 7;
     private static final long NOW = 30;
@@ -74,7 +74,7 @@ class CacheAgentTest {
     }
 
     private static Answer<String> answer(@Nullable CopyGrant grant) {
-        return new Answer<>(grant, "red", false, FOR_EVER);
+        return new Answer<>(grant, "red", false, NEVER_EXPIRES);
     }
 
     private Read begun(CacheKey key) {
@@ -90,7 +90,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void whatIsAnsweredWithAGrantIsKeptAndCanBeRead() {
+    void replyWithAGrantIsCachedAndReadable() {
         var cachedCopy = node.filled(begun(A), answer(grant(1, false)), 20);
 
         assertThat(cachedCopy).isNotNull().isSameAs(lines.get(A));
@@ -101,10 +101,10 @@ class CacheAgentTest {
     }
 
     @Test
-    void theStateOfALineFollowsFromItsGrantAndFromTheStoreBehind() {
+    void copyStateFollowsFromItsGrantAndDirtiness() {
         var shared = kept(A, grant(1, false));
         var exclusive = kept(B, grant(2, true));
-        var modified = node.filled(begun(A), new Answer<>(grant(3, true), "red", true, FOR_EVER), 20);
+        var modified = node.filled(begun(A), new Answer<>(grant(3, true), "red", true, NEVER_EXPIRES), 20);
 
         assertThat(shared.state().letter()).isEqualTo('S');
         assertThat(exclusive.state().letter()).isEqualTo('E');
@@ -112,14 +112,14 @@ class CacheAgentTest {
     }
 
     @Test
-    void aSecondReadJoinsTheFirst() {
+    void concurrentReadsShareOneRequest() {
         var first = begun(A);
 
         assertThat(node.beginRead(A, 11)).isNull();
         assertThat(node.beginRead(B, 11)).isNotEqualTo(first);
     }
 
-    /** Events during a read after which its answer must not be kept. */
+    /** Events that prevent the result of a concurrent read from being cached. */
     static Stream<Arguments> spoilers() {
         return Stream.of(
                 spoiler("it is invalidated", node -> node.invalidate(new Invalidate(A, TERM, 1), NOW)),
@@ -130,7 +130,8 @@ class CacheAgentTest {
                 spoiler("a later home is heard of", node -> node.invalidate(new Invalidate(B, TERM + 1, 1), NOW)),
                 spoiler(
                         "the node loses a copy of it",
-                        node -> node.evicted(A, new CachedCopy<>("old", grant(1, false), CopyState.SHARED, FOR_EVER))));
+                        node -> node.evicted(
+                                A, new CachedCopy<>("old", grant(1, false), CopyState.SHARED, NEVER_EXPIRES))));
     }
 
     private static Arguments spoiler(String name, Consumer<CacheAgent<String>> event) {
@@ -139,7 +140,7 @@ class CacheAgentTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("spoilers")
-    void anAnswerIsNotKeptIfMeanwhile(String name, Consumer<CacheAgent<String>> event) {
+    void readReplyIsNotCachedAfterAConcurrentInvalidation(String name, Consumer<CacheAgent<String>> event) {
         var read = begun(A);
         event.accept(node);
 
@@ -149,7 +150,7 @@ class CacheAgentTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("spoilers")
-    void neitherIsWhatWasWrittenIfMeanwhile(String name, Consumer<CacheAgent<String>> event) {
+    void writtenValueIsNotCachedAfterAConcurrentInvalidation(String name, Consumer<CacheAgent<String>> event) {
         var write = node.beginWrite(List.of(A), 10);
         event.accept(node);
 
@@ -158,31 +159,31 @@ class CacheAgentTest {
     }
 
     @Test
-    void anAnswerWithoutAGrantIsNotKept() {
+    void replyWithoutAGrantIsNotCached() {
         assertThat(node.filled(begun(A), answer(null), 20)).isNull();
         assertThat(lines.cachedCopies).isEmpty();
     }
 
     @Test
-    void anAnswerThatComesAfterTheLeaseHasEndedIsNotKept() {
+    void replyAfterLeaseExpiryIsNotCached() {
         assertThat(node.filled(begun(A), answer(grant(1, false)), 1_000)).isNull();
     }
 
     @Test
-    void timeCountsFromWhenItWasAskedFor() {
+    void ttlCountsFromTheStartOfTheRequest() {
         var cachedCopy = node.filled(begun(A), new Answer<>(grant(1, false), "red", false, 100), 60);
 
         assertThat(cachedCopy).extracting(CachedCopy::untilMillis).isEqualTo(110L);
     }
 
     @Test
-    void whatHasEndedOnItsWayIsNotKept() {
+    void entryThatExpiredInFlightIsNotCached() {
         assertThat(node.filled(begun(A), new Answer<>(grant(1, false), "red", false, 100), 110))
                 .isNull();
     }
 
     @Test
-    void anAnswerCountsOnlyForTheReadThatIsUnderWay() {
+    void replyAppliesOnlyToTheReadInFlight() {
         var first = begun(A);
         node.abandon(first);
         begun(A);
@@ -192,7 +193,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void whoWritesDropsItsCopyAndSaysWhich() {
+    void writerDropsItsCopyAndReportsTheGrant() {
         kept(A, grant(4, true));
 
         var write = node.beginWrite(List.of(A, B), 30);
@@ -202,17 +203,17 @@ class CacheAgentTest {
     }
 
     @Test
-    void whatWasWrittenIsKeptWithAGrant() {
+    void writtenValueIsCachedWithAGrant() {
         var write = node.beginWrite(List.of(A), 30);
 
-        var cachedCopy = node.written(write, A, new Answer<>(grant(5, true), "red", true, FOR_EVER), 40);
+        var cachedCopy = node.written(write, A, new Answer<>(grant(5, true), "red", true, NEVER_EXPIRES), 40);
 
         assertThat(cachedCopy).extracting(CachedCopy::state).isEqualTo(CopyState.MODIFIED);
         assertThat(node.inFlight()).isZero();
     }
 
     @Test
-    void aWriteThatNobodyWaitsForLeavesNothing() {
+    void abandonedWriteLeavesNoState() {
         var write = node.beginWrite(List.of(A), 30);
         node.ended(write);
 
@@ -221,7 +222,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void whoIsToldToDropACopySaysWhatItWasGoodFor() {
+    void invalidationAckReportsWhetherTheCopyWasUsed() {
         var none = node.invalidate(new Invalidate(A, TERM, 1), NOW);
         kept(A, grant(1, false));
         var unused = node.invalidate(new Invalidate(A, TERM, 2), NOW);
@@ -234,7 +235,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void aCopyThatWasOfUseIsWishedForAndComesBack() {
+    void usedCopyIsRefreshedAfterInvalidation() {
         kept(A, grant(1, false)).use();
         var refreshRequest = node.invalidate(new Invalidate(A, TERM, 1), NOW).refreshRequest();
         var read = node.reading(A, refreshRequest.id());
@@ -249,7 +250,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void aWishThatMeetsAnotherChangeBringsNothing() {
+    void refreshThatRacesWithAnotherChangeIsDiscarded() {
         kept(A, grant(1, false)).use();
         var refreshRequest = node.invalidate(new Invalidate(A, TERM, 1), NOW).refreshRequest();
         var read = node.reading(A, refreshRequest.id());
@@ -261,7 +262,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void onlyWhatCarriesTheTagIsDroppedForIt() {
+    void tagInvalidationDropsOnlyTaggedCopies() {
         kept(A, grant(1, false));
 
         node.invalidate(new InvalidateTags(CACHE, List.of("blue"), TERM, 1));
@@ -273,7 +274,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void aLineIsNoLongerAloneWhenItsHomeSaysSoOfItsGrant() {
+    void downgradeOfItsGrantMakesACopyShared() {
         var cachedCopy = kept(A, grant(2, true));
 
         node.downgrade(new Downgrade(A, TERM, 1));
@@ -285,8 +286,8 @@ class CacheAgentTest {
     }
 
     @Test
-    void aModifiedLineIsExclusiveOnceTheStoreHasIt() {
-        var cachedCopy = node.filled(begun(A), new Answer<>(grant(1, true), "red", true, FOR_EVER), 20);
+    void modifiedCopyBecomesExclusiveAfterWriteBack() {
+        var cachedCopy = node.filled(begun(A), new Answer<>(grant(1, true), "red", true, NEVER_EXPIRES), 20);
 
         node.cleaned(A);
 
@@ -294,7 +295,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void aLeaseThatWasRenewedLaterOrUnderAnotherNameDoesNotShrinkOrGrow() {
+    void outdatedOrForeignRenewalDoesNotChangeTheLease() {
         node.renewed(LEASE, 900);
         node.renewed(LEASE - 1, 5_000);
 
@@ -302,7 +303,7 @@ class CacheAgentTest {
     }
 
     @Test
-    void anotherLeaseStartsWithNothing() {
+    void newLeaseStartsWithoutCopies() {
         var cachedCopy = kept(A, grant(1, false));
 
         node.opened(LEASE + 1, 2_000);

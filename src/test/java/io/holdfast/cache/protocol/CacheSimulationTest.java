@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.cache.model.Rule;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Slow;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,13 +21,16 @@ class CacheSimulationTest {
     private static final int STEPS = 600;
     private static final int SEEDS_WITHOUT_A_RULE = 10_000;
 
-    /** Leaving these out does no harm as long as the others are kept; the search of the model shows the same. */
+    /** Rules that are redundant as long as all other rules hold, as the model checker confirms. */
     private static final Set<Rule> SPARE = EnumSet.of(Rule.ANSWER_NAMES_TERM);
 
-    /** Their absence is rarely visible here; a search of the model and {@link CacheAgentTest} cover them. */
+    /** Rules whose removal rarely causes a violation here. The model checker and {@link CacheAgentTest} cover them. */
     private static final Set<Rule> RARE = EnumSet.of(Rule.ANSWER_NAMES_SESSION);
 
-    /** Rules outside the agents. The model covers them, and {@code StoreSimulationTest} those of the backing store. */
+    /**
+     * Rules that the agents do not implement. The model checker covers them, and {@code StoreSimulationTest} covers
+     * those of the backing store.
+     */
     private static final Set<Rule> ELSEWHERE = EnumSet.of(
             Rule.FILL_CHECKED_WHEN_APPLIED,
             Rule.FILL_CHECKED_AGAINST_PURGES,
@@ -38,7 +42,7 @@ class CacheSimulationTest {
             Rule.ENDS_ARE_WRITTEN_BACK);
 
     @Test
-    void everyPromiseIsKeptWhateverFails() {
+    void everyInvariantHoldsUnderRandomFaults() {
         SeededRandom.seeds(SEEDS, SEEDS_SOAKING)
                 .forEach(seed -> assertThatCode(() -> SimulatedCaches.run(seed, STEPS, Rules.ALL))
                         .as("seed " + seed)
@@ -46,7 +50,8 @@ class CacheSimulationTest {
     }
 
     @Test
-    void nearlyEverythingThatCanHappenDoes() {
+    @Slow
+    void runsCoverNearlyAllProtocolEvents() {
         var seen = new TreeMap<String, Integer>();
         for (long seed = 1; seed <= 50; seed++) {
             SimulatedCaches.run(seed, STEPS, Rules.ALL).forEach((what, times) -> seen.merge(what, times, Integer::sum));
@@ -76,12 +81,13 @@ class CacheSimulationTest {
 
     @ParameterizedTest
     @MethodSource("needed")
-    void withoutTheRuleSomeSeedBreaksAPromise(Rule rule) {
+    @Slow
+    void removingARuleViolatesAnInvariant(Rule rule) {
         var broken = "";
         for (long seed = 1; seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
             try {
                 SimulatedCaches.run(seed, STEPS, new Rules(rule));
-            } catch (BrokenPromise e) {
+            } catch (InvariantViolation e) {
                 broken = "seed " + seed + ": " + e.getMessage();
             }
         }

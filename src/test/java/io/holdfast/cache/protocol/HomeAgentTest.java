@@ -101,7 +101,7 @@ class HomeAgentTest {
 
     /** Lease durations differ while the setting is being changed node by node. */
     @Test
-    void eachNodeIsCountedOnForAsLongAsItsOwnLeaseIs() {
+    void eachNodeExpiresAfterItsOwnLeaseDuration() {
         home.opened("n4", 4, 0, 5_000, 0);
         home.tick(4_999);
         assertThat(notes.expired).containsExactly("n1 1 0", "n2 2 0", "n3 3 0");
@@ -112,7 +112,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void theFirstWhoReadsIsAloneAndHearsOfTheSecond() {
+    void firstReaderIsExclusiveAndDowngradedByTheSecond() {
         var first = read(A, "n1");
         var second = read(A, "n2");
 
@@ -123,7 +123,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whoHasNoLeaseOrAnotherOneMayNotKeepAnything() {
+    void nodeWithoutTheCurrentLeaseGetsNoGrant() {
         assertThat(home.grantCopy(A, "n9", 1, 0)).isNull();
         assertThat(home.grantCopy(A, "n1", 0, 0)).isNull();
     }
@@ -133,7 +133,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whoWantsItsCopyBackIsGrantedItWhenTheLastChangeIsApplied() {
+    void refreshIsGrantedWhenTheLastChangeIsApplied() {
         read(A, "n1");
         read(A, "n2");
         long first = home.change(of(A), 10);
@@ -154,7 +154,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whoAloneWantsItsCopyBackIsAloneWithIt() {
+    void soleRefreshGetsAnExclusiveGrant() {
         read(A, "n1");
         long changeNumber = home.change(of(A), 10);
         refreshRequest("n1", notes.invalidation(0), new MessageToHome.RefreshRequest(7, 1));
@@ -167,7 +167,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void nothingComesOfAWishWhoseChangeIsWithdrawn() {
+    void refreshIsNotGrantedIfItsChangeIsWithdrawn() {
         read(A, "n1");
         long changeNumber = home.change(of(A), 10);
         refreshRequest("n1", notes.invalidation(0), new MessageToHome.RefreshRequest(7, 1));
@@ -179,7 +179,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void nothingComesOfAWishUnderALeaseThatIsOver() {
+    void refreshIsNotGrantedUnderAnExpiredLease() {
         read(A, "n1");
         long changeNumber = home.change(of(A), 10);
         refreshRequest("n1", notes.invalidation(0), new MessageToHome.RefreshRequest(7, 1));
@@ -192,7 +192,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aChangeOfWhatNobodyHasIsProposedAtOnce() {
+    void changeOfAnUncachedEntryIsProposedImmediately() {
         long changeNumber = home.change(of(A), 10);
 
         assertThat(notes.free).containsExactly(changeNumber);
@@ -200,7 +200,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aChangeIsProposedWhenTheLastCopyIsGone() {
+    void changeIsProposedOnceAllCopiesAreInvalidated() {
         read(A, "n1");
         read(A, "n2");
         long changeNumber = home.change(of(A), 10);
@@ -214,7 +214,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void anAnswerThatComesTwiceOrFromAnEarlierRoundCountsOnce() {
+    void duplicateOrOutdatedAcknowledgementIsIgnored() {
         read(A, "n1");
         home.withdrawn(home.change(of(A), 10));
         read(A, "n2");
@@ -229,7 +229,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whileAChangeIsUnderWayNobodyMayKeepTheEntry() {
+    void noCopyIsGrantedWhileAChangeIsInFlight() {
         long changeNumber = home.change(of(A), 10);
         var busy = read(A, "n1");
         home.applied(changeNumber, true, 20);
@@ -239,7 +239,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void changesOfTheSameEntryWaitForItsCopiesTogether() {
+    void concurrentChangesToAnEntryWaitForTheSameInvalidations() {
         read(A, "n1");
         long first = home.change(of(A), 10);
         long second = home.change(of(A, B), 10);
@@ -250,7 +250,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whoWroteMayKeepItIfNothingFollows() {
+    void writerGetsAGrantIfNoChangeFollows() {
         long first = home.change(by("n1", A, List.of()), 10);
         long second = home.change(by("n2", A, List.of()), 10);
 
@@ -259,14 +259,14 @@ class HomeAgentTest {
     }
 
     @Test
-    void whatWasWrittenBeforeIsNotKeptByWhoAsksAgain() {
+    void replayedWriteGetsNoGrant() {
         long changeNumber = home.change(by("n1", A, List.of()), 10);
 
         assertThat(home.applied(changeNumber, false, 20)).isNull();
     }
 
     @Test
-    void theOnlyHolderWritesWithoutARound() {
+    void soleHolderWritesWithoutInvalidations() {
         var grant = read(A, "n1");
 
         home.change(by("n1", A, List.of(new InvalidationScope.Dropped(A, TERM, grant.number()))), 10);
@@ -276,7 +276,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aWriterThatHasBeenGivenAnotherCopyIsToldToDropIt() {
+    void writerWithANewerCopyIsInvalidated() {
         var old = read(A, "n1");
         read(A, "n1");
 
@@ -287,7 +287,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void anEvictionCountsOnlyForItsGrant() {
+    void evictionNoticeForAnOlderGrantIsIgnored() {
         var old = read(A, "n1");
         var now = read(A, "n1");
 
@@ -301,7 +301,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aNewHomeTakesEverybodyForAHolderOfEverything() {
+    void newHomeAssumesEveryNodeHoldsEveryEntry() {
         var next = new HomeAgent(TERM + 1, SETTINGS, notes);
         next.inherit("n1", 1, 0, 3_000, 0);
         next.opened("n2", 2, 0, 3_000, 0);
@@ -314,7 +314,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aNodeIsGivenUpWhenItsLeaseHasEndedAndTheLogSaysSo() {
+    void nodeIsDroppedOnceItsLeaseExpiryIsCommitted() {
         read(A, "n1");
         long changeNumber = home.change(of(A), 10);
         home.renewed("n2", 2, 4, 1_000);
@@ -332,7 +332,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void nobodyIsSaidToHaveWaitedForALeaseThatItsNodeGaveUp() {
+    void releasedLeaseIsNotCountedAsALeaseWait() {
         read(A, "n1");
         long changeNumber = home.change(of(A), 10);
 
@@ -343,7 +343,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void anExpiryOfAnEarlierLeaseOfANodeChangesNothing() {
+    void expiryOfAnEarlierNodeLeaseIsIgnored() {
         read(A, "n1");
         home.opened("n1", 9, 0, 3_000, 100);
         home.grantCopy(A, "n1", 9, 100);
@@ -355,7 +355,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsToldAgain() {
+    void unacknowledgedInvalidationIsResent() {
         read(A, "n1");
         home.change(of(A), 10);
 
@@ -368,7 +368,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aChangeWhoseFateIsUnknownLocksTheEntryUntilALaterOneIsApplied() {
+    void changeWithUnknownOutcomeLocksTheEntryUntilALaterOneIsApplied() {
         long lost = home.change(of(A), 10);
         home.lost(lost);
         var afterLost = read(A, "n1");
@@ -381,7 +381,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aChangeThatWasAskedForBeforeSaysNothingOfOneThatWasLostAfterwards() {
+    void earlierChangeDoesNotResolveALaterLostOne() {
         long before = home.change(of(A), 10);
         long lost = home.change(of(A), 10);
         home.lost(lost);
@@ -392,7 +392,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aPurgeAsksEverybodyAndLocksTheCacheUntilItIsApplied() {
+    void purgeInvalidatesAllNodesAndLocksTheCacheUntilApplied() {
         var purge = new InvalidationScope(List.of(), List.of(new InvalidationScope.Sweep(CACHE, List.of("t"))), null);
         long changeNumber = home.change(purge, 10);
         long round = ((InvalidateTags) notes.sent.getFirst()).round();
@@ -409,7 +409,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whatNobodyReadsBetweenWritesIsNotSharedForAWhile() {
+    void entryNotReadBetweenWritesIsTemporarilyNotShared() {
         for (int i = 0; i < 2; i++) {
             read(A, "n1");
             long changeNumber = home.change(of(A), 10);
@@ -422,7 +422,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whatIsReadBetweenWritesGoesOnBeingShared() {
+    void entryReadBetweenWritesStaysShared() {
         for (int i = 0; i < 5; i++) {
             read(A, "n1");
             long changeNumber = home.change(of(A), 10);
@@ -434,7 +434,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void whatHasNotBeenAskedForLongestIsCalledBackWhenThereIsTooMuch() {
+    void fullDirectoryInvalidatesTheLeastRecentlyRequestedEntry() {
         var small = new HomeAgent(TERM, new HomeSettings(3_000, 200, 2, 2, 1_000), notes);
         small.opened("n1", 1, 0, 3_000, 0);
         List.of(A, B, C).forEach(key -> small.grantCopy(key, "n1", 1, 10));
@@ -450,7 +450,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void asManyAreCalledBackAsThereAreTooMany() {
+    void fullDirectoryInvalidatesOnlyTheExcess() {
         var small = new HomeAgent(TERM, new HomeSettings(3_000, 200, 2, 2, 1_000), notes);
         small.opened("n1", 1, 0, 3_000, 0);
         List.of(A, B).forEach(key -> small.grantCopy(key, "n1", 1, 10));
@@ -471,7 +471,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void aNodeThatIsToldAndSaysNothingForTheTimeOfALeaseIsDeaf() {
+    void nodeThatIgnoresAnInvalidationForALeasePeriodIsMarkedUnresponsive() {
         read(A, "n1");
         read(A, "n2");
         home.change(of(A), 10);
@@ -485,7 +485,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void soIsOneThatSaysNothingOfAPurge() {
+    void nodeThatIgnoresAPurgeIsUnresponsive() {
         home.change(
                 new InvalidationScope(List.of(), List.of(new InvalidationScope.Sweep(CACHE, List.of("t"))), null), 10);
         look(10, 3_010);
@@ -495,20 +495,20 @@ class HomeAgentTest {
     }
 
     @Test
-    void aNodeThatWasDeafIsTriedAgainLater() {
+    void unresponsiveNodeIsRetriedLater() {
         read(A, "n1");
         home.change(of(A), 10);
         look(10, 3_010);
-        boolean isDeaf = home.isUnresponsive("n1", 3_010);
+        boolean isUnresponsiveNode = home.isUnresponsive("n1", 3_010);
         home.expired("n1", 1, 3_100);
 
-        assertThat(isDeaf).isTrue();
+        assertThat(isUnresponsiveNode).isTrue();
         assertThat(home.isUnresponsive("n1", 33_009)).isTrue();
         assertThat(home.isUnresponsive("n1", 33_010)).isFalse();
     }
 
     @Test
-    void whoAnswersSomethingIsNotDeaf() {
+    void nodeThatAcknowledgesAnythingIsResponsive() {
         read(A, "n1");
         read(B, "n1");
         home.change(of(A), 10);
@@ -520,7 +520,7 @@ class HomeAgentTest {
     }
 
     @Test
-    void nobodyIsDeafWhereTheHomeItselfStoodStill() {
+    void pauseOfTheHomeMarksNoNodeUnresponsive() {
         read(A, "n1");
         home.change(of(A), 10);
         look(10, 1_000);
@@ -533,7 +533,7 @@ class HomeAgentTest {
         assertThat(home.isUnresponsive("n1", 12_000)).isTrue();
     }
 
-    /** As a home does periodically. */
+    /** Simulates the home's periodic tick. */
     private void look(long fromMillis, long untilMillis) {
         for (long now = fromMillis; now <= untilMillis; now += 50) {
             home.tick(now);

@@ -4,7 +4,7 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import java.util.List;
 
-/** The entries of tests. */
+/** The cache keys that the tests use. */
 final class Keys {
 
     static final CacheName CACHE = new CacheName("things");

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** A message on the simulated network. Any message may be delayed, reordered, duplicated or lost. */
 sealed interface Letter {
 
-    /** @param testimony what the node reports as a member of the group */
-    record Ask(String node, CacheAgent.Read read, TermConfirmation testimony) implements Letter {}
+    /** @param termReport the node's Raft identity and current term */
+    record Ask(String node, CacheAgent.Read read, TermConfirmation termReport) implements Letter {}
 
-    /** Within the home: its lead was confirmed for this read. */
+    /** Internal to a home: its leadership has been confirmed for this read. */
     record Confirmed(SimulatedHome home, Ask ask) implements Letter {}
 
     record Told(String node, CacheAgent.Read read, CacheAgent.Answer<SimulatedLog.Content> answer) implements Letter {}

@@ -3,7 +3,7 @@ package io.holdfast.cache.protocol;
 import io.holdfast.cache.model.Rule;
 import org.jspecify.annotations.Nullable;
 
-/** All rules but one. */
+/** The rules that are enabled in a run; at most one is disabled. */
 record Rules(@Nullable Rule without) {
 
     static final Rules ALL = new Rules(null);

@@ -19,7 +19,7 @@ final class SimulatedCaches {
 
     private static final int NODES = 3;
     private static final int LETTERS_MAX = 60;
-    private static final long PATIENCE_MILLIS = 200;
+    private static final long TIMEOUT_MILLIS = 200;
 
     private final SeededRandom random;
     private final Rules rules;
@@ -29,7 +29,7 @@ final class SimulatedCaches {
     private final List<SimulatedHome> homes = new ArrayList<>();
     private final List<Letter> network = new ArrayList<>();
     private final Map<String, Integer> seen = new TreeMap<>();
-    /** For each renewal, by when it was sent: until when it extends the node's lease. */
+    /** The lease deadline that each renewal establishes, measured from the time at which the renewal was sent. */
     private final Map<Order, Long> untils = new LinkedHashMap<>();
     /** The last incarnation that each node has requested. */
     private final long[] opening = new long[NODES];
@@ -38,14 +38,14 @@ final class SimulatedCaches {
     /** The newest version of each entry that a client has seen. */
     private final Map<CacheKey, Long> told = new TreeMap<>();
 
-    /** The faults that may occur in this run. Not every run has all of them, so that rare combinations occur. */
+    /** The faults enabled in this run. Each run uses a random subset, which makes rare combinations more likely. */
     private final boolean[] allowed = new boolean[9];
 
     private final int late;
     private final int lossy;
     private final int repeating;
     private final int writing;
-    /** What was committed before the last entry. */
+    /** The committed state before the last log entry. */
     private Map<CacheKey, Content> before = Map.of();
 
     private long now = 1_000;
@@ -74,7 +74,7 @@ final class SimulatedCaches {
         nodes.forEach(this::renew);
     }
 
-    /** Runs a schedule; throws the violation if there is one. */
+    /** Runs the simulation for one seed, and throws if an invariant is violated. */
     static Map<String, Integer> run(long seed, int steps, Rules rules) {
         var world = new SimulatedCaches(seed, rules);
         for (int i = 0; i < steps; i++) {
@@ -136,7 +136,7 @@ final class SimulatedCaches {
         }
     }
 
-    /** One entry is requested often, the others rarely. */
+    /** Picks a random key, with a bias towards one hot key. */
     private CacheKey key() {
         return random.percent(60) ? Keys.A : random.pick(Keys.ALL);
     }
@@ -248,7 +248,7 @@ final class SimulatedCaches {
             note("deposed by its own vote");
             return false;
         }
-        if (group.isConfirmedBy(home, ask.testimony())) {
+        if (group.isConfirmedBy(home, ask.termReport())) {
             note("confirmed by the asker");
             return true;
         }
@@ -265,15 +265,15 @@ final class SimulatedCaches {
         }
     }
 
-    /** Usually the current leader; sometimes one that was deposed. */
+    /** Picks a home: usually the current leader, sometimes a deposed one. */
     private SimulatedHome home() {
         return !calm && homes.size() > 1 && random.percent(15) ? homes.get(homes.size() - 2) : leader();
     }
 
-    /** Usually the leader that the requesting node knows. */
+    /** Picks the home that receives a read: usually the leader known to the requesting node. */
     private SimulatedHome homeFor(Letter.Ask ask) {
         var known = homes.stream()
-                .filter(home -> home.term() == ask.testimony().term())
+                .filter(home -> home.term() == ask.termReport().term())
                 .findFirst();
         return known.isPresent() && random.percent(70) ? known.get() : home();
     }
@@ -323,7 +323,7 @@ final class SimulatedCaches {
         }
     }
 
-    /** A node renews its lease, or requests one. */
+    /** Renews the node's lease, or requests one if the node has none. */
     private void renew(SimulatedNode node) {
         if (node.pausedUntil > now) {
             return;
@@ -331,7 +331,7 @@ final class SimulatedCaches {
         Order order;
         long incarnation = node.controller.incarnation();
         if (incarnation == 0) {
-            if (opening[node.number()] != 0 && now - node.openingSince < PATIENCE_MILLIS) {
+            if (opening[node.number()] != 0 && now - node.openingSince < TIMEOUT_MILLIS) {
                 return;
             }
             node.openingSince = now;
@@ -360,7 +360,10 @@ final class SimulatedCaches {
         convene();
     }
 
-    /** The members learn of leaders, even deposed ones, and the leader makes progress. */
+    /**
+     * Simulates background Raft activity: current and deposed leaders send heartbeats, and the current leader catches
+     * up and readmits members.
+     */
     private void convene() {
         homes.stream()
                 .filter(home -> group.isInItsTerm(home, home.on.number()))
@@ -418,7 +421,7 @@ final class SimulatedCaches {
         }
     }
 
-    /** A node gives up its lease before it expires. */
+    /** Makes the node release its lease before it expires. */
     private void part(SimulatedNode node) {
         long incarnation = node.controller.incarnation();
         if (rules.keep(Rule.EXPIRY_WAITS_FOR_LEASE)) {
@@ -519,8 +522,8 @@ final class SimulatedCaches {
         note("read");
         told.merge(reader.key(), content.version(), Math::max);
         if (content.version() < reader.since()) {
-            throw new BrokenPromise("I4: " + node.name + " read version " + content.version() + " of " + reader.key()
-                    + " though " + reader.since() + " was committed when it asked");
+            throw new InvariantViolation("I4: " + node.name + " read version " + content.version() + " of "
+                    + reader.key() + " though " + reader.since() + " was committed when it asked");
         }
     }
 
@@ -532,14 +535,14 @@ final class SimulatedCaches {
                 }
                 var cachedCopy = node.lines().get(key);
                 if (cachedCopy.value().version() != log.content(key).version()) {
-                    throw new BrokenPromise("I1: " + node.name + " can read version "
+                    throw new InvariantViolation("I1: " + node.name + " can read version "
                             + cachedCopy.value().version() + " of " + key + " though "
                             + log.content(key).version() + " is committed");
                 }
                 if (!cachedCopy.value().equals(log.content(key))
                         && !cachedCopy.value().isGone()
                         && log.content(key).isGone()) {
-                    throw new BrokenPromise("I2, I10: " + node.name + " can read what is gone");
+                    throw new InvariantViolation("I2, I10: " + node.name + " can read what is gone");
                 }
                 holderIsKnown(node, key);
             }
@@ -550,14 +553,14 @@ final class SimulatedCaches {
         var session = log.session(node.name);
         boolean isLive = session != null && session.incarnation() == node.controller.incarnation();
         if (isLive && !leader().controller.view(key).holders().contains(node.name)) {
-            throw new BrokenPromise("I3: " + node.name + " has " + key + ", of which its home does not know");
+            throw new InvariantViolation("I3: " + node.name + " has " + key + ", of which its home does not know");
         }
         if (!isLive) {
-            throw new BrokenPromise("I5: " + node.name + " counts on a lease that the log has ended");
+            throw new InvariantViolation("I5: " + node.name + " counts on a lease that the log has ended");
         }
     }
 
-    /** Without further faults, everything that was started completes. */
+    /** Stops injecting faults, and checks that all pending changes complete. */
     private void end() {
         calm = true;
         nodes.forEach(node -> node.pausedUntil = 0);
@@ -580,10 +583,10 @@ final class SimulatedCaches {
             look();
         }
         if (leader().controller.underWay() > 0) {
-            throw new BrokenPromise("I9: " + leader().controller.underWay() + " changes have not ended");
+            throw new InvariantViolation("I9: " + leader().controller.underWay() + " changes have not ended");
         }
         if (network.size() > LETTERS_MAX) {
-            throw new BrokenPromise("I9: the network does not become quiet");
+            throw new InvariantViolation("I9: the network does not become quiet");
         }
     }
 }

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft group of the homes: the nodes, and in some runs two more members that only vote. Each member has a term and
- * an identity. A node that loses its disk forgets its term, gets a new identity, and is no member until the group has
- * added it again.
+ * The Raft group that elects the homes. It consists of the nodes and, in some runs, two more members that only vote.
+ * Each member has a term and an identity. A node that loses its disk forgets its term, gets a new identity, and is not
+ * a member until the group adds it again.
  */
 final class SimulatedGroup {
 
@@ -23,11 +23,11 @@ final class SimulatedGroup {
     private final int nodes;
     private final String[] names;
     private final long[] terms;
-    /** What each member last reported. */
+    /** The last term confirmation that each member sent. */
     private final @Nullable TermConfirmation[] said;
 
-    /** Until when each member does not learn of the current leader. */
-    private final long[] deafUntil;
+    /** The time until which each member is isolated from the current leader. */
+    private final long[] isolatedUntil;
 
     private List<String> members;
     private int disks;
@@ -39,7 +39,7 @@ final class SimulatedGroup {
         this.nodes = nodes;
         this.names = new String[size];
         this.terms = new long[size];
-        this.deafUntil = new long[size];
+        this.isolatedUntil = new long[size];
         this.said = new @Nullable TermConfirmation[size];
         for (int i = 0; i < size; i++) {
             names[i] = "n" + i;
@@ -47,7 +47,7 @@ final class SimulatedGroup {
         this.members = List.of(names);
     }
 
-    /** The identities that the current leader knows. */
+    /** Returns the member identities known to the current leader. */
     List<String> members() {
         return members;
     }
@@ -60,7 +60,7 @@ final class SimulatedGroup {
         var before = said[member];
         var now = new TermConfirmation(names[member], terms[member]);
         said[member] = now;
-        return before == null || rules.keep(Rule.TESTIMONY_FOLLOWS_THE_READ) ? now : before;
+        return before == null || rules.keep(Rule.TERM_REPORT_FOLLOWS_THE_READ) ? now : before;
     }
 
     /** Elects another leader: a majority votes, and the others may learn of it much later. */
@@ -77,14 +77,16 @@ final class SimulatedGroup {
         for (int votes = 1; votes <= members.size() / 2; votes++) {
             terms[present.remove(random.below(present.size()))] = term;
         }
-        present.forEach(i -> deafUntil[i] = now + random.pick(List.of(0, 100, 700)));
+        present.forEach(i -> isolatedUntil[i] = now + random.pick(List.of(0, 100, 700)));
         return elected;
     }
 
-    /** Some members learn of the leader of this term, even if it has been deposed. */
+    /**
+     * Delivers a heartbeat from the leader of this term, which may have been deposed, to a random subset of members.
+     */
     void hear(long term, boolean leads, long now) {
         for (int i = 0; i < terms.length; i++) {
-            boolean isCutOff = leads && deafUntil[i] > now;
+            boolean isCutOff = leads && isolatedUntil[i] > now;
             if (random.percent(30) && !isCutOff) {
                 terms[i] = Math.max(terms[i], term);
             }
@@ -96,12 +98,12 @@ final class SimulatedGroup {
     }
 
     /**
-     * Adds a node that has lost its disk under its new identity, in place of the old one; returns whether that was
-     * possible. The node has to catch up first.
+     * Replaces the old identity of a node that lost its disk with the new one. Returns false if the node is still
+     * isolated and so cannot catch up.
      */
     boolean admit(long now) {
         for (int i = 0; i < names.length; i++) {
-            if (!members.contains(names[i]) && deafUntil[i] > now) {
+            if (!members.contains(names[i]) && isolatedUntil[i] > now) {
                 return false;
             }
         }
@@ -122,7 +124,7 @@ final class SimulatedGroup {
 
     private void forgetTerm(int member, long now) {
         terms[member] = 0;
-        deafUntil[member] = now + random.pick(List.of(0, 100, 500));
+        isolatedUntil[member] = now + random.pick(List.of(0, 100, 500));
     }
 
     /** Whether the home knows of no later term than its own. */
@@ -130,14 +132,14 @@ final class SimulatedGroup {
         return terms[member] == home.term() || !rules.keep(Rule.HOME_IS_IN_ITS_TERM);
     }
 
-    /** Whether the report of the requesting node and the home form a majority. */
+    /** Whether the requesting node's term confirmation and the home's own vote form a majority. */
     boolean isConfirmedBy(SimulatedHome home, TermConfirmation asker) {
         var votes = new HashSet<>(List.of(home.name()));
-        if (asker.term() == home.term() || !rules.keep(Rule.TESTIMONY_NAMES_TERM)) {
+        if (asker.term() == home.term() || !rules.keep(Rule.TERM_REPORT_NAMES_TERM)) {
             votes.add(asker.peer());
         }
         return isMajority(home, votes)
-                || (!rules.keep(Rule.TESTIMONY_IS_ONE_VOTE)
+                || (!rules.keep(Rule.TERM_REPORT_IS_ONE_VOTE)
                         && votes.size() > 1
                         && home.members().containsAll(votes));
     }
@@ -146,7 +148,7 @@ final class SimulatedGroup {
     boolean isConfirmedByOthers(SimulatedHome home, long now) {
         var votes = new HashSet<String>();
         for (int i = 0; i < terms.length; i++) {
-            boolean isCutOff = home.leads() && deafUntil[i] > now;
+            boolean isCutOff = home.leads() && isolatedUntil[i] > now;
             if (terms[i] == home.term() || (terms[i] < home.term() && !isCutOff)) {
                 terms[i] = home.term();
                 votes.add(names[i]);
@@ -164,7 +166,7 @@ final class SimulatedGroup {
 
     private List<String> counted(Collection<String> voters) {
         return voters.stream()
-                .map(voter -> rules.keep(Rule.TESTIMONY_NAMES_MEMBER) ? voter : voter.substring(0, 2))
+                .map(voter -> rules.keep(Rule.TERM_REPORT_NAMES_MEMBER) ? voter : voter.substring(0, 2))
                 .toList();
     }
 }

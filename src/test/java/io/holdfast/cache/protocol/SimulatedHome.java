@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The leader of one term, with its home agent. After it is deposed, it continues for a while without knowing. */
+/**
+ * The leader of one term, with its home agent. A deposed leader keeps running for a while, unaware of its successor.
+ */
 final class SimulatedHome implements HomeEffects {
 
     static final long SLACK_MILLIS = 3;
@@ -29,13 +31,13 @@ final class SimulatedHome implements HomeEffects {
     private Letter.@Nullable Put next;
 
     private long forced;
-    /** What it had applied when it was deposed; null while it leads. */
+    /** The state that this home had applied when it was deposed; null while it is the leader. */
     private @Nullable Map<CacheKey, Content> frozen;
 
     private long clockMillis;
-    /** What it had applied when it was elected, until it has applied everything that was committed. */
+    /** The outdated state that this home had when it was elected; null once it has caught up. */
     private @Nullable Map<CacheKey, Content> behind;
-    /** The identity under which it votes. */
+    /** The Raft identity under which this home votes. */
     private final String name;
 
     private List<String> members;
@@ -67,7 +69,7 @@ final class SimulatedHome implements HomeEffects {
         });
     }
 
-    /** Longer than the node itself relies on the lease. */
+    /** Returns the lease duration that the home uses: the node's duration plus a safety margin. */
     private static long counted(String node) {
         return SimulatedNode.leaseMillis(node) * 102 / 100 + SLACK_MILLIS;
     }
@@ -80,7 +82,7 @@ final class SimulatedHome implements HomeEffects {
         return name;
     }
 
-    /** As far as it knows. */
+    /** Returns this home's view of the membership, which may be outdated. */
     List<String> members() {
         return members;
     }
@@ -89,7 +91,7 @@ final class SimulatedHome implements HomeEffects {
         members = changed;
     }
 
-    /** It still has to apply entries that were committed before it was elected. */
+    /** Makes this home lag: it has yet to apply some entries that were committed before its election. */
     void lag(Map<CacheKey, Content> applied) {
         behind = applied;
     }
@@ -110,7 +112,7 @@ final class SimulatedHome implements HomeEffects {
         frozen = new TreeMap<>(log.contents());
     }
 
-    /** The clock of a home never runs faster than real time. */
+    /** Advances this home's clock, which never runs faster than real time. */
     void pass(long millis) {
         clockMillis += millis;
     }
@@ -136,7 +138,9 @@ final class SimulatedHome implements HomeEffects {
         }
     }
 
-    /** Answers a read after the lead was confirmed; false if it has to wait for the log. */
+    /**
+     * Answers a read once leadership is confirmed. Returns false if the read must wait for a log entry to be applied.
+     */
     boolean answer(Letter.Ask ask, long now) {
         var key = ask.read().key();
         if (!isReady() && rules.keep(Rule.HOME_IS_READY)) {
@@ -271,7 +275,7 @@ final class SimulatedHome implements HomeEffects {
             case MessageToHome.Invalidated done -> {
                 controller.invalidated(node, done, on.clock(now));
                 var refreshRequest = done.refreshRequest();
-                if (refreshRequest != null && !rules.keep(Rule.WISHES_WAIT_FOR_THE_CHANGE)) {
+                if (refreshRequest != null && !rules.keep(Rule.REFRESHES_WAIT_FOR_THE_CHANGE)) {
                     answer(node, done.key(), refreshRequest, force(done.key(), node, refreshRequest.incarnation()));
                 }
             }
@@ -288,7 +292,7 @@ final class SimulatedHome implements HomeEffects {
         }
     }
 
-    /** An entry was applied, possibly one of its own. */
+    /** Handles an applied log entry, which this home may have proposed itself. */
     void applied(Effect effect, long now) {
         catchUp();
         var millis = on.clock(now);

@@ -9,23 +9,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated log and its state: the version of each entry. Entries of the leader are committed one by one, or lost
- * when another leader is elected. The state at each log position is kept, because homes apply the log at different
- * speeds.
+ * The replicated log and the resulting state: the version of each cache entry. Appended log entries are committed one
+ * by one, or lost when another leader is elected.
  */
 final class SimulatedLog {
 
-    /** The lifetime of content that expires. */
+    /** The time to live of entries that expire. */
     static final long LIVES_MILLIS = 150;
 
-    /** The state of a key: a version, and when it expires by the time of the log. */
+    /** The state of a key: its version, and its expiry time in cluster time. */
     record Content(long version, boolean isGone, boolean tagged, long deadlineMillis) {
         static final Content NOTHING = new Content(0, true, false, Long.MAX_VALUE);
     }
 
     /** A command in the log. */
     sealed interface Order {
-        /** @param id identifies repetitions of a request */
+        /** @param id the request id, used to detect retries */
         record Write(long id, CacheKey key, boolean deletes, boolean tagged, boolean ages) implements Order {}
 
         record Purge(long id) implements Order {}
@@ -39,7 +38,7 @@ final class SimulatedLog {
         record Expire(String node, long incarnation, long renewal) implements Order {}
     }
 
-    /** A command with the number that its home gave the change; 0 if it has none. */
+    /** A log entry: a command, and the change number that the home assigned to it (0 if none). */
     record Entry(Order order, long changeNumber, long millis) {}
 
     /** The result of applying an entry. */
@@ -91,7 +90,7 @@ final class SimulatedLog {
         tail.add(entry);
     }
 
-    /** Commits the first of these entries. */
+    /** Commits the oldest uncommitted entry. */
     Effect commit() {
         var entry = tail.removeFirst();
         millis = Math.max(millis, entry.millis());
@@ -117,7 +116,7 @@ final class SimulatedLog {
             return new Effect(entry, false, before);
         }
         if (before != null) {
-            throw new BrokenPromise("a write was applied twice");
+            throw new InvariantViolation("a write was applied twice");
         }
         long deadline = write.ages() && !write.deletes() ? millis + LIVES_MILLIS : Long.MAX_VALUE;
         contents.put(write.key(), new Content(sequence, write.deletes(), write.tagged(), deadline));

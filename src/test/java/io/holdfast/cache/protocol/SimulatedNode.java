@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedNode {
 
     static final long LEASE_MILLIS = 250;
-    private static final long PATIENCE_MILLIS = 30;
+    private static final long TIMEOUT_MILLIS = 30;
 
-    /** A client that reads, and what was committed when it started. */
+    /** A pending client read, with the version that was committed when it started. */
     record Reader(CacheKey key, long since) {}
 
-    /** The value that a client got, and when it had asked. */
+    /** Observes each completed read and the value that it returned. */
     interface Witness {
         void read(SimulatedNode node, Reader reader, Content content);
     }
@@ -56,7 +56,7 @@ final class SimulatedNode {
         }
     }
 
-    /** Differs between nodes. */
+    /** Returns the node's lease duration, which differs between nodes. */
     static long leaseMillis(String node) {
         return LEASE_MILLIS + 50 * (node.charAt(node.length() - 1) % 3);
     }
@@ -71,7 +71,7 @@ final class SimulatedNode {
     private final Map<CacheKey, Reader> asking = new TreeMap<>();
     private final Map<CacheKey, List<Reader>> joined = new TreeMap<>();
     private final Map<Long, CacheAgent.Write> writes = new TreeMap<>();
-    /** The copies it had when it lost its lease. */
+    /** The copies that this node had when it lost its lease. */
     private final Map<CacheKey, CachedCopy<Content>> stashed = new TreeMap<>();
 
     long renewals;
@@ -79,9 +79,9 @@ final class SimulatedNode {
     long pausedUntil;
 
     /**
-     * @param testimony what it reports as a member of the group
-     * @param rate the speed of its clock
-     * @param starts number of nodes that were started before
+     * @param termConfirmation supplies the node's Raft identity and current term
+     * @param rate the speed of the node's clock relative to real time
+     * @param starts the number of earlier node starts in this run
      */
     SimulatedNode(
             String name,
@@ -115,7 +115,7 @@ final class SimulatedNode {
         return cachedCopy != null && controller.isReadable(cachedCopy, clock(now));
     }
 
-    /** A client reads; returns the message to the home, if one is needed. */
+    /** Starts a client read. Returns the request to send to the home, or null if none is needed. */
     @Nullable
     Letter read(CacheKey key, long committed, long now) {
         var reader = new Reader(key, committed);
@@ -127,7 +127,7 @@ final class SimulatedNode {
         }
         var under = controller.inFlight(key);
         var refreshRequest = under == null || under.read == null || !under.read.isRefresh() ? null : under.read;
-        if (refreshRequest != null && clock(now) - refreshRequest.sentMillis() > PATIENCE_MILLIS) {
+        if (refreshRequest != null && clock(now) - refreshRequest.sentMillis() > TIMEOUT_MILLIS) {
             controller.abandon(refreshRequest);
         }
         return ask(reader, now);
@@ -143,7 +143,7 @@ final class SimulatedNode {
         return new Letter.Ask(name, read, termConfirmation.get());
     }
 
-    /** The answer to a read arrived; returns the messages of joined clients that have to ask for themselves. */
+    /** Handles a read response. Returns a new request if clients that joined the read must retry, otherwise null. */
     @Nullable
     Letter told(Letter.Told told, long now) {
         var read = told.read();
@@ -175,7 +175,9 @@ final class SimulatedNode {
         return again;
     }
 
-    /** A refresh request was answered; returns the messages of joined clients that have to ask for themselves. */
+    /**
+     * Handles a refresh response. Returns a new request if clients that joined the refresh must retry, otherwise null.
+     */
     @Nullable
     Letter offered(Letter.Offered offered, long now) {
         var read = controller.reading(offered.key(), offered.refreshRequest());
@@ -186,7 +188,7 @@ final class SimulatedNode {
         return answer == null ? leave(read, now) : told(new Letter.Told(name, read, answer), now);
     }
 
-    /** The refresh is abandoned; clients that joined it ask for themselves. */
+    /** Abandons the refresh, and retries the reads that had joined it. */
     private @Nullable Letter leave(CacheAgent.Read refreshRequest, long now) {
         controller.abandon(refreshRequest);
         Letter again = null;
@@ -311,7 +313,9 @@ final class SimulatedNode {
         }
     }
 
-    /** The invalidated requests of an entry, needed to simulate the absence of a rule. */
+    /**
+     * A saved copy of the invalidation flags of an entry's pending requests. Restoring it simulates a disabled rule.
+     */
     private record Flags(boolean read, List<Long> writes) {
 
         static Flags of(CacheAgent.@Nullable Pending under) {

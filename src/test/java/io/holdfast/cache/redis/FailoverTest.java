@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Another Redis becomes primary, and the former one its replica. The replica keeps its connections, and rejects writes.
+ * Tests a Redis failover in which the former primary becomes a replica: it keeps its connections but rejects writes.
  */
 @NeedsRedis
 @Timeout(120)
@@ -24,23 +24,40 @@ class FailoverTest {
     private Path directory;
 
     @Test
-    void whatIsWrittenGoesToTheNewPrimary() throws IOException {
+    void writesGoToTheNewPrimary() throws IOException {
         try (var before = new RedisServer(Files.createDirectory(directory.resolve("before")));
                 var after = new RedisServer(Files.createDirectory(directory.resolve("after")));
                 var address = new MovingAddress(before.port());
-                var old = new StoreStage(before, "cluster");
-                var stage = new StoreStage(after, "cluster", RedisUser.at(address.port()))) {
-            stage.define(StoreStage.USERS, 1 << 30);
-            stage.write("alice", "1");
-            stage.writeBack();
+                var old = new RedisCacheFixture(before, "cluster");
+                var fixture = new RedisCacheFixture(after, "cluster", RedisUser.at(address.port()))) {
+            fixture.define(RedisCacheFixture.USERS, 1 << 30);
+            fixture.write("alice", "1");
+            fixture.writeBack();
 
             address.moveTo(after.port());
             old.redis(commands -> commands.replicaof("127.0.0.1", after.port()));
-            stage.write("bob", "2");
-            stage.writeBackAtLast();
+            fixture.write("bob", "2");
+            fixture.writeBackAtLast();
 
-            assertThat(stage.field("alice", "value")).isEqualTo("1");
-            assertThat(stage.field("bob", "value")).isEqualTo("2");
+            assertThat(fixture.field("alice", "value")).isEqualTo("1");
+            assertThat(fixture.field("bob", "value")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void unresponsiveConnectionIsReplaced() throws IOException {
+        try (var redis = new RedisServer(directory);
+                var address = new MovingAddress(redis.port());
+                var fixture = new RedisCacheFixture(redis, "cluster", RedisUser.at(address.port()))) {
+            fixture.define(RedisCacheFixture.USERS, 1 << 30);
+            fixture.write("alice", "1");
+            fixture.writeBack();
+
+            address.silenceConnections();
+            fixture.write("bob", "2");
+            fixture.writeBackAtLast();
+
+            assertThat(fixture.field("bob", "value")).isEqualTo("2");
         }
     }
 }

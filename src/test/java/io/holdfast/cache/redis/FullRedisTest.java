@@ -1,9 +1,9 @@
 package io.holdfast.cache.redis;
 
-import static io.holdfast.cache.redis.StoreStage.USERS;
-import static io.holdfast.cache.redis.StoreStage.key;
-import static io.holdfast.cache.redis.StoreStage.newEntry;
-import static io.holdfast.cache.redis.StoreStage.text;
+import static io.holdfast.cache.redis.RedisCacheFixture.USERS;
+import static io.holdfast.cache.redis.RedisCacheFixture.key;
+import static io.holdfast.cache.redis.RedisCacheFixture.newEntry;
+import static io.holdfast.cache.redis.RedisCacheFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cache whose Redis is out of memory and must not evict anything. */
+/** Tests a cache whose Redis is out of memory and has eviction disabled. */
 @NeedsRedis
 @Timeout(120)
 class FullRedisTest {
@@ -34,51 +34,51 @@ class FullRedisTest {
     private static final Pattern USED = Pattern.compile("used_memory:(\\d+)");
     private static final String VALUE = "x".repeat(100_000);
     private static final int VALUES = 50;
-    /** Memory that a script may use if it is started before the limit is reached. */
+    /** The amount by which a script may exceed the memory limit if it starts below the limit. */
     private static final long PAGE = 3 << 20;
 
     @TempDir
     private Path directory;
 
     private RedisServer redis;
-    private StoreStage stage;
+    private RedisCacheFixture fixture;
 
     @BeforeEach
     void start() throws IOException {
         redis = new RedisServer(directory);
-        stage = new StoreStage(redis, "cluster", 40 << 20);
-        stage.write("alice", "1");
-        stage.writeBackAtLast();
-        stage.evict("alice");
+        fixture = new RedisCacheFixture(redis, "cluster", 40 << 20);
+        fixture.write("alice", "1");
+        fixture.writeBackAtLast();
+        fixture.evict("alice");
     }
 
     @AfterEach
     void close() {
-        stage.close();
+        fixture.close();
         redis.close();
     }
 
     private long used() {
-        var used = USED.matcher(stage.redis(commands -> commands.info("memory")));
+        var used = USED.matcher(fixture.redis(commands -> commands.info("memory")));
         return used.find() ? Long.parseLong(used.group(1)) : 0;
     }
 
-    /** Sets the memory limit of Redis to this much above its current use. */
+    /** Sets the Redis memory limit to the current usage plus the given amount. */
     private long limit(long more) {
         long limit = used() + more;
-        stage.redis(commands -> commands.configSet("maxmemory", Long.toString(limit)));
+        fixture.redis(commands -> commands.configSet("maxmemory", Long.toString(limit)));
         return limit;
     }
 
     private void fill() {
         for (int i = 0; i < VALUES; i++) {
-            stage.write("key" + i, VALUE);
+            fixture.write("key" + i, VALUE);
         }
-        stage.writeBack();
+        fixture.writeBack();
     }
 
     @Test
-    void itRefusesWhatIsWrittenBackAndIsReadAsEver() {
+    void fullRedisRefusesWriteBackButServesReads() {
         long limit = limit(1 << 20);
 
         for (int i = 0; i < 4; i++) {
@@ -86,72 +86,75 @@ class FullRedisTest {
         }
 
         assertThat(used()).isLessThan(limit + PAGE);
-        assertThat(stage.view().dirty()).isPositive();
-        assertThat(stage.writeBack.writeBackFailure().kind()).isEqualTo(WriteBackFailure.Kind.FULL);
-        assertThat(stage.store.breakerState()).isEqualTo(CircuitBreaker.State.CLOSED);
-        assertThat(text(stage.read("alice"))).isEqualTo("1");
+        assertThat(fixture.view().dirty()).isPositive();
+        assertThat(fixture.writeBack.writeBackFailure().kind()).isEqualTo(WriteBackFailure.Kind.FULL);
+        assertThat(fixture.store.breakerState()).isEqualTo(CircuitBreaker.State.CLOSED);
+        assertThat(text(fixture.read("alice"))).isEqualTo("1");
     }
 
     @Test
-    void whatItRefusedIsWrittenBackWhenThereIsRoomAgain() {
+    void refusedEntriesAreWrittenBackOnceRedisHasRoom() {
         limit(0);
         fill();
 
-        stage.redis(commands -> commands.configSet("maxmemory", "0"));
-        stage.writeBackAtLast();
+        fixture.redis(commands -> commands.configSet("maxmemory", "0"));
+        fixture.writeBackAtLast();
 
-        assertThat(stage.field("key7", "value")).isEqualTo(VALUE);
-        assertThat(stage.writeBack.writeBackFailure()).isEqualTo(WriteBackFailure.NONE);
+        assertThat(fixture.field("key7", "value")).isEqualTo(VALUE);
+        assertThat(fixture.writeBack.writeBackFailure()).isEqualTo(WriteBackFailure.NONE);
     }
 
     @Test
-    void writesAreRefusedWhenTooMuchWaitsForIt() {
+    void writesAreRefusedWhenTheWriteBackBacklogIsTooLarge() {
         limit(0);
-        var write = new Write(key("bob"), newEntry(VALUE, Freshness.FOR_EVER), CacheCommand.ANY_VERSION, null);
+        var write = new Write(key("bob"), newEntry(VALUE, Freshness.NEVER_EXPIRES), CacheCommand.ANY_VERSION, null);
 
         for (int i = 0; i < 5; i++) {
-            for (int j = 0; j < VALUES && stage.ask(write) instanceof Written; j++) {
-                stage.ask(new Write(
-                        key("key" + i + "-" + j), newEntry(VALUE, Freshness.FOR_EVER), CacheCommand.ANY_VERSION, null));
+            for (int j = 0; j < VALUES && fixture.ask(write) instanceof Written; j++) {
+                fixture.ask(new Write(
+                        key("key" + i + "-" + j),
+                        newEntry(VALUE, Freshness.NEVER_EXPIRES),
+                        CacheCommand.ANY_VERSION,
+                        null));
             }
-            stage.writeBack();
+            fixture.writeBack();
         }
 
-        assertThat(stage.ask(write))
+        assertThat(fixture.ask(write))
                 .isInstanceOfSatisfying(
                         Refused.class, refused -> assertThat(refused.reason()).isEqualTo(Reason.BACKLOG));
     }
 
     @Test
-    void whatIsDeletedMakesRoomThoughNewerThingsWaitBeforeIt() {
+    void deletionsFreeMemoryEvenBehindPendingWrites() {
         fill();
         limit(PAGE);
         for (int i = 0; i < VALUES; i++) {
-            stage.write("new" + i, VALUE);
+            fixture.write("new" + i, VALUE);
         }
-        stage.writeBack();
-        assertThat(stage.view().dirty()).isPositive();
+        fixture.writeBack();
+        assertThat(fixture.view().dirty()).isPositive();
         for (int i = 0; i < VALUES; i++) {
-            stage.ask(new Delete(key("key" + i), CacheCommand.ANY_VERSION));
+            fixture.ask(new Delete(key("key" + i), CacheCommand.ANY_VERSION));
         }
 
-        stage.writeBackAtLast();
+        fixture.writeBackAtLast();
 
-        assertThat(stage.field("new7", "value")).isEqualTo(VALUE);
-        assertThat(stage.field("key7", "kind")).isEqualTo("gone");
+        assertThat(fixture.field("new7", "value")).isEqualTo(VALUE);
+        assertThat(fixture.field("key7", "kind")).isEqualTo("gone");
     }
 
     @Test
-    void whatIsClearedMakesRoom() {
+    void clearFreesMemoryInRedis() {
         fill();
         limit(0);
-        stage.ask(new Clear(USERS));
-        stage.write("bob", "2");
-        stage.writeBack();
+        fixture.ask(new Clear(USERS));
+        fixture.write("bob", "2");
+        fixture.writeBack();
 
-        new OrphanCleanup(stage.consensus, stage.store).remove(stage.keys, stage.group());
-        stage.writeBackAtLast();
+        new OrphanCleanup(fixture.consensus, fixture.store).remove(fixture.keys, fixture.group());
+        fixture.writeBackAtLast();
 
-        assertThat(stage.field("bob", "value")).isEqualTo("2");
+        assertThat(fixture.field("bob", "value")).isEqualTo("2");
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class StoredTagsTest {
 
     @Test
-    void tagsWithSpacesAreKeptApart() {
+    void tagsContainingSpacesRemainDistinct() {
         for (var tags :
                 List.of(List.<String>of(), List.of("a"), List.of("a", "b"), List.of("a b"), List.of("a b", "c"))) {
             assertThat(RedisEntry.parted(RedisEntry.joined(tags))).isEqualTo(tags);

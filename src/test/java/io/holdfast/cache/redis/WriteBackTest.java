@@ -1,9 +1,9 @@
 package io.holdfast.cache.redis;
 
-import static io.holdfast.cache.redis.StoreStage.USERS;
-import static io.holdfast.cache.redis.StoreStage.key;
-import static io.holdfast.cache.redis.StoreStage.newEntry;
-import static io.holdfast.cache.redis.StoreStage.text;
+import static io.holdfast.cache.redis.RedisCacheFixture.USERS;
+import static io.holdfast.cache.redis.RedisCacheFixture.key;
+import static io.holdfast.cache.redis.RedisCacheFixture.newEntry;
+import static io.holdfast.cache.redis.RedisCacheFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cache with a real Redis as its backing store, through the failures that Redis can have. */
+/** Tests write-back to a real Redis, including Redis failures. */
 @NeedsRedis
 @Timeout(120)
 class WriteBackTest {
@@ -49,62 +49,62 @@ class WriteBackTest {
     private Path directory;
 
     private RedisServer redis;
-    private StoreStage stage;
+    private RedisCacheFixture fixture;
 
     @BeforeEach
     void start() throws IOException {
         redis = new RedisServer(directory);
-        stage = new StoreStage(redis, "cluster", 1 << 30);
+        fixture = new RedisCacheFixture(redis, "cluster", 1 << 30);
     }
 
     @AfterEach
     void close() {
-        if (stage != null) {
-            stage.close();
+        if (fixture != null) {
+            fixture.close();
         }
         redis.close();
     }
 
     /** Evicts the entry, so that only Redis has it. */
     private void store(String key, String text, String... tags) {
-        stage.write(key, text, tags);
-        stage.writeBack();
-        stage.evict(key);
-        assertThat(stage.entryLookup(key).mayBeInStore()).isTrue();
+        fixture.write(key, text, tags);
+        fixture.writeBack();
+        fixture.evict(key);
+        assertThat(fixture.entryLookup(key).mayBeInStore()).isTrue();
     }
 
     @Test
-    void whatIsWrittenStandsInRedisAndIsClean() {
+    void writtenEntryReachesRedisAndBecomesClean() {
         for (int i = 0; i < 1_200; i++) {
-            stage.write("key" + i, "value " + i);
+            fixture.write("key" + i, "value " + i);
         }
 
-        stage.writeBack();
+        fixture.writeBack();
 
-        assertThat(stage.view().dirty()).isZero();
-        assertThat(stage.field("key77", "value")).isEqualTo("value 77");
-        assertThat(stage.field("key77", "kind")).isEqualTo("present");
-        assertThat(stage.writeBack.written.sum()).isEqualTo(1_200);
+        assertThat(fixture.view().dirty()).isZero();
+        assertThat(fixture.field("key77", "value")).isEqualTo("value 77");
+        assertThat(fixture.field("key77", "kind")).isEqualTo("present");
+        assertThat(fixture.writeBack.written.sum()).isEqualTo(1_200);
     }
 
     @Test
-    void whatOnlyRedisHasIsReadAndTakenUpAgain() {
+    void entryOnlyInRedisIsReadAndReloaded() {
         store("alice", "1", "people", "vip");
 
-        var readResult = stage.read("alice");
+        var readResult = fixture.read("alice");
 
         assertThat(text(readResult)).isEqualTo("1");
         assertThat(readResult.tags()).containsExactly("people", "vip");
-        assertThat(stage.entryLookup("alice").kind()).isEqualTo(CacheQueryResult.Kind.PRESENT);
-        assertThat(stage.view().dirty()).isZero();
+        assertThat(fixture.entryLookup("alice").kind()).isEqualTo(CacheQueryResult.Kind.PRESENT);
+        assertThat(fixture.view().dirty()).isZero();
     }
 
     @Test
-    void ofManyReadersOneLooksItUp() throws Exception {
+    void concurrentReadersShareOneLookup() throws Exception {
         store("alice", "1");
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var reads = IntStream.range(0, 50)
-                    .mapToObj(_ -> threads.submit(() -> text(stage.read("alice"))))
+                    .mapToObj(_ -> threads.submit(() -> text(fixture.read("alice"))))
                     .toList();
 
             for (var read : reads) {
@@ -112,231 +112,231 @@ class WriteBackTest {
             }
         }
 
-        assertThat(stage.backing.count().found().get()).isEqualTo(1);
-        assertThat(stage.view().tally().reloaded()).isEqualTo(1);
+        assertThat(fixture.backing.count().found().get()).isEqualTo(1);
+        assertThat(fixture.view().tally().reloaded()).isEqualTo(1);
     }
 
     @Test
-    void whatRedisDoesNotHaveIsLookedUpOnce() {
+    void keyMissingFromRedisIsLookedUpOnce() {
         store("bob", "1");
 
         for (int i = 0; i < 5; i++) {
-            assertThat(stage.read("alice").state()).isEqualTo(State.MISSING);
+            assertThat(fixture.read("alice").state()).isEqualTo(State.MISSING);
         }
 
-        assertThat(stage.backing.count().missing().get()).isEqualTo(1);
-        stage.write("alice", "2");
-        assertThat(text(stage.read("alice"))).isEqualTo("2");
+        assertThat(fixture.backing.count().missing().get()).isEqualTo(1);
+        fixture.write("alice", "2");
+        assertThat(text(fixture.read("alice"))).isEqualTo("2");
     }
 
-    /** The rows that are waiting to be written back now; they may be sent later. */
+    /** Captures the rows that are currently dirty, so that a test can send them later. */
     private DirtyRows dirty() {
-        return stage.group().ask(new Dirty(USERS, 0, "", 10));
+        return fixture.group().ask(new Dirty(USERS, 0, "", 10));
     }
 
     private RedisStore.Attempt send(BackingStoreWatermark least, DirtyRows page) {
-        return stage.store.write(stage.keys, stage.space(), least, 1, page);
+        return fixture.store.write(fixture.keys, fixture.space(), least, 1, page);
     }
 
     @Test
-    void aDeleteLeavesAMarkThatALateWriteDoesNotOvercome() {
+    void tombstoneRejectsALateWrite() {
         store("bob", "1");
-        stage.write("alice", "1");
-        var mark = stage.view().store();
+        fixture.write("alice", "1");
+        var mark = fixture.view().store();
         var late = dirty();
-        stage.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
-        stage.writeBack();
+        fixture.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
+        fixture.writeBack();
 
-        send(mark, new DirtyRows(late.rows(), stage.view().store().mark()));
+        send(mark, new DirtyRows(late.rows(), fixture.view().store().mark()));
 
-        assertThat(stage.field("alice", "kind")).isEqualTo("gone");
-        assertThat(stage.leftMillis("alice")).isPositive();
-        assertThat(stage.read("alice").state()).isEqualTo(State.MISSING);
+        assertThat(fixture.field("alice", "kind")).isEqualTo("gone");
+        assertThat(fixture.leftMillis("alice")).isPositive();
+        assertThat(fixture.read("alice").state()).isEqualTo(State.MISSING);
     }
 
     @Test
-    void whatCameLateStandsInRedisNoLongerThanItLives() {
+    void lateWriteBackDoesNotExtendTheTtl() {
         store("bob", "1");
-        stage.write("alice", newEntry("1", MINUTE));
-        var mark = stage.view().store();
+        fixture.write("alice", newEntry("1", MINUTE));
+        var mark = fixture.view().store();
         var late = dirty();
-        stage.group().pass(Duration.ofSeconds(50));
+        fixture.group().pass(Duration.ofSeconds(50));
         send(mark, late);
-        assertThat(stage.leftMillis("alice")).isGreaterThan(50_000);
+        assertThat(fixture.leftMillis("alice")).isGreaterThan(50_000);
 
-        stage.writeBack();
+        fixture.writeBack();
 
-        assertThat(stage.leftMillis("alice")).isBetween(1L, 10_000L);
+        assertThat(fixture.leftMillis("alice")).isBetween(1L, 10_000L);
     }
 
     @Test
-    void aWriteThatComesWhenRedisHasForgottenTheDeleteIsRefused() {
+    void lateWriteIsRefusedAfterTheTombstoneExpired() {
         store("bob", "1");
-        stage.write("alice", "1");
-        var mark = stage.view().store();
+        fixture.write("alice", "1");
+        var mark = fixture.view().store();
         var late = dirty();
-        stage.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
-        stage.writeBack();
-        stage.forget("alice");
+        fixture.ask(new Delete(key("alice"), CacheCommand.ANY_VERSION));
+        fixture.writeBack();
+        fixture.forget("alice");
 
         var attempt = send(mark, late);
 
-        assertThat(stage.field("alice", "kind")).isNull();
-        assertThat(attempt).isEqualTo(new RedisStore.Outrun());
+        assertThat(fixture.field("alice", "kind")).isNull();
+        assertThat(attempt).isEqualTo(new RedisStore.Superseded());
     }
 
     @Test
     void lateWritesDoNotHideThatRedisWasEmptied() {
         store("bob", "1");
-        var mark = stage.view().store();
-        stage.write("carol", "2");
+        var mark = fixture.view().store();
+        fixture.write("carol", "2");
         var late = dirty();
         store("alice", "3");
-        stage.redis(RedisCommands::flushall);
+        fixture.redis(RedisCommands::flushall);
         var least = new BackingStoreWatermark(mark.epoch(), mark.life(), mark.run(), 0);
 
         for (int i = 0; i < 5; i++) {
             send(least, late);
         }
-        stage.write("dave", "4");
-        stage.writeBackAtLast();
+        fixture.write("dave", "4");
+        fixture.writeBackAtLast();
 
-        assertThat(stage.view().store().epoch()).isGreaterThan(mark.epoch());
-        assertThat(stage.field("carol", "value")).isEqualTo("2");
+        assertThat(fixture.view().store().epoch()).isGreaterThan(mark.epoch());
+        assertThat(fixture.field("carol", "value")).isEqualTo("2");
     }
 
     @Test
-    void whoWasDeposedWritesNothingMore() {
-        stage.write("alice", "1");
+    void deposedLeaderCannotWriteBack() {
+        fixture.write("alice", "1");
         var late = dirty();
-        stage.writeBack();
-        stage.group().changeLeader();
-        stage.write("alice", "2");
-        stage.writeBack();
+        fixture.writeBack();
+        fixture.group().changeLeader();
+        fixture.write("alice", "2");
+        fixture.writeBack();
 
         var attempt = send(
-                stage.view().store(),
-                new DirtyRows(late.rows(), stage.view().store().mark()));
+                fixture.view().store(),
+                new DirtyRows(late.rows(), fixture.view().store().mark()));
 
-        assertThat(attempt).isEqualTo(new RedisStore.Outrun());
-        assertThat(stage.field("alice", "value")).isEqualTo("2");
+        assertThat(attempt).isEqualTo(new RedisStore.Superseded());
+        assertThat(fixture.field("alice", "value")).isEqualTo("2");
     }
 
     @Test
-    void aLeaderThatDiesBeforeItSaysWhatItWroteLosesNothing() {
-        stage.write("alice", "1");
-        stage.writeBack();
-        stage.write("alice", "2");
-        send(stage.view().store(), dirty());
-        stage.group().changeLeader();
-        stage.write("alice", "3");
+    void leaderCrashBeforeRecordingAWriteBackLosesNothing() {
+        fixture.write("alice", "1");
+        fixture.writeBack();
+        fixture.write("alice", "2");
+        send(fixture.view().store(), dirty());
+        fixture.group().changeLeader();
+        fixture.write("alice", "3");
 
-        stage.writeBack();
-        stage.evict("alice");
+        fixture.writeBack();
+        fixture.evict("alice");
 
-        assertThat(text(stage.read("alice"))).isEqualTo("3");
+        assertThat(text(fixture.read("alice"))).isEqualTo("3");
     }
 
     @Test
-    void whatIsWrittenWhileRedisIsAwayIsWrittenBackWhenItIsThereAgain() throws IOException {
-        stage.write("alice", "1");
-        stage.writeBack();
+    void writesDuringARedisOutageAreWrittenBackAfterIt() throws IOException {
+        fixture.write("alice", "1");
+        fixture.writeBack();
         redis.kill();
-        stage.write("bob", "2");
-        assertThatThrownBy(stage::writeBack).isInstanceOf(Unreachable.class);
-        boolean waits = stage.entryLookup("bob").dirty();
+        fixture.write("bob", "2");
+        assertThatThrownBy(fixture::writeBack).isInstanceOf(Unreachable.class);
+        boolean waits = fixture.entryLookup("bob").dirty();
 
         redis.start();
-        stage.writeBackAtLast();
+        fixture.writeBackAtLast();
 
         assertThat(waits).isTrue();
-        assertThat(stage.field("alice", "value")).isEqualTo("1");
-        assertThat(stage.field("bob", "value")).isEqualTo("2");
+        assertThat(fixture.field("alice", "value")).isEqualTo("1");
+        assertThat(fixture.field("bob", "value")).isEqualTo("2");
     }
 
     @Test
-    void whatOnlyRedisMayHaveIsNotSaidToBeMissingWhileItIsAway() {
+    void entryIsNotReportedMissingDuringARedisOutage() {
         store("alice", "1");
         redis.kill();
 
-        assertThat(stage.read("alice").state()).isEqualTo(State.UNREACHED);
-        assertThat(stage.entryAccess.settle(key("alice"))).isFalse();
+        assertThat(fixture.read("alice").state()).isEqualTo(State.UNREACHED);
+        assertThat(fixture.entryAccess.settle(key("alice"))).isFalse();
     }
 
     @Test
-    void anEmptiedRedisIsGivenAllThatTheClusterHas() {
-        stage.write("alice", "1");
+    void flushedRedisIsRepopulated() {
+        fixture.write("alice", "1");
         store("bob", "2");
-        stage.redis(RedisCommands::flushall);
-        stage.write("carol", "3");
+        fixture.redis(RedisCommands::flushall);
+        fixture.write("carol", "3");
 
-        stage.writeBackAtLast();
+        fixture.writeBackAtLast();
 
-        assertThat(stage.field("alice", "value")).isEqualTo("1");
-        assertThat(stage.field("carol", "value")).isEqualTo("3");
-        assertThat(stage.read("bob").state()).isEqualTo(State.MISSING);
+        assertThat(fixture.field("alice", "value")).isEqualTo("1");
+        assertThat(fixture.field("carol", "value")).isEqualTo("3");
+        assertThat(fixture.read("bob").state()).isEqualTo(State.MISSING);
     }
 
     @Test
-    void whatAnOlderRedisHasIsNotTakenForTheNewest() throws IOException {
-        stage.write("alice", "old");
-        stage.writeBack();
-        stage.redis(RedisCommands::save);
+    void entriesOfARolledBackRedisAreNotTrusted() throws IOException {
+        fixture.write("alice", "old");
+        fixture.writeBack();
+        fixture.redis(RedisCommands::save);
         store("alice", "new");
         redis.kill();
         redis.start();
 
-        var early = stage.read("alice").state();
-        stage.writeBackAtLast();
+        var early = fixture.read("alice").state();
+        fixture.writeBackAtLast();
 
         assertThat(early).isEqualTo(State.UNREACHED);
-        assertThat(stage.read("alice").state()).isEqualTo(State.MISSING);
+        assertThat(fixture.read("alice").state()).isEqualTo(State.MISSING);
     }
 
     @Test
-    void aRedisThatWasStartedAnewWithAllItHadGoesOnAsItWas() throws IOException {
+    void redisRestartWithoutDataLossNeedsNoRewrite() throws IOException {
         store("alice", "1");
-        long epoch = stage.view().store().epoch();
-        stage.redis(RedisCommands::save);
+        long epoch = fixture.view().store().epoch();
+        fixture.redis(RedisCommands::save);
         redis.kill();
         redis.start();
 
-        stage.write("bob", "2");
-        stage.writeBackAtLast();
+        fixture.write("bob", "2");
+        fixture.writeBackAtLast();
 
-        assertThat(stage.view().store().epoch()).isEqualTo(epoch);
-        assertThat(text(stage.read("alice"))).isEqualTo("1");
+        assertThat(fixture.view().store().epoch()).isEqualTo(epoch);
+        assertThat(text(fixture.read("alice"))).isEqualTo("1");
     }
 
     @Test
-    void aRedisThatStandsStillHoldsUpNeitherReadsOfWhatIsThereNorWrites() {
-        stage.write("alice", "1");
+    void pausedRedisBlocksNeitherHitsNorWrites() {
+        fixture.write("alice", "1");
         store("bob", "2");
         redis.pause();
         try {
-            stage.write("carol", "3");
+            fixture.write("carol", "3");
 
-            assertThatThrownBy(stage::writeBack).isInstanceOf(Unreachable.class);
-            assertThat(text(stage.read("alice"))).isEqualTo("1");
-            assertThat(stage.read("bob").state()).isEqualTo(State.UNREACHED);
+            assertThatThrownBy(fixture::writeBack).isInstanceOf(Unreachable.class);
+            assertThat(text(fixture.read("alice"))).isEqualTo("1");
+            assertThat(fixture.read("bob").state()).isEqualTo(State.UNREACHED);
         } finally {
             redis.resume();
         }
-        stage.writeBackAtLast();
+        fixture.writeBackAtLast();
 
-        assertThat(text(stage.read("bob"))).isEqualTo("2");
-        assertThat(stage.view().dirty()).isZero();
+        assertThat(text(fixture.read("bob"))).isEqualTo("2");
+        assertThat(fixture.view().dirty()).isZero();
     }
 
     @Test
-    void whatIsLeftOfAnEntrysTimeGoesWithIt() {
-        stage.write("alice", newEntry("1", new Freshness(60_000, 30_000, 0)));
-        stage.group().pass(Duration.ofSeconds(20));
-        stage.writeBack();
-        long left = stage.leftMillis("alice");
-        stage.evict("alice");
+    void remainingTtlSurvivesWriteBack() {
+        fixture.write("alice", newEntry("1", new Freshness(60_000, 30_000, 0)));
+        fixture.group().pass(Duration.ofSeconds(20));
+        fixture.writeBack();
+        long left = fixture.leftMillis("alice");
+        fixture.evict("alice");
 
-        var readResult = stage.read("alice");
+        var readResult = fixture.read("alice");
 
         assertThat(left).isBetween(60_000L, 70_000L);
         assertThat(readResult.remainingMillis()).isBetween(30_000L, 40_000L);
@@ -344,55 +344,55 @@ class WriteBackTest {
     }
 
     @Test
-    void aNegativeEntryIsKeptAsOne() {
-        stage.write("alice", new CacheCommand.NewEntry(null, MINUTE, List.of()));
-        stage.writeBack();
-        stage.evict("alice");
+    void negativeEntrySurvivesWriteBack() {
+        fixture.write("alice", new CacheCommand.NewEntry(null, MINUTE, List.of()));
+        fixture.writeBack();
+        fixture.evict("alice");
 
-        assertThat(stage.read("alice").state()).isEqualTo(State.NEGATIVE);
+        assertThat(fixture.read("alice").state()).isEqualTo(State.NEGATIVE);
     }
 
     @Test
-    void aPurgeReachesWhatOnlyRedisHas() {
+    void purgeAppliesToEntriesOnlyInRedis() {
         store("alice", "1", "people");
         store("bob", "2", "things");
-        stage.ask(new Purge(USERS, List.of("people"), false));
+        fixture.ask(new Purge(USERS, List.of("people"), false));
 
-        assertThat(stage.read("alice").state()).isEqualTo(State.MISSING);
-        assertThat(text(stage.read("bob"))).isEqualTo("2");
+        assertThat(fixture.read("alice").state()).isEqualTo(State.MISSING);
+        assertThat(text(fixture.read("bob"))).isEqualTo("2");
     }
 
     @Test
-    void aClearReachesWhatOnlyRedisHasAndItIsRemovedThere() {
+    void clearRemovesEntriesOnlyInRedis() {
         store("alice", "1");
-        var before = stage.space();
-        stage.ask(new Clear(USERS));
-        stage.write("bob", "2");
-        stage.writeBack();
+        var before = fixture.space();
+        fixture.ask(new Clear(USERS));
+        fixture.write("bob", "2");
+        fixture.writeBack();
 
-        assertThat(stage.read("alice").state()).isEqualTo(State.MISSING);
-        assertThat(stage.store.spaces(stage.keys, "data-0")).contains(before.name());
-        new OrphanCleanup(stage.consensus, stage.store).remove(stage.keys, stage.group());
-        assertThat(stage.store.spaces(stage.keys, "data-0"))
-                .containsExactly(stage.space().name());
-        assertThat(stage.names("*alice")).isEmpty();
+        assertThat(fixture.read("alice").state()).isEqualTo(State.MISSING);
+        assertThat(fixture.store.spaces(fixture.keys, "data-0")).contains(before.name());
+        new OrphanCleanup(fixture.consensus, fixture.store).remove(fixture.keys, fixture.group());
+        assertThat(fixture.store.spaces(fixture.keys, "data-0"))
+                .containsExactly(fixture.space().name());
+        assertThat(fixture.names("*alice")).isEmpty();
     }
 
     @Test
-    void whatIsLeftOfADeletedCacheIsRemoved() {
+    void keysOfADeletedCacheAreRemoved() {
         store("alice", "1");
-        stage.consensus.submit(
+        fixture.consensus.submit(
                 new Request(null, 0, null, new CacheCatalogCommand.Delete(USERS, CacheCatalogCommand.ANY_VERSION)));
 
-        new OrphanCleanup(stage.consensus, stage.store).remove(stage.keys, stage.group());
+        new OrphanCleanup(fixture.consensus, fixture.store).remove(fixture.keys, fixture.group());
 
-        assertThat(stage.names("*")).isEmpty();
+        assertThat(fixture.names("*")).isEmpty();
     }
 
     @Test
-    void oneClusterDoesNotSeeWhatAnotherHasLeft() {
+    void clusterDoesNotSeeAnotherClustersKeys() {
         store("alice", "1");
-        try (var other = new StoreStage(redis, "other", 1 << 30)) {
+        try (var other = new RedisCacheFixture(redis, "other", 1 << 30)) {
             other.write("bob", "2");
             other.writeBack();
 
@@ -401,43 +401,43 @@ class WriteBackTest {
     }
 
     @Test
-    void aNumberThatOnlyRedisHasIsAddedTo() {
+    void counterOnlyInRedisIsIncremented() {
         store("hits", "41");
-        var command = new Increment(key("hits"), 1, Freshness.FOR_EVER, CacheCommand.ANY_VERSION);
+        var command = new Increment(key("hits"), 1, Freshness.NEVER_EXPIRES, CacheCommand.ANY_VERSION);
 
-        var undecided = stage.ask(command);
-        boolean settled = stage.entryAccess.settle(key("hits"));
+        var undecided = fixture.ask(command);
+        boolean settled = fixture.entryAccess.settle(key("hits"));
 
         assertThat(undecided).isInstanceOf(Refused.class);
         assertThat(settled).isTrue();
-        assertThat(((Counted) stage.ask(command)).value()).isEqualTo(42);
+        assertThat(((Counted) fixture.ask(command)).value()).isEqualTo(42);
     }
 
     @Test
-    void whatNobodyHasIsAddedToFromZero() {
+    void missingCounterStartsAtZero() {
         store("other", "1");
-        var command = new Increment(key("hits"), 1, Freshness.FOR_EVER, CacheCommand.ANY_VERSION);
+        var command = new Increment(key("hits"), 1, Freshness.NEVER_EXPIRES, CacheCommand.ANY_VERSION);
 
-        boolean settled = stage.entryAccess.settle(key("hits"));
+        boolean settled = fixture.entryAccess.settle(key("hits"));
 
         assertThat(settled).isTrue();
-        assertThat(((Counted) stage.ask(command)).value()).isEqualTo(1);
+        assertThat(((Counted) fixture.ask(command)).value()).isEqualTo(1);
     }
 
     @Test
-    void aCrowdedCacheGetsRidOfWhatRedisHasAndStillHasAll() {
-        stage.close();
-        stage = new StoreStage(redis, "small", 10_000);
+    void fullCacheEvictsCleanEntriesAndStillServesThem() {
+        fixture.close();
+        fixture = new RedisCacheFixture(redis, "small", 10_000);
         for (int i = 0; i < 200; i++) {
-            stage.write("key" + i, "value " + i);
+            fixture.write("key" + i, "value " + i);
             if (i % 10 == 9) {
-                stage.writeBack();
+                fixture.writeBack();
             }
         }
 
-        assertThat(stage.view().bytes()).isLessThanOrEqualTo(10_000);
+        assertThat(fixture.view().bytes()).isLessThanOrEqualTo(10_000);
         for (int i = 0; i < 200; i++) {
-            assertThat(text(stage.read("key" + i))).isEqualTo("value " + i);
+            assertThat(text(fixture.read("key" + i))).isEqualTo("value " + i);
         }
     }
 }

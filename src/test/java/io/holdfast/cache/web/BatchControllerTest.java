@@ -12,7 +12,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,9 @@ class BatchControllerTest {
     private final String cache = "/api/v1/caches/" + name;
 
     BatchControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         consensus.lead();
         this.groups = groups;
         http = new Http(port);
@@ -62,7 +64,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void eachOfABatchIsToldForItself() {
+    void eachBatchItemHasItsOwnResult() {
         http.put(cache + "/entries/a", "1");
 
         var answer = http.post(cache + "/entries/batch-put", """
@@ -81,7 +83,7 @@ class BatchControllerTest {
 
     /** Numbers keep all their digits, which a double would lose. */
     @Test
-    void numbersInABatchKeepTheirDigits() {
+    void numbersInABatchKeepTheirPrecision() {
         var value = "{\"price\":1.10,\"long\":12345678901234567890.123456789012345,\"large\":1E+400}";
 
         http.post(cache + "/entries/batch-put", "{\"items\": [{\"key\": \"a\", \"value\": " + value + "}]}");
@@ -93,7 +95,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void anAtomicBatchIsDoneWhollyOrNotAtAll() {
+    void atomicBatchIsAllOrNothing() {
         var refused = http.post(cache + "/entries/batch-put", """
                 {"atomic": true, "items": [{"key": "{a}x", "value": 1}, {"key": "{a}y", "value": 2, "ifMatch": "7"}]}""");
         var nothing = http.get(cache + "/entries/%7Ba%7Dx");
@@ -109,7 +111,7 @@ class BatchControllerTest {
     /** The access rules are those of a single write: only permitted principals may write. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aBatchMakesRoomWhereThereIsNone(boolean atomic) {
+    void batchEvictsEntriesWhenTheCacheIsFull(boolean atomic) {
         var large = new byte[1 << 20];
         new Random(7).nextBytes(large);
         for (int i = 0; i < 6; i++) {
@@ -125,7 +127,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void whatLivesApartCannotBeAtomic() {
+    void atomicBatchAcrossGroupsIsRefused() {
         var refused = http.post(cache + "/entries/batch-delete", """
                 {"atomic": true, "items": [{"key": "a"}, {"key": "b"}, {"key": "c"}, {"key": "d"}, {"key": "e"}]}""");
 
@@ -134,7 +136,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aBatchThatIsRepeatedUnderItsKeyIsDoneOnce() {
+    void batchRetriedWithTheSameIdempotencyKeyIsAppliedOnce() {
         var body = """
                 {"items": [{"key": "a", "value": 1}, {"key": "b", "value": 2}]}""";
 
@@ -146,7 +148,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void newNumbersMakeRoomAsAnythingElse() throws InterruptedException {
+    void newCountersTriggerEviction() throws InterruptedException {
         http.put(cache, "{\"maxBytes\": 3000}");
 
         for (int i = 0; i < 20; i++) {
@@ -162,7 +164,7 @@ class BatchControllerTest {
 
     /** The other items are written, unless the batch is atomic. */
     @Test
-    void aBadItemIsRefusedAloneAndSaysWhatIsWrong() {
+    void invalidItemIsRefusedIndividuallyWithAReason() {
         var items = """
                 {"atomic": %s, "items": [{"key": "{a}1", "value": 1}, {"key": "..", "value": 1}, {"value": 1},
                  {"key": "{a}2", "value": 1, "ttl": "soon"}, {"key": "{a}3", "value": 1, "tags": ["a\\nb"]},
@@ -193,7 +195,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aBadKeyIsRefusedAloneWhereEntriesAreReadOrDeleted() {
+    void invalidKeyIsRefusedIndividuallyInReadsAndDeletes() {
         http.put(cache + "/entries/a", "1");
 
         var read = http.post(cache + "/entries/batch-get", "{\"keys\": [\"..\", \"a\"]}");
@@ -204,16 +206,16 @@ class BatchControllerTest {
     }
 
     @Test
-    void aKeyStandsOnceInABatch() {
+    void duplicateKeyInABatchIsRefused() {
         var refused = http.post(cache + "/entries/batch-delete", """
                 {"items": [{"key": "a"}, {"key": "a"}]}""");
 
-        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.json().findValuesAsString("status")).containsExactly("204", "400");
     }
 
-    /** Even if the batch is so large that it is split. */
+    /** The duplicate is detected even if the batch is large enough to be split. */
     @Test
-    void aKeyStandsOnceInALargeBatch() {
+    void duplicateKeyInALargeBatchIsRefused() {
         var large = "x".repeat(700_000);
         var items = Stream.of("a", "{a}b", "{a}c", "a")
                 .map(key -> "{\"key\": \"%s\", \"value\": \"%s\"}".formatted(key, large))
@@ -221,9 +223,8 @@ class BatchControllerTest {
 
         var refused = http.post(cache + "/entries/batch-put", "{\"items\": [" + items + "]}");
 
-        assertThat(refused.status()).isEqualTo(400);
-        assertThat(refused.detail()).contains("twice");
-        assertThat(http.get(cache + "/entries/a").status()).isEqualTo(404);
+        assertThat(refused.json().findValuesAsString("status")).containsExactly("201", "201", "201", "400");
+        assertThat(refused.text()).contains("send each key once");
     }
 
     @ParameterizedTest
@@ -235,7 +236,7 @@ class BatchControllerTest {
                 "entries/batch-delete|{\"items\": [null]}",
                 "purge|{\"tags\": [null]}"
             })
-    void whatIsMissingInAListIsSaid(String path, String body) {
+    void missingListElementIsReported(String path, String body) {
         var refused = http.post(cache + "/" + path, body);
 
         assertThat(refused.status()).isEqualTo(400);
@@ -243,7 +244,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void moreThanAnAnswerCanHaveIsNotRead() {
+    void entriesBeyondTheResponseLimitAreNotRead() {
         var large = "x".repeat(1 << 20);
         var keys = IntStream.range(0, 20).mapToObj(i -> "key" + i).toList();
         keys.forEach(key -> http.send(http.request(cache + "/entries/" + key).PUT(BodyPublishers.ofString(large))));
@@ -258,7 +259,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void numbersAreCountedUnderConditions() {
+    void incrementHonoursPreconditions() {
         var path = cache + "/entries/hits/increment";
 
         var first = http.post(path, "{}", "If-None-Match", "*");
@@ -271,7 +272,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void numbersAreCountedWhereTheyAre() {
+    void countersAreIncrementedInPlace() {
         var first = http.post(cache + "/entries/hits/increment", "{\"by\": 5}");
         var second = http.send(http.request(cache + "/entries/hits/increment").POST(BodyPublishers.noBody()));
         var less = http.post(cache + "/entries/hits/increment", "{\"by\": -10}");
@@ -283,7 +284,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aPatchChangesPartsAndKeepsTheRest() {
+    void patchChangesOnlyTheGivenFields() {
         http.put(
                 cache + "/entries/alice",
                 "{\"name\": \"Alice\", \"price\": 1.10, \"mail\": {\"home\": \"a\", \"work\": \"b\"}}",
@@ -302,7 +303,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void whatIsStaleIsNotShownForLongerBecauseItWasPatched() {
+    void patchDoesNotExtendTheStaleWindow() {
         http.put(cache + "/entries/alice", "{}", "Cache-Control", "max-age=10, stale-while-revalidate=60");
         pass(Duration.ofSeconds(40));
 
@@ -324,7 +325,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void whatIsNoJsonCannotBePatched() {
+    void nonJsonEntryCannotBePatched() {
         http.send(http.request(cache + "/entries/text")
                 .header("Content-Type", "text/plain")
                 .PUT(BodyPublishers.ofString("hello {")));
@@ -336,7 +337,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aPatchUnderAConditionIsNotTriedAgain() {
+    void conditionalPatchIsNotRetried() {
         http.put(cache + "/entries/alice", "{}");
 
         assertThat(patch("alice", "{\"a\": 1}", "If-Match", "\"7777777777\"").status())
@@ -344,7 +345,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aPatchThatIsRepeatedIsAnsweredAsItWasWhateverBecameOfTheEntry() {
+    void retriedPatchReplaysItsResponseAfterTheEntryChanged() {
         http.put(cache + "/entries/alice", "{}");
         var first = patch("alice", "{\"a\": 1}", "Idempotency-Key", "patch-" + cache);
         http.delete(cache + "/entries/alice");
@@ -359,16 +360,16 @@ class BatchControllerTest {
     }
 
     /**
-     * The first attempt was refused, because another client had written meanwhile. This also holds for an idempotency
-     * key that a node generated: a client that gets an unknown outcome is asked to repeat the request with it.
+     * The patch's first attempt conflicts with another client's write. Server-generated idempotency keys are covered
+     * too, because a client is told to retry with such a key after an unknown outcome.
      */
     @ParameterizedTest
     @ValueSource(strings = {"overtaken-", "~overtaken-"})
-    void aPatchThatIsRepeatedUndoesNothingThatWasWrittenSince(String prefix) {
+    void retriedPatchDoesNotOverwriteLaterWrites(String prefix) {
         var key = prefix + name;
         http.put(cache + "/entries/alice", "{}");
         var home = groups.group(new EntryRouter(groups).of(new CacheKey(new CacheName(name), "alice")));
-        // First the stored result is requested, then the entry is read, and then it is written.
+        // A patch makes three requests: it looks up the stored result, reads the entry, and writes it.
         home.beforeNext(() -> {});
         home.beforeNext(() -> {});
         home.beforeNext(() -> write(home, "{\"b\": 1}"));
@@ -384,14 +385,14 @@ class BatchControllerTest {
 
     private void write(ReplicaDataGroups.InMemory home, String json) {
         var content = new EntryContent("application/json", false, new Payload(json.getBytes(StandardCharsets.UTF_8)));
-        var newEntry = new CacheCommand.NewEntry(content, Freshness.FOR_EVER, List.of());
+        var newEntry = new CacheCommand.NewEntry(content, Freshness.NEVER_EXPIRES, List.of());
         var key = new CacheKey(new CacheName(name), "alice");
         var command = new CacheCommand.Write(key, newEntry, CacheCommand.ANY_VERSION, null);
         var unused = home.submit(new Request(null, 0, null, command));
     }
 
     @Test
-    void aPatchThatFoundNothingIsDoneWhenThereIsSomething() {
+    void patchOfAMissingEntrySucceedsOnceItExists() {
         var first = patch("alice", "{\"a\": 1}", "Idempotency-Key", "late-" + cache);
         http.put(cache + "/entries/alice", "{}");
 
@@ -403,7 +404,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aPurgeEndsWhatCarriesTheTag() {
+    void purgeRemovesTaggedEntries() {
         http.put(cache + "/entries/a", "1", "Cache-Tag", "people");
         http.put(cache + "/entries/b", "1", "Cache-Tag", "things");
 
@@ -415,7 +416,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void aSoftPurgeMakesItStale() {
+    void softPurgeMakesEntriesStale() {
         http.put(cache + "/entries/a", "1", "Cache-Tag", "people", "Cache-Control", "stale-while-revalidate=60");
 
         http.post(cache + "/tags/people/purge?mode=soft", "");
@@ -439,7 +440,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void keysAreListedPageByPageOverAllGroups() {
+    void keyListIsPaginatedAcrossAllGroups() {
         for (int i = 0; i < 25; i++) {
             http.put(cache + "/entries/key" + (char) ('a' + i), "1");
         }
@@ -456,7 +457,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void statsTellHitsFromMisses() {
+    void statsCountHitsAndMissesSeparately() {
         http.put(cache + "/entries/a", "1");
         http.get(cache + "/entries/a");
         http.get(cache + "/entries/a");
@@ -472,7 +473,7 @@ class BatchControllerTest {
     }
 
     @Test
-    void eachKeyOfABatchIsCountedAsIfItWereReadAlone() {
+    void batchReadCountsEachKeyAsOneRead() {
         http.put(cache + "/entries/a", "1");
         http.put(cache + "/entries/b?absent=true", "");
 
@@ -486,7 +487,7 @@ class BatchControllerTest {
 
     /** In this test, the node that has the lease does not answer. */
     @Test
-    void whatOnlyANodeKnowsOfItselfIsNullUntilItSaysSo() {
+    void nodeLocalFieldsAreNullUntilTheNodeResponds() {
         groups.group(1).submit(new Request(null, 0, null, new CacheCommand.OpenNode("n7", 5, 3_000)));
 
         var node = http.get("/api/v1/cache-nodes").json().at("/nodes/0");

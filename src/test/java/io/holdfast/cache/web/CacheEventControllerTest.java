@@ -2,9 +2,10 @@ package io.holdfast.cache.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.EventFeed;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -32,7 +33,9 @@ class CacheEventControllerTest {
     private final String feed = cache + "/events";
 
     CacheEventControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         consensus.lead();
         this.groups = groups;
         this.http = new Http(port);
@@ -56,7 +59,7 @@ class CacheEventControllerTest {
     }
 
     @Test
-    void itTellsOfThisCacheAloneAndOfAllGroups() {
+    void feedHasOnlyThisCachesEventsFromAllGroups() {
         var since = http.get(feed).string("last");
         write(12);
 
@@ -115,7 +118,7 @@ class CacheEventControllerTest {
     }
 
     @Test
-    void aLongPollIsAnsweredWhicheverGroupHasNews() throws Exception {
+    void longPollReturnsOnAnEventFromAnyGroup() throws Exception {
         for (var key : List.of("a", "b", "c", "d")) {
             var since = http.get(feed).string("last");
             var polled = CompletableFuture.supplyAsync(
@@ -127,13 +130,13 @@ class CacheEventControllerTest {
         }
     }
 
-    /** As after this node has installed a snapshot of one group from another node. */
+    /** Simulates the gap in a group's events that results from installing a snapshot. */
     @Test
-    void whoMissedSomethingOfOneGroupGoesOnWithWhatThereIsOfAll() {
+    void gapInOneGroupResumesFromTheRetainedEventsOfAll() {
         var since = http.get(feed).string("last");
         write(12);
         var lost = groups.group(0).events();
-        lost.skipTo(lost.last().index());
+        lost.skipTo(EventFeed.EventId.endOf(lost.last().index()));
 
         var gone = http.get(feed + "?since=" + since);
         var rest = http.get(feed + "?since=" + gone.string("oldest"));
@@ -146,7 +149,7 @@ class CacheEventControllerTest {
     }
 
     @Test
-    void whatCannotBeToldIsSaidSo() {
+    void unservableFeedRequestsAreRejectedWithAReason() {
         groups.group(1).beHere(false);
         var elsewhere = http.get(feed);
         groups.group(1).beHere(true);

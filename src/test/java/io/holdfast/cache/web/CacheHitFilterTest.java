@@ -7,6 +7,10 @@ import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.CacheProperties;
+import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.EntryReader;
+import io.holdfast.cache.service.ReadCounters;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Access;
@@ -48,7 +52,7 @@ class CacheHitFilterTest {
     CacheHitFilterTest(
             @Autowired CacheRouter cacheRouter,
             @Autowired EntryAccess entryAccess,
-            @Autowired EntryWriter changes,
+            @Autowired WriteReplies replies,
             @Autowired CacheProperties properties,
             @Autowired ReadCounters readCounters,
             @LocalServerPort int port) {
@@ -57,7 +61,7 @@ class CacheHitFilterTest {
         this.cacheRouter = cacheRouter;
         this.properties = properties;
         this.filter = new CacheHitFilter(cacheRouter, entryReader, readCounters);
-        this.controller = new EntryController(cacheRouter, entryReader, changes, readCounters);
+        this.controller = new EntryController(cacheRouter, entryReader, replies, readCounters);
         this.readCounters = readCounters;
     }
 
@@ -129,7 +133,7 @@ class CacheHitFilterTest {
         return request;
     }
 
-    /** Null if the request was passed on to the framework. */
+    /** Returns the filter's response, or null if the filter passed the request on. */
     private Answer filtered(MockHttpServletRequest request) throws ServletException, IOException {
         return filtered(filter, request);
     }
@@ -147,7 +151,7 @@ class CacheHitFilterTest {
 
     @ParameterizedTest
     @CsvSource({"text,", "json,", "page,", "large,", "text,*", "json,\"1\""})
-    void theAnswerIsThatOfTheOperation(String key, String ifNoneMatch) throws Exception {
+    void filterAndControllerReturnTheSameResponse(String key, String ifNoneMatch) throws Exception {
         var request = request("GET", CACHE + "/entries/" + key);
         if (ifNoneMatch != null) {
             request.addHeader("If-None-Match", ifNoneMatch);
@@ -192,7 +196,7 @@ class CacheHitFilterTest {
                 "PUT /api/v1/caches/hits/entries/text",
                 "DELETE /api/v1/caches/hits/entries/text",
             })
-    void everythingElseIsLeftToTheFramework(String asked) throws Exception {
+    void requestsOtherThanHitsBypassTheFilter(String asked) throws Exception {
         int space = asked.indexOf(' ');
 
         assertThat(filtered(request(asked.substring(0, space), asked.substring(space + 1))))
@@ -201,16 +205,16 @@ class CacheHitFilterTest {
 
     @ParameterizedTest
     @CsvSource({"Cache-Control,no-cache", "Cache-Control,max-stale=5", "Prefer,wait=1", "Prefer,refresh-ahead"})
-    void soIsWhoAsksForMoreOrLess(String header, String value) throws Exception {
+    void readWithCacheControlOrPreferBypassesTheFilter(String header, String value) throws Exception {
         var request = request("GET", CACHE + "/entries/text");
         request.addHeader(header, value);
 
         assertThat(filtered(request)).isNull();
     }
 
-    /** On a node that is waiting to join or was removed, the operation itself explains the refusal. */
+    /** On a node that is waiting to join or was removed, the controller must produce the error response. */
     @Test
-    void soIsWhatANodeWithoutItsClusterIsAsked() throws Exception {
+    void readOnAnIsolatedNodeBypassesTheFilter() throws Exception {
         var lost = new EntryAccess() {
             @Override
             public ReadResult read(CacheKey key, ReadConsistency freshness) {
@@ -229,7 +233,7 @@ class CacheHitFilterTest {
     }
 
     @Test
-    void whoMayNotReadTheCacheIsShownNothing() throws Exception {
+    void unauthorizedCallerGetsNoEntry() throws Exception {
         var mayReadOthers =
                 new Access(AccessRole.READER, List.of(new AccessRule("cache", "others", AccessRole.READER)));
         var request = request("GET", CACHE + "/entries/text");

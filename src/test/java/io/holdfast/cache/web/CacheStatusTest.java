@@ -23,12 +23,14 @@ class CacheStatusTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n1", "2f0c1d", "42", "7-a", "holdfast-0"})
-    void itCanBeParsedWhateverANodeIsCalled(String node) throws ReflectiveOperationException {
+    void headerIsParsableForAnyNodeName(String node) throws ReflectiveOperationException {
         assertThat(status(node, headers -> headers.entry(readResult(ReadResult.Source.HOME, 59_000))))
                 .isEqualTo(new Member(node, Map.of("hit", true, "ttl", 59L, "detail", "home")));
         assertThat(status(node, headers -> headers.entry(readResult(ReadResult.Source.LOCAL, -10_000))))
                 .isEqualTo(new Member(node, Map.of("hit", true, "ttl", -10L, "detail", "stale")));
-        assertThat(status(node, headers -> headers.entry(readResult(ReadResult.Source.SUSPECT, ReadResult.FOR_EVER))))
+        assertThat(status(
+                        node,
+                        headers -> headers.entry(readResult(ReadResult.Source.SUSPECT, ReadResult.NEVER_EXPIRES))))
                 .isEqualTo(new Member(node, Map.of("hit", true, "detail", "suspect")));
         assertThat(status(node, headers -> headers.miss(""))).isEqualTo(new Member(node, Map.of("fwd", "miss")));
         assertThat(status(node, headers -> headers.miss("fill-lease")))
@@ -50,7 +52,7 @@ class CacheStatusTest {
                 ReadResult.State.PRESENT,
                 7,
                 null,
-                Freshness.FOR_EVER,
+                Freshness.NEVER_EXPIRES,
                 List.of(),
                 1_000,
                 remainingMillis,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -14,19 +14,21 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 
-/** {@code GET /caches?stats=true}: a list with the figures of each cache. */
+/** Tests {@code GET /caches?stats=true}, which lists the caches with their statistics. */
 @EdgeTest
 class CacheSummariesTest {
 
     private static final String CACHES = "/api/v1/caches";
 
     private final String name = "summed-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
 
     CacheSummariesTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.groups = groups;
         http = new Http(port);
@@ -54,7 +56,7 @@ class CacheSummariesTest {
     }
 
     @Test
-    void theFiguresAreThoseOfItsStats() {
+    void summaryMatchesTheCacheStats() {
         fill();
         http.get(CACHES + "/" + name + "/entries/key-1");
         http.get(CACHES + "/" + name + "/entries/missing");
@@ -74,7 +76,7 @@ class CacheSummariesTest {
     }
 
     @Test
-    void groupsWithoutACopyHereAreNamed() {
+    void groupsWithoutALocalReplicaAreListed() {
         fill();
         var there = http.get(CACHES + "/" + name + "/stats").json().at("/groups/1");
         groups.group(1).beHere(false);
@@ -88,7 +90,7 @@ class CacheSummariesTest {
     }
 
     @Test
-    void aListWithoutStatsIsAsItWas() {
+    void listWithoutStatsHasNoSummaries() {
         http.put(CACHES + "/" + name, "{}");
 
         assertThat(http.get(CACHES + "?prefix=" + name).json().at("/caches/0").has("stats"))

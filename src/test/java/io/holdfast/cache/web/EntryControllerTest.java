@@ -13,7 +13,7 @@ import io.holdfast.core.Request;
 import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -39,12 +39,12 @@ import org.springframework.mock.web.MockHttpServletRequest;
 @EdgeTest
 class EntryControllerTest {
 
-    /** No entry has this version: they count up over all tests of one context, but not so far. */
+    /** A version that no entry reaches, although versions increase across all tests of one context. */
     private static final String ANOTHER = "\"7777777777\"";
 
     private static final AtomicInteger CACHES = new AtomicInteger();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
     private final int port;
@@ -53,7 +53,9 @@ class EntryControllerTest {
     private final String alice = cache + "/entries/alice";
 
     EntryControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.groups = groups;
         this.port = port;
@@ -116,11 +118,9 @@ class EntryControllerTest {
         assertThat(read.header("X-Content-Type-Options")).isEqualTo("nosniff");
     }
 
-    /**
-     * Content that a client has written must not run in this origin; text that a browser only displays runs nothing.
-     */
+    /** Client-supplied content must not run scripts in this origin. Types that a browser only displays are harmless. */
     @Test
-    void nothingThatWasWrittenRunsInABrowser() {
+    void storedContentCannotRunInABrowser() {
         var page = http.get(written("page", "text/html"));
         var data = http.get(written("data", "application/json"));
 
@@ -133,7 +133,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aLargeValueIsKeptCompressedAndNobodySeesIt() {
+    void largeValueIsCompressedTransparently() {
         var large = "abcdefgh".repeat(10_000);
         put(alice, large);
 
@@ -143,7 +143,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aHeadTellsTheSameWithoutTheValue() {
+    void headReturnsTheSameHeadersWithoutTheValue() {
         var written = put(alice, "1");
 
         var head = http.send(http.request(alice).method("HEAD", BodyPublishers.noBody()));
@@ -156,7 +156,7 @@ class EntryControllerTest {
 
     /** The group had no leader when the first cache was deleted, nor when the second was created. */
     @Test
-    void aCacheThatIsMadeAnewHasNothingOfTheEarlierOne() {
+    void recreatedCacheHasNoOldEntries() {
         put(alice, "of the earlier one");
         homeOf("alice").failNext(() -> new NoLeaderException("an election"));
         http.send(http.request(cache).DELETE());
@@ -173,7 +173,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aKeyIsAnyTextPercentEncoded() {
+    void keyMayBeAnyPercentEncodedText() {
         var path = cache + "/entries/a%2Fb%20%C3%B6%3F";
         var written = put(path, "1");
 
@@ -185,7 +185,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void whoeverHasItAlreadyIsToldSo() {
+    void matchingEtagReturnsNotModified() {
         var etag = put(alice, "1").header("ETag");
 
         var same = http.get(alice, "If-None-Match", ANOTHER + ", W/" + etag);
@@ -197,9 +197,9 @@ class EntryControllerTest {
         assertThat(other.status()).isEqualTo(200);
     }
 
-    /** A list may be spread over several lines of the same name (RFC 9110, 5.3). */
+    /** A list may be split across several header fields with the same name (RFC 9110, 5.3). */
     @Test
-    void allLinesOfAHeaderCount() {
+    void repeatedHeaderLinesAreCombined() {
         var etag = put(alice, "1", "Cache-Tag", "people", "Cache-Tag", "vip").header("ETag");
 
         assertThat(http.get(alice).header("Cache-Tag")).isEqualTo("people vip");
@@ -209,7 +209,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aWriteUnderAConditionIsACompareAndSet() {
+    void conditionalWriteActsAsCompareAndSet() {
         var first = put(alice, "1", "If-None-Match", "*").header("ETag");
 
         var second = put(alice, "2", "If-Match", first);
@@ -227,7 +227,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void deletingIsDoneWhetherThereIsAnythingOrNot() {
+    void deleteSucceedsWhetherOrNotTheEntryExists() {
         var etag = put(alice, "1").header("ETag");
 
         var refused = http.delete(alice, "If-Match", ANOTHER);
@@ -242,7 +242,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void thatThereIsNoneIsAnEntryToo() {
+    void negativeEntryCanBeWrittenAndRead() {
         http.send(http.request(alice + "?absent=true").PUT(BodyPublishers.noBody()));
 
         var read = http.get(alice);
@@ -254,7 +254,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void whatIsStaleIsShownAndMarkedWithinItsWindow() {
+    void staleEntryIsServedAndMarkedWithinItsWindow() {
         put(alice, "1", "Cache-Control", "max-age=60, stale-while-revalidate=30, stale-if-error=600");
 
         homeOf("alice").pass(Duration.ofSeconds(70));
@@ -273,7 +273,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void theStateOfAnEntryKeepsItsWordsInTheApi() {
+    void entryStateNamesInTheApiAreStable() {
         var before = http.get(alice + "/line");
         put(alice, "1", "Cache-Control", "max-age=60, stale-while-revalidate=30, stale-if-error=600");
         var present = http.get(alice + "/line");
@@ -287,7 +287,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void jitterShortensTheTimeAtRandomAndNeverMoreThanWasSaid() {
+    void jitterShortensTheTtlWithinItsLimit() {
         http.put(cache, "{\"ttl\": \"100s\", \"jitter\": 50}");
         for (int i = 0; i < 20; i++) {
             put(cache + "/entries/key" + i, "1");
@@ -304,7 +304,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void ofThoseWhoMissItOneIsGivenTheLeaseToFillIt() {
+    void onlyOneMissGetsTheFillLease() {
         var plain = http.get(alice);
         var first = http.get(alice, "Prefer", "wait=0");
         var second = http.get(alice, "Prefer", "wait=0");
@@ -324,7 +324,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void whenItIsGivenBackTheNextWhoWaitsGetsOne() throws Exception {
+    void returnedFillLeasePassesToTheNextWaiter() throws Exception {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         int asked = homeOf("alice").submitted().size();
         var waiting = CompletableFuture.supplyAsync(() -> http.get(alice, "Prefer", "wait=20"));
@@ -343,14 +343,14 @@ class EntryControllerTest {
     }
 
     @Test
-    void onlyALeaseCanBeGivenBack() {
+    void returningAFillLeaseRequiresAValidLease() {
         assertThat(http.delete(alice + "/fill-lease").text()).contains("Fill-Lease is missing");
         assertThat(http.delete(alice + "/fill-lease", "Fill-Lease", "mine").status())
                 .isEqualTo(400);
     }
 
     @Test
-    void theOthersWaitForWhatItWrites() throws Exception {
+    void otherReadersWaitForTheFill() throws Exception {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         var waiting = CompletableFuture.supplyAsync(() -> http.get(alice, "Prefer", "wait=20"));
 
@@ -360,7 +360,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aDeleteMakesTheLeaseVoid() {
+    void deleteInvalidatesTheFillLease() {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         http.delete(alice);
 
@@ -371,7 +371,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aPurgeMakesTheLeaseVoidForWhatCarriesTheTag() {
+    void purgeInvalidatesFillsOfTaggedEntries() {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         http.post(cache + "/tags/people/purge", "");
 
@@ -380,7 +380,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void anotherLeaderDoesNotKnowTheLease() {
+    void fillLeaseIsInvalidAfterALeaderChange() {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         homeOf("alice").changeLeader();
 
@@ -389,7 +389,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aFillThatIsRepeatedUnderItsKeyIsAnsweredAsItWas() {
+    void retriedFillReplaysItsResponse() {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         var first = put(alice, "1", "Fill-Lease", lease, "Idempotency-Key", "fill-" + name);
         homeOf("alice").changeLeader();
@@ -418,7 +418,7 @@ class EntryControllerTest {
 
     /** The value is available, so it is returned even if no lease can be granted. */
     @Test
-    void aStaleEntryIsShownEvenIfNobodyCanGiveALease() {
+    void staleEntryIsServedEvenIfNoLeaseCanBeGranted() {
         put(alice, "1", "Cache-Control", "max-age=60, stale-while-revalidate=30");
         homeOf("alice").pass(Duration.ofSeconds(61));
         homeOf("alice").beforeNext(() -> {});
@@ -432,7 +432,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void anEntryThatHasLivedMostOfItsTimeIsFetchedAheadIfTheReaderWould() {
+    void refreshAheadGrantsALeaseLateInTheLifetime() {
         put(alice, "1", "Cache-Control", "max-age=100");
         var early = http.get(alice, "Prefer", "refresh-ahead");
         homeOf("alice").pass(Duration.ofSeconds(85));
@@ -446,7 +446,7 @@ class EntryControllerTest {
     /** RFC 7240, 2: preferences that cannot be met are ignored. */
     @ParameterizedTest
     @ValueSource(strings = {"wait=soon", "wait", "refresh-ahead=5", "refresh-ahead=x", "return=minimal"})
-    void aPreferenceThatCannotBeUnderstoodIsNone(String preference) {
+    void invalidPreferenceIsIgnored(String preference) {
         var missed = http.get(alice, "Prefer", preference);
 
         assertThat(missed.status()).isEqualTo(404);
@@ -455,16 +455,16 @@ class EntryControllerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"wait=100", "wait=99999999999999999999", "Wait=\"100\"; foo=1, wait=soon"})
-    void aReaderWaitsForNoLongerThanAMinute(String preference) {
+    void readWaitIsCappedBelowProxyTimeouts(String preference) {
         var request = new MockHttpServletRequest("GET", alice);
         request.addHeader("Prefer", preference);
 
-        assertThat(ReadOptions.of(request).timeout()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(ReadHeaders.parse(request).timeout()).isEqualTo(Duration.ofSeconds(45));
         assertThat(http.get(alice, "Prefer", preference).header("Fill-Lease")).isNotNull();
     }
 
     @Test
-    void aTagIsKnownInAListAndWithoutItsQuotationMarks() {
+    void tagsAreParsedFromListsAndUnquoted() {
         var tag = put(alice, "1").header("ETag");
         var bare = tag.replace("\"", "");
 
@@ -478,7 +478,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void nobodyIsAskedWhereOnlyALineOfThisNodeWillDo() {
+    void onlyIfCachedNeverContactsTheHome() {
         put(alice, "1");
 
         var answer = http.get(alice, "Cache-Control", "only-if-cached");
@@ -488,7 +488,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void withoutAMajorityNothingIsShownUnlessTheReaderTakesWhatMayBeOutdated() {
+    void withoutAMajorityOnlyStaleTolerantReadsSucceed() {
         put(alice, "1");
         homeOf("alice").failNext(() -> new NoLeaderException("nobody leads"));
         var refused = http.get(alice);
@@ -502,7 +502,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aWriteWhoseOutcomeIsNotKnownSaysSo() {
+    void unknownWriteOutcomeIsReported() {
         homeOf("alice").failNext(() -> new OutcomeUnknownException("too slow"));
 
         var unknown = put(alice, "1");
@@ -513,7 +513,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aGroupThatHasNotHeardOfTheCacheIsToldFirst() {
+    void missingPartitionIsCreatedBeforeAWrite() {
         var command = new CacheCommand.Drop(new CacheName(name), Long.MAX_VALUE);
         homeOf("alice").submit(new Request(null, 0, null, command));
 
@@ -522,10 +522,11 @@ class EntryControllerTest {
     }
 
     /**
-     * The first attempt was refused by a group that had no partition of the cache yet, and this refusal is stored too.
+     * The group rejects the first attempt because it has no partition of the cache yet, and stores that rejection
+     * under the idempotency key.
      */
     @Test
-    void aWriteOfWhichAGroupWasToldFirstIsDoneOnce() {
+    void writeThatCreatesItsPartitionIsAppliedOnce() {
         var key = "told-" + name;
         // From now on, this node assumes that the group has the cache.
         http.get(alice);
@@ -541,9 +542,9 @@ class EntryControllerTest {
         assertThat(http.get(alice).text()).isEqualTo("2");
     }
 
-    /** An expired entry is returned only to clients that accept it because its home cannot be reached. */
+    /** An expired entry is returned only to clients that accept stale values when the home is unreachable. */
     @Test
-    void whatIsOverForTheLogIsShownIfThatStandsStill() {
+    void staleIfErrorReadServesAnExpiredEntryWhileTheLogIsStalled() {
         put(alice, "1", "Cache-Control", "max-age=60");
         homeOf("alice").standStill(Duration.ofSeconds(70));
         homeOf("alice").failNext(() -> new NoLeaderException("nobody leads"));
@@ -555,9 +556,9 @@ class EntryControllerTest {
         assertThat(suspect.header("Age")).isEqualTo("70");
     }
 
-    /** This also voids the lease for the earlier state. */
+    /** The refresh also invalidates the fill lease that was granted for the previous value. */
     @Test
-    void whatWasFetchedAheadIsFetchedAheadAgainWhenItsTimeHasCome() {
+    void refreshedEntryIsRefreshedAheadAgainWhenDue() {
         put(alice, "1", "Cache-Control", "max-age=100");
         homeOf("alice").pass(Duration.ofSeconds(85));
         var lease = lease(http.get(alice, "Prefer", "refresh-ahead"));
@@ -568,15 +569,15 @@ class EntryControllerTest {
                 .isNotNull();
     }
 
-    /** Otherwise all other clients would wait for it in vain. */
+    /** Otherwise all other clients would wait for a fill that never happens. */
     @Test
-    void whoHasGoneIsGivenNoLease() throws Exception {
+    void disconnectedClientGetsNoLease() throws Exception {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         int asked = homeOf("alice").submitted().size();
         try (var client = new Socket("127.0.0.1", port)) {
             var request = "GET " + alice + " HTTP/1.1\r\nHost: here\r\nPrefer: wait=30\r\n\r\n";
             client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            // Once before it waits, and once more after the event.
+            // The reader checks once before it waits, and again after the event.
             Eventually.until(() -> homeOf("alice").submitted().size() >= asked + 2);
         }
 
@@ -587,7 +588,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void whatIsNotWhatItSeemsIsRefused() {
+    void encodedOrPartialBodyIsRefused() {
         var coded = put(alice, "1", "Content-Encoding", "gzip");
         var part = put(alice, "1", "Content-Range", "bytes 0-0/2");
         var plain = put(alice, "1", "Content-Encoding", "identity");
@@ -599,7 +600,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void anEntryHasSoManyTagsAndNoMore() {
+    void numberOfTagsIsLimited() {
         var tags =
                 IntStream.range(0, CacheLimits.TAGS_MAX).mapToObj(i -> "t" + i).collect(Collectors.joining(" "));
 
@@ -608,16 +609,16 @@ class EntryControllerTest {
     }
 
     @Test
-    void whetherThereIsNoneIsSaidByYesOrNo() {
+    void absentParameterMustBeBoolean() {
         assertThat(put(alice + "?absent=perhaps", "1").status()).isEqualTo(400);
         assertThat(put(alice + "?absent=false", "1").status()).isEqualTo(201);
         assertThat(put(alice + "?absent", "").status()).isEqualTo(204);
         assertThat(http.get(alice).code()).isEqualTo("entry-absent");
     }
 
-    /** Whatever the number of digits (RFC 9111, 1.2.2). */
+    /** Any number of digits must be accepted (RFC 9111, 1.2.2). */
     @Test
-    void aReaderMayTakeWhatIsAsOldAsCanBe() {
+    void readerMayAcceptUnlimitedStaleness() {
         put(alice, "1", "Cache-Control", "max-age=60");
         homeOf("alice").pass(Duration.ofSeconds(61));
 
@@ -627,7 +628,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void aTokenThatIsNotTheCurrentOneChangesNothing() {
+    void writeWithAnInvalidFencingTokenIsRejected() {
         var refused = put(alice, "1", "If-Fence", "lock=nobody-has-it;token=7");
 
         assertThat(refused.status()).isEqualTo(412);
@@ -636,7 +637,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void anotherRequestUnderTheSameKeyIsRefused() {
+    void idempotencyKeyReuseForADifferentRequestIsRejected() {
         var key = "key-" + name;
         put(alice, "1", "Idempotency-Key", key);
 
@@ -646,9 +647,9 @@ class EntryControllerTest {
         assertThat(otherTags.code()).isEqualTo("idempotency-key-reused");
     }
 
-    /** As browsers send it with {@code fetch(..., {cache: "no-cache"})}. */
+    /** Browsers send {@code max-age=0} for {@code fetch(..., {cache: "no-cache"})}. */
     @Test
-    void whatABrowserSaysOfItsCacheSaysNothingOfTheEntry() {
+    void browserCacheDirectivesDoNotSetTheLifetime() {
         var hits = cache + "/entries/hits";
         for (int i = 0; i < 3; i++) {
             http.post(hits + "/increment", "{}", "Cache-Control", "max-age=0");
@@ -662,7 +663,7 @@ class EntryControllerTest {
     }
 
     @Test
-    void theQuerySaysHowLongAnEntryLivesWhateverTheHeadersSay() {
+    void ttlParameterOverridesHeaders() {
         put(alice + "?ttl=5m", "1", "Cache-Control", "max-age=60");
         http.post(cache + "/entries/hits/increment?ttl=2m", "{}");
 
@@ -674,7 +675,7 @@ class EntryControllerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"max-age=soon", "max-age=-1", "max-age=99999999999", "stale-while-revalidate="})
-    void windowsAreSeconds(String control) {
+    void lifetimeDirectivesMustBeSeconds(String control) {
         var refused = put(alice, "1", "Cache-Control", control);
 
         assertThat(refused.status()).as(refused.text()).isEqualTo(400);
@@ -689,22 +690,19 @@ class EntryControllerTest {
     }
 
     @Test
-    void aCrowdedCacheForgetsWhatWasWrittenLeastRecently() {
+    void fullCacheEvictsTheLeastRecentlyWrittenEntries() {
         http.put(cache, "{\"maxBytes\": 3000}");
         for (int i = 0; i < 40; i++) {
             put(cache + "/entries/key" + i, "x".repeat(100));
         }
 
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (http.get(cache + "/stats").json().path("bytes").asLong() > 3_002 && System.nanoTime() < end) {
-            Thread.onSpinWait();
-        }
-        assertThat(http.get(cache + "/stats").json().path("bytes").asLong()).isLessThanOrEqualTo(3_002);
+        Eventually.until(
+                () -> http.get(cache + "/stats").json().path("bytes").asLong() <= 3_002, "no entry was evicted");
         assertThat(http.get(cache + "/entries/key39").status()).isEqualTo(200);
     }
 
     @Test
-    void bytesOfAnyKindAreKept() {
+    void binaryValuesArePreserved() {
         http.send(http.request(alice)
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofByteArray("{broken".getBytes(StandardCharsets.UTF_8))));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -21,7 +21,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A key is any text, and is the same in a path and in a batch. */
+/** Any text is a valid key, and identifies the same entry in a path and in a batch. */
 @EdgeTest
 class EntryKeysTest {
 
@@ -29,7 +29,7 @@ class EntryKeysTest {
 
     private final Http http;
 
-    EntryKeysTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    EntryKeysTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
@@ -82,7 +82,7 @@ class EntryKeysTest {
 
     @ParameterizedTest
     @MethodSource("keys")
-    void anyTextIsAKey(String key) {
+    void keyMayContainArbitraryText(String key) {
         var written = http.put(path(key), "{\"n\":1}");
         var patched = http.send(http.request(path(key))
                 .header("Content-Type", "application/merge-patch+json")
@@ -105,7 +105,7 @@ class EntryKeysTest {
     }
 
     @Test
-    void whatCannotStandInAPathIsRefusedEverywhere() {
+    void keysNotUsableInAPathAreRefusedEverywhere() {
         for (var key : List.of(".", "..", "x".repeat(513))) {
             var body = "{\"items\": [{\"key\": " + JsonMapper.shared().writeValueAsString(key) + ", \"value\": 1}]}";
 
@@ -120,7 +120,7 @@ class EntryKeysTest {
 
     /** Servers normalise such a path, so the request never reaches this operation. */
     @Test
-    void aKeyWithANullCharacterIsForBatches() {
+    void keyWithANullCharacterWorksOnlyInBatches() {
         var written = http.post(ENTRIES + "batch-put", "{\"items\": [{\"key\": \"a\\u0000\", \"value\": 1}]}");
         var read = http.post(ENTRIES + "batch-get", "{\"keys\": [\"a\\u0000\"]}");
 

@@ -37,7 +37,7 @@ class EntryLifetimeTest {
                 "proxy-revalidate, stale-while-revalidate=30   |       |     0 | 0",
                 "no-cache, max-age=60                          | 60000 |       |",
             })
-    void theEntryLivesAsLongAsDirectivesSay(String control, Long fresh, Long stale, Long error) {
+    void directivesSetTheLifetime(String control, Long fresh, Long stale, Long error) {
         assertThat(lifetime(null, "Cache-Control", control)).isEqualTo(new EntryLifetime(fresh, stale, error));
     }
 
@@ -49,7 +49,7 @@ class EntryLifetimeTest {
                 "no-cache, no-store, must-revalidate, private",
                 "only-if-cached, max-stale, min-fresh=5",
             })
-    void whatGetsPastCachesSaysNothing(String control) {
+    void cacheBypassDirectivesDoNotSetALifetime(String control) {
         assertThat(lifetime(null, "Cache-Control", control)).isEqualTo(new EntryLifetime(null, null, null));
     }
 
@@ -62,14 +62,14 @@ class EntryLifetimeTest {
         "max-age=1.5, a number of seconds",
         "max-age=31536001, at most 31536000 seconds",
     })
-    void whatCannotBeObeyedIsRefused(String control, String why) {
+    void unsupportedDirectivesAreRefused(String control, String why) {
         assertThatThrownBy(() -> lifetime(null, "Cache-Control", control))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(why);
     }
 
     @Test
-    void anEntryExpiresByTheClockOfItsClient() {
+    void expiresHeaderIsRelativeToTheDateHeaderAndHasLowestPrecedence() {
         var expires = "Tue, 01 Dec 2026 08:05:00 GMT";
 
         assertThat(lifetime(null, "Date", SENT, "Expires", expires).freshMillis())
@@ -82,7 +82,7 @@ class EntryLifetimeTest {
     }
 
     @Test
-    void anExpiryThatIsNoneSaysNothing() {
+    void placeholderExpiresHeaderIsIgnored() {
         assertThat(lifetime(null, "Expires", "0").freshMillis()).isNull();
         assertThat(lifetime(null, "Expires", SENT, "Pragma", "no-cache").freshMillis())
                 .isNull();
@@ -90,14 +90,14 @@ class EntryLifetimeTest {
 
     @ParameterizedTest
     @CsvSource({"'Tue, 01 Dec 2026 07:00:00 GMT', is in the past", "tomorrow, must be a date such as"})
-    void anExpiryThatCannotBeKeptIsRefused(String expires, String why) {
+    void invalidExpiresHeaderIsRefused(String expires, String why) {
         assertThatThrownBy(() -> lifetime(null, "Date", SENT, "Expires", expires))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(why);
     }
 
     @Test
-    void zeroIsWithoutAnEndWhereItIsWrittenAsADuration() {
+    void zeroDurationMeansNoExpiry() {
         assertThat(lifetime("0s", "Cache-Control", "max-age=60").freshMillis()).isZero();
     }
 }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class EntryTagsTest {
 
     @Test
-    void aHeaderHasSpacesOrCommasBetweenThem() {
+    void tagsAreSeparatedBySpacesOrCommas() {
         assertThat(EntryTags.ofHeader("people,vip  orders/42, , a\"b \"x people"))
                 .containsExactly("people", "vip", "orders/42", "a\"b", "\"x");
     }
 
     @Test
-    void whatIsWrittenIntoAHeaderIsReadBack() {
+    void tagsRoundTripThroughTheHeader() {
         var tags = List.of(
                 "people", "a b", "orders, open", "\"q\" \\", "\"", "M\u00fcller", "\u6ce8\u6587", "100%", "a;b");
 
@@ -34,12 +34,12 @@ class EntryTagsTest {
         for (var header : List.of('"' + "t".repeat(8_000) + '"', '"' + "\\\"".repeat(4_000) + '"')) {
             assertThatExceptionOfType(ProblemException.class)
                     .isThrownBy(() -> EntryTags.ofHeader(header))
-                    .withMessageContaining("a tag has at most 128 characters");
+                    .withMessageContaining("a tag must have at most 128 characters");
         }
     }
 
     @Test
-    void theyAreNamesButForWhatWasATagBefore() {
+    void tagsFollowNameSyntaxButLegacyTagsStayValid() {
         assertThat(EntryTags.read("Mu\u0308ller")).isEqualTo("M\u00fcller");
         assertThat(EntryTags.read("..")).isEqualTo("..");
         for (var tag : List.of("", " a", "a\nb", "a\u200bb", "t".repeat(129))) {

@@ -2,10 +2,11 @@ package io.holdfast.election.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +22,10 @@ class ElectionControllerTest {
     /** Every test has its own election, because all share one cluster. */
     private final String election = "election-" + UUID.randomUUID();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    ElectionControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    ElectionControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -48,7 +49,7 @@ class ElectionControllerTest {
     }
 
     @Test
-    void aRepeatedCampaignReturnsTheElectedSession() {
+    void retriedCampaignReplaysTheResponseWithTheSameSession() {
         var path = "/api/v1/elections/" + election + "/campaign";
         var first = http.post(path, "{\"candidate\":\"alice\"}", "Idempotency-Key", election);
 
@@ -96,15 +97,13 @@ class ElectionControllerTest {
     }
 
     @Test
-    void theGreatestPriorityIsElectedWhenTheLeaderResigns() throws Exception {
+    void highestPriorityCandidateIsElectedWhenTheLeaderResigns() throws Exception {
         var alice = campaign("{\"candidate\":\"alice\"}");
         candidate("bob", 0);
         var waiting = CompletableFuture.supplyAsync(
                 () -> campaign("{\"candidate\":\"carol\",\"priority\":5,\"wait\":\"30s\"}"),
                 Thread::startVirtualThread);
-        for (int i = 0; i < 500 && state().json().path("candidateCount").asInt() < 2; i++) {
-            Thread.sleep(10);
-        }
+        Eventually.until(() -> state().json().path("candidateCount").asInt() >= 2);
 
         var resigned = office("resign", alice, "");
 
@@ -116,7 +115,7 @@ class ElectionControllerTest {
     }
 
     @Test
-    void aPollClaimsTheLeadershipBeforeItAnswers() {
+    void pollClaimsLeadershipBeforeResponding() {
         var alice = campaign("{\"candidate\":\"alice\"}");
         var bob = candidate("bob", 0);
         office("resign", alice, "");
@@ -134,9 +133,7 @@ class ElectionControllerTest {
         var alice = campaign("{\"candidate\":\"alice\"}");
         var bob = campaign("?poll=0s", "{\"candidate\":\"bob\",\"wait\":\"1m\",\"claim\":\"1s\"}");
         office("resign", alice, "");
-        for (int i = 0; i < 200 && state().string("state").equals("LED"); i++) {
-            Thread.sleep(20);
-        }
+        Eventually.until(() -> !state().string("state").equals("LED"));
 
         assertThat(http.get(ticket(bob)).code()).isEqualTo("grant-unclaimed");
     }
@@ -178,7 +175,7 @@ class ElectionControllerTest {
     }
 
     @Test
-    void observersAreAnsweredAtTheTimeoutIfNothingChanges() {
+    void observeReturnsAtTheTimeoutIfNothingChanges() {
         var alice = campaign("{\"candidate\":\"alice\"}");
         candidate("bob", 0);
 
@@ -210,7 +207,7 @@ class ElectionControllerTest {
     }
 
     @Test
-    void aCandidateIsWithdrawnByItsSessionOnly() {
+    void onlyTheOwningSessionCanWithdrawACandidate() {
         campaign("{\"candidate\":\"alice\"}");
         var bob = candidate("bob", 0);
         var other = http.post("/api/v1/sessions", "{}").string("session");
@@ -234,7 +231,7 @@ class ElectionControllerTest {
     }
 
     @Test
-    void aSessionShowsWhatItLeadsAndWaitsFor() {
+    void sessionListsItsLeadershipsAndCandidacies() {
         var session = http.post("/api/v1/sessions", "{}").string("session");
         var body = "{\"session\":\"%s\",\"candidate\":\"%s\",\"wait\":\"1m\"}";
         campaign(body.formatted(session, "alice"));

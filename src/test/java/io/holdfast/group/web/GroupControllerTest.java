@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,10 +20,10 @@ class GroupControllerTest {
     /** Every test has its own group, because all share one cluster. */
     private final String group = "/api/v1/groups/group-" + UUID.randomUUID();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    GroupControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    GroupControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -34,7 +34,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aMemberJoinsAndSaysSomethingElse() {
+    void memberJoinsAndUpdatesItsValue() {
         var session = session();
 
         var joined = join("w1", session, "one");
@@ -49,7 +49,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aNameIsTakenAsLongAsItsSessionLives() {
+    void memberNameIsReservedUntilItsSessionEnds() {
         var first = session();
         join("w1", first, "one");
 
@@ -63,7 +63,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void membersStandInTheOrderInWhichTheyJoined() {
+    void membersAreListedInJoinOrder() {
         var session = session();
         join("b", session, "");
         join("a", session, "");
@@ -80,7 +80,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void watchersAreToldOfEachChangeAndOfTheLastMembersLeaving() throws Exception {
+    void watchersSeeEachChangeIncludingTheLastLeave() throws Exception {
         var session = session();
         var joined = join("w1", session, "");
         var watching = CompletableFuture.supplyAsync(
@@ -94,7 +94,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void watchersAreAnsweredInTimeAlsoWhenNothingHappens() {
+    void watchReturnsAtTheTimeoutIfNothingChanges() {
         var joined = join("w1", session(), "");
 
         var answer = http.get(group + "?wait=50ms&after=" + joined.string("version"));
@@ -103,7 +103,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aMemberLeavesByItsSessionOnly() {
+    void onlyTheOwningSessionCanRemoveAMember() {
         var session = session();
         join("w1", session, "");
         var path = group + "/members/w1?session=";
@@ -114,7 +114,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void whatCannotBeAskedIsRefused() {
+    void invalidRequestsAreRefused() {
         var session = session();
         assertThat(http.put(group + "/members/w1", "{}").detail()).contains("session");
         assertThat(join("w1", session, "v".repeat(1_025)).status()).isEqualTo(400);
@@ -126,7 +126,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aSessionShowsWhatItIsAMemberOf() {
+    void sessionListsItsMemberships() {
         var session = session();
         join("w1", session, "here");
 
@@ -158,5 +158,21 @@ class GroupControllerTest {
     private Answer join(String member, String session, String value) {
         return http.put(
                 group + "/members/" + member, "{\"session\":\"%s\",\"value\":\"%s\"}".formatted(session, value));
+    }
+
+    @Test
+    void pollWithAFutureVersionReturnsAtTheNextChange() throws Exception {
+        var path = "/api/v1/groups/" + UUID.randomUUID();
+        var polled = CompletableFuture.supplyAsync(
+                () -> http.get(path + "?after=999999999999&wait=40s"), Thread::startVirtualThread);
+        var session = http.post("/api/v1/sessions", "{\"ttl\":\"1m\"}").string("session");
+
+        // Keep adding members, because a join may be applied before the poll arrives.
+        for (int i = 0; i < 200 && !polled.isDone(); i++) {
+            http.put(path + "/members/m" + i, "{\"session\":\"" + session + "\"}");
+            Thread.sleep(100);
+        }
+
+        assertThat(polled).isDone();
     }
 }

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OverloadedException;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,10 +25,10 @@ class LockControllerTest {
     /** Every test has its own lock, because all share one cluster. */
     private final String lock = "lock-" + UUID.randomUUID();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    LockControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    LockControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -67,7 +68,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aLeaseComesBackInMilliseconds() {
+    void leaseIsReturnedInMilliseconds() {
         assertThat(acquire("{\"owner\":\"alice\",\"lease\":\"1m\"}")
                         .json()
                         .path("leaseMillis")
@@ -76,7 +77,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aHeldLockIsRefusedAndSaysWhoHoldsIt() {
+    void acquiringAHeldLockFailsAndReportsTheHolder() {
         var holder = acquire("{\"owner\":\"alice\"}");
 
         var answer = acquire("{\"owner\":\"bob\"}");
@@ -95,7 +96,7 @@ class LockControllerTest {
     }
 
     @Test
-    void theShorterOfLeaseAndSessionSaysWhenToTryAgain() {
+    void retryAfterIsTheShorterOfLeaseAndSessionTtl() {
         acquire("{\"owner\":\"alice\",\"lease\":\"10s\"}");
 
         assertThat(acquire("{\"owner\":\"bob\"}")
@@ -123,7 +124,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aWaitLongerThanThePollIsAnsweredWithATicket() {
+    void waitLongerThanThePollTimeoutReturnsATicket() {
         var holder = acquire("{\"owner\":\"alice\"}");
         acquire("?poll=0s", "{\"owner\":\"carol\",\"wait\":\"1m\"}");
 
@@ -151,7 +152,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aRequestThatIsHeldKeepsItsImplicitSessionAlive() {
+    void longPollKeepsItsImplicitSessionAlive() {
         acquire("{\"owner\":\"alice\"}");
         int before = consensus.keepAlives();
 
@@ -162,7 +163,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aRepetitionIsAnsweredTheSame() {
+    void retryReplaysTheResponse() {
         var body = "{\"owner\":\"alice\"}";
         var first = http.post(path("/acquire"), body, "Idempotency-Key", lock);
 
@@ -175,7 +176,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aRepetitionOfAWaitFindsItsTicket() {
+    void retriedWaitReturnsTheSameTicket() {
         var holder = acquire("{\"owner\":\"alice\"}");
         var body = "{\"owner\":\"bob\",\"wait\":\"1m\"}";
         var first = http.post(path("/acquire?poll=0s"), body, "Idempotency-Key", lock);
@@ -191,7 +192,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aKeyBelongsToOneRequest() {
+    void idempotencyKeyReuseForADifferentRequestIsRejected() {
         http.post(path("/acquire"), "{\"owner\":\"alice\"}", "Idempotency-Key", lock);
 
         var answer = http.post(path("/acquire"), "{\"owner\":\"bob\"}", "Idempotency-Key", lock);
@@ -201,7 +202,7 @@ class LockControllerTest {
     }
 
     @Test
-    void anOwnerHasOneWaitAtATime() {
+    void ownerCanHaveOnlyOnePendingWait() {
         var other = "other-" + lock;
         var session = session();
         acquire("{\"owner\":\"alice\"}");
@@ -217,7 +218,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aSharedHoldDoesNotBecomeExclusive() {
+    void exclusiveAcquireByASharedHolderIsAModeConflict() {
         var session = session();
         acquire("{\"session\":\"" + session + "\",\"mode\":\"s\"}");
 
@@ -289,7 +290,7 @@ class LockControllerTest {
     }
 
     @Test
-    void anEndedSessionTakesNoLocks() {
+    void endedSessionCannotAcquireLocks() {
         var session = session();
         http.delete("/api/v1/sessions/" + session);
 
@@ -391,10 +392,10 @@ class LockControllerTest {
                 "{\"owner\":\"a\"} x                           | the body is not JSON",
                 "{\"owner\":\"a\"                              | the body is not JSON (line 1, column",
                 "[]                                            | the body must be an object",
-                "{\"session\":\"xyz\"}                         | a session is named by the 32 hexadecimal digits",
-                "{\"session\":\"00000000000000000000000000000000\",\"ttl\":\"5s\"} | \"ttl\" belongs to the session"
+                "{\"session\":\"xyz\"}                         | a session id must be the 32 hexadecimal digits",
+                "{\"session\":\"00000000000000000000000000000000\",\"ttl\":\"5s\"} | \"ttl\" applies only to an implicit session"
             })
-    void requestsThatCannotBeReadAreExplained(String body, String detail) {
+    void malformedRequestsAreRejectedWithAReason(String body, String detail) {
         var answer = acquire(body);
 
         assertThat(answer.status()).isEqualTo(400);
@@ -406,20 +407,20 @@ class LockControllerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "/api/v1/locks/a%0Ab              | a lock's name has no control characters",
+                "/api/v1/locks/a%0Ab              | a lock's name must not contain control characters",
                 "/api/v1/locks?limit=0            | \"limit\" must be between 1 and 500",
                 "/api/v1/locks?limit=501          | \"limit\" must be between 1 and 500",
                 "/api/v1/locks?limit=many         | \"limit\" must be a whole number",
                 "/api/v1/locks?contended=perhaps  | \"contended\" must be true or false",
                 "/api/v1/locks?heldLongerThan=ages | \"heldLongerThan\" is not a duration",
                 "/api/v1/locks?cursor=xyz         | the cursor is not one that a list returned",
-                "/api/v1/locks?prefix=a%0Ab       | \"prefix\" has no control characters",
-                "/api/v1/locks?session=abc        | a session is named by",
-                "/api/v1/tickets/x                | \"ticket\" must be the number",
-                "/api/v1/tickets/1?wait=2m        | \"wait\" is at most 60s",
-                "/api/v1/locks/a;b                | no semicolons"
+                "/api/v1/locks?prefix=a%0Ab       | \"prefix\" must not contain control characters",
+                "/api/v1/locks?session=abc        | a session id must be",
+                "/api/v1/tickets/x                | \"ticket\" must be a number",
+                "/api/v1/tickets/1?wait=2m        | \"wait\" must be at most 60s",
+                "/api/v1/locks/a;b                | must not contain semicolons"
             })
-    void pathsThatCannotBeReadAreExplained(String path, String detail) {
+    void malformedPathsAreRejectedWithAReason(String path, String detail) {
         var answer = http.get(path);
 
         assertThat(answer.status()).isEqualTo(400);
@@ -427,7 +428,7 @@ class LockControllerTest {
     }
 
     @Test
-    void missingFieldsAreNamed() {
+    void errorNamesTheMissingFields() {
         assertThat(http.post(path("/release"), "{\"token\":\"1\"}").detail()).isEqualTo("\"session\" is missing");
         assertThat(http.post(path("/release"), "{\"session\":\"" + session() + "\"}")
                         .detail())
@@ -450,7 +451,7 @@ class LockControllerTest {
     }
 
     @Test
-    void anOverloadedClusterSaysSo() {
+    void overloadIsReported() {
         consensus.failNext(() -> new OverloadedException("1000 requests are under way"));
 
         var answer = acquire("{\"owner\":\"alice\"}");
@@ -465,7 +466,7 @@ class LockControllerTest {
     }
 
     @Test
-    void aHolderInAnotherSessionIsToldToSendThatSession() {
+    void sameOwnerInAnotherSessionGetsASessionHint() {
         acquire("{\"owner\":\"alice\"}");
 
         assertThat(acquire("{\"owner\":\"alice\"}").detail()).contains("send the \"session\"");
@@ -491,14 +492,17 @@ class LockControllerTest {
     }
 
     private void awaitWaiters(int count) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        int seen = -1;
-        while (System.nanoTime() < end) {
-            seen = http.get(path("")).json().path("waiterCount").asInt();
-            if (seen == count) {
-                return;
-            }
-        }
-        throw new AssertionError("expected " + count + " waiters, saw " + seen);
+        Eventually.until(
+                () -> http.get(path("")).json().path("waiterCount").asInt() == count, "expected " + count + " waiters");
+    }
+
+    @Test
+    void refusedReaderSeesTheWaitingWriter() {
+        var acquire = "/api/v1/locks/" + UUID.randomUUID() + "/acquire?poll=0s";
+        http.post(acquire, "{\"owner\":\"r1\",\"mode\":\"S\"}");
+        http.post(acquire, "{\"owner\":\"w1\",\"wait\":\"1m\"}");
+
+        assertThat(http.post(acquire, "{\"owner\":\"r2\",\"mode\":\"S\"}").detail())
+                .contains("held by r1", "w1 waits for it");
     }
 }

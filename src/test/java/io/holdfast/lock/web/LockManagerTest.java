@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,10 +21,10 @@ class LockManagerTest {
     private final String disk = "disk-" + UUID.randomUUID();
     private final String tape = "tape-" + UUID.randomUUID();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    LockManagerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    LockManagerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -35,7 +35,7 @@ class LockManagerTest {
     }
 
     @Test
-    void anUpdateLockIsHeldBesideReadersAndThenConverted() {
+    void updateLockCoexistsWithReadersAndCanBeConverted() {
         var writer = acquire(disk, "{\"owner\":\"w\",\"mode\":\"U\"}");
         var reader = acquire(disk, "{\"owner\":\"r\",\"mode\":\"S\"}");
 
@@ -84,7 +84,7 @@ class LockManagerTest {
     }
 
     @Test
-    void aWaiterIsToldTheRestOfTheLockDelay() {
+    void waiterSeesTheRemainingLockDelay() {
         var held = acquire(disk, "{\"owner\":\"alice\",\"minHold\":\"1h\"}");
         release(disk, held);
 
@@ -96,7 +96,7 @@ class LockManagerTest {
     }
 
     @Test
-    void anExtensionMayKeepOthersOutForLonger() {
+    void extendCanSetAMinimumHold() {
         var held = acquire(disk, "{\"owner\":\"alice\"}");
         var extension = "{\"session\":\"%s\",\"token\":\"%s\",\"lease\":\"1h\",\"minHold\":\"%s\"}";
 
@@ -115,7 +115,7 @@ class LockManagerTest {
     }
 
     @Test
-    void aWaiterIsToldWhenTheBlockersSessionWouldExpire() {
+    void waiterSeesWhenTheBlockersSessionExpires() {
         acquire(disk, "{\"owner\":\"alice\"}");
 
         var waiting = acquire(disk, "?poll=0s", "{\"owner\":\"bob\",\"wait\":\"1m\"}");
@@ -145,7 +145,7 @@ class LockManagerTest {
     }
 
     @Test
-    void aWaiterForSeveralLocksHoldsNoneAndSeesAll() {
+    void multiLockWaiterHoldsNoLockAndItsTicketListsAllLocks() {
         var held = acquire(tape, "{\"owner\":\"alice\"}");
 
         var waiting = acquireAll("{\"owner\":\"bob\",\"wait\":\"1m\",\"locks\":[{\"name\":\"%s\"},{\"name\":\"%s\"}]}"
@@ -163,7 +163,7 @@ class LockManagerTest {
     }
 
     @Test
-    void aWaiterThatSkipsIsOvertakenAndShownAsSuch() {
+    void waiterInSkipModeIsOvertakenAndItsModeIsReported() {
         var tapeHeld = acquire(tape, "{\"owner\":\"alice\"}");
         var waiting = acquireAll(
                 "{\"owner\":\"bob\",\"wait\":\"1m\",\"strategy\":\"skip\",\"locks\":[{\"name\":\"%s\"},{\"name\":\"%s\"}]}"
@@ -191,14 +191,14 @@ class LockManagerTest {
             quoteCharacter = '`',
             value = {
                 "{\"owner\":\"a\"}                                              | \"locks\" is missing",
-                "{\"owner\":\"a\",\"locks\":[]}                                 | a request asks for 1 to 64 locks",
-                "{\"owner\":\"a\",\"locks\":[{\"name\":\"x\"},{\"name\":\"x\"}]} | a request names each lock once: x",
+                "{\"owner\":\"a\",\"locks\":[]}                                 | a request must name 1 to 64 locks",
+                "{\"owner\":\"a\",\"locks\":[{\"name\":\"x\"},{\"name\":\"x\"}]} | a request must name each lock once: x",
                 "{\"owner\":\"a\",\"locks\":[{\"mode\":\"S\"}]}                 | \"name\" is missing",
                 "{\"owner\":\"a\",\"locks\":[null]}                             | \"locks[]\" is missing",
                 "{\"locks\":[{\"name\":\"x\"}]}                                 | \"owner\" is missing",
                 "{\"owner\":\"a\",\"locks\":[{\"name\":\"x\"}],\"wate\":\"1s\"} | there is no field \"wate\" here"
             })
-    void requestsForSeveralThatCannotBeReadAreExplained(String body, String detail) {
+    void invalidMultiLockRequestsAreRejectedWithAReason(String body, String detail) {
         var answer = acquireAll(body);
 
         assertThat(answer.status()).isEqualTo(400);
@@ -218,7 +218,7 @@ class LockManagerTest {
                 "{\"owner\":\"a\",\"strategy\":\"hurry\"}   | \"strategy\" must be one of reserve, skip, not \"hurry\"",
                 "{\"owner\":\"a\",\"onDeadlock\":\"panic\"}  | \"onDeadlock\" must be one of fail-wait, end-session"
             })
-    void invalidOptionsAreExplained(String body, String detail) {
+    void invalidOptionsAreRejectedWithAReason(String body, String detail) {
         var answer = acquire(disk, body);
 
         assertThat(answer.status()).isEqualTo(400);
@@ -226,7 +226,7 @@ class LockManagerTest {
     }
 
     @Test
-    void theRequestThatClosesADeadlockGetsTheWholeCycle() {
+    void requestThatCausesADeadlockReturnsTheWholeCycle() {
         var alice = acquire(disk, "{\"owner\":\"alice\"}");
         var bob = acquire(tape, "{\"owner\":\"bob\"}");
         enqueue(tape, alice, "alice", "");
@@ -263,7 +263,7 @@ class LockManagerTest {
     }
 
     @Test
-    void theSessionOfAVictimEndsIfTheRequestSaidSo() {
+    void deadlockVictimsSessionEndsIfRequested() {
         var alice = acquire(disk, "{\"owner\":\"alice\"}");
         var bob = acquire(tape, "{\"owner\":\"bob\"}");
         var waiting = enqueue(tape, alice, "alice", "");
@@ -276,7 +276,7 @@ class LockManagerTest {
     }
 
     @Test
-    void theWaitGraphIsShownInThreeForms() {
+    void waitGraphIsAvailableInThreeFormats() {
         acquire(disk, "{\"owner\":\"alice\"}");
         acquire(disk, "?poll=0s", "{\"owner\":\"bo\\\"b\",\"wait\":\"1m\",\"mode\":\"S\"}");
 
@@ -322,7 +322,7 @@ class LockManagerTest {
     }
 
     @Test
-    void aRequestMayDependOnATokenAndOtherwiseChangesNothing() {
+    void guardedRequestIsAppliedOnlyWithAValidToken() {
         var held = acquire(disk, "{\"owner\":\"alice\"}");
         var fence = "lock=" + disk + ";token=" + held.string("token");
 
@@ -342,7 +342,7 @@ class LockManagerTest {
     }
 
     @Test
-    void aLostLockStaysClosedToASessionWithTheSameOwnerNameToo() {
+    void lockDelayAppliesToAnotherSessionWithTheSameOwnerName() {
         var opened = http.post("/api/v1/sessions", "{\"name\":\"worker\",\"lockDelay\":\"30s\"}");
         var holder = "{\"session\":\"" + opened.string("session") + "\",\"owner\":\"alice\"";
         acquire(disk, holder + "}");

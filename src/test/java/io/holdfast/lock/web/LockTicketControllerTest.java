@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,10 +16,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 class LockTicketControllerTest {
 
     private final String lock = "ticket-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    LockTicketControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    LockTicketControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -56,18 +56,18 @@ class LockTicketControllerTest {
     }
 
     @Test
-    void aClaimedTicketIsAnsweredOnFollowersToo() {
+    void claimedTicketCanBeReadOnAFollower() {
         var holder = acquire("{\"owner\":\"alice\"}");
         var waiting = enqueue();
         release(holder);
         http.get(path(waiting));
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         assertThat(http.get(path(waiting)).status()).isEqualTo(200);
     }
 
     @Test
-    void aCancelledWaitIsOver() {
+    void cancellingATicketEndsItsWait() {
         acquire("{\"owner\":\"alice\"}");
         var waiting = enqueue();
 
@@ -81,7 +81,7 @@ class LockTicketControllerTest {
     }
 
     @Test
-    void aGrantedTicketIsReleasedByItsCancellation() {
+    void cancellingAGrantedTicketReleasesTheLock() {
         var holder = acquire("{\"owner\":\"alice\"}");
         var waiting = enqueue();
         release(holder);
@@ -93,7 +93,7 @@ class LockTicketControllerTest {
     }
 
     @Test
-    void aTicketIsCancelledByItsSessionOnly() {
+    void onlyTheOwningSessionCanCancelATicket() {
         acquire("{\"owner\":\"alice\"}");
         var waiting = enqueue();
         var other = http.post("/api/v1/sessions", "{}").string("session");
@@ -105,7 +105,7 @@ class LockTicketControllerTest {
     }
 
     @Test
-    void aGrantThatIsNoLongerHeldIsLost() {
+    void ticketWhoseGrantIsNoLongerHeldReportsLockLost() {
         var holder = acquire("{\"owner\":\"alice\"}");
         var waiting = enqueue();
         release(holder);

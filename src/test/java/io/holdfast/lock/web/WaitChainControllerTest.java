@@ -6,7 +6,7 @@ import io.holdfast.web.EdgeTest;
 import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** {@code GET /wait-graph?ticket=} says why one ticket waits, and leaves the ticket alone. */
+/** Tests {@code GET /wait-graph?ticket=}, which explains why a ticket is waiting without modifying it. */
 @EdgeTest
 class WaitChainControllerTest {
 
@@ -24,10 +24,10 @@ class WaitChainControllerTest {
     private final String disk = "disk-" + UUID.randomUUID();
     private final String tape = "tape-" + UUID.randomUUID();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    WaitChainControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    WaitChainControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -46,7 +46,7 @@ class WaitChainControllerTest {
     }
 
     @Test
-    void theChainEndsWithTheOneWhoWaitsForNobody() {
+    void chainEndsAtAnOwnerThatIsNotWaiting() {
         acquire(tape, "{\"owner\":\"alice\",\"lease\":\"5m\",\"comment\":\"backup\"}");
         var bob = acquire(disk, "{\"owner\":\"bob\"}");
         acquire(tape, "{\"session\":\"%s\",\"owner\":\"bob\",\"wait\":\"1m\"}".formatted(bob.string("session")));
@@ -64,7 +64,8 @@ class WaitChainControllerTest {
         assertThat(links.at("/1/owner").asString()).isEqualTo("bob");
         assertThat(links.at("/1/lock").asString()).isEqualTo(tape);
         assertThat(links.at("/1/blocker").asString()).isEqualTo("alice");
-        assertThat(links.at("/1/blockerSessionRemainingMillis").asLong()).isEqualTo(ReplicaConsensus.REMAINING_MILLIS);
+        assertThat(links.at("/1/blockerSessionRemainingMillis").asLong())
+                .isEqualTo(InMemoryCoordinationGroup.REMAINING_MILLIS);
         assertThat(links.at("/1/held/heldMillis").asLong()).isNotNegative();
         assertThat(links.at("/1/held/leaseRemainingMillis").asLong()).isBetween(1L, 300_000L);
         assertThat(links.at("/1/held/comment").asString()).isEqualTo("backup");
@@ -74,9 +75,9 @@ class WaitChainControllerTest {
                 .doesNotContain("dave");
     }
 
-    /** A ticket that is read with {@code GET /tickets/N} claims its grant; this must not. */
+    /** In contrast, {@code GET /tickets/N} does claim the grant. */
     @Test
-    void aGrantIsNotClaimed() {
+    void readingTheChainDoesNotClaimAGrant() {
         var alice = acquire(disk, "{\"owner\":\"alice\"}");
         var bob = acquire(disk, "{\"owner\":\"bob\",\"wait\":\"1m\"}");
         http.post(
@@ -97,7 +98,7 @@ class WaitChainControllerTest {
     }
 
     @Test
-    void aLockThatStaysClosedIsSaidToBe() {
+    void chainReportsTheLockDelay() {
         acquire(disk, "{\"owner\":\"alice\"}");
         http.post("/api/v1/locks/" + disk + "/force-release", "{\"reason\":\"stuck\",\"lockDelay\":\"30s\"}");
         var bob = acquire(disk, "{\"owner\":\"bob\",\"wait\":\"1m\"}");
@@ -108,9 +109,9 @@ class WaitChainControllerTest {
         assertThat(chain.json().path("delayRemainingMillis").asLong()).isBetween(1L, 30_000L);
     }
 
-    /** Only the leader knows when sessions end. */
+    /** Only the leader knows when sessions expire. */
     @Test
-    void aFollowerAsksTheLeader() {
+    void followerForwardsChainQueriesToTheLeader() {
         try (var n2 = new FakeLeader("n2")) {
             consensus.follow(n2.clusterNode());
 
@@ -127,11 +128,11 @@ class WaitChainControllerTest {
     @ParameterizedTest
     @CsvSource({
         "ticket=999999, 404, ticket-unknown, there is no such ticket",
-        "ticket=abc, 400, bad-request, must be the number that an earlier answer gave",
-        "ticket=, 400, bad-request, must be the number that an earlier answer gave",
+        "ticket=abc, 400, bad-request, must be a number from an earlier response",
+        "ticket=, 400, bad-request, must be a number from an earlier response",
         "ticket=17&prefix=a, 400, bad-request, so leave \"prefix\" out"
     })
-    void badInputIsExplained(String query, int status, String code, String detail) {
+    void invalidInputIsRejectedWithAReason(String query, int status, String code, String detail) {
         var refused = http.get(GRAPH + "?" + query);
 
         assertThat(refused.status()).isEqualTo(status);

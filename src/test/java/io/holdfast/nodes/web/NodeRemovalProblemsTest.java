@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class NodeRemovalProblemsTest {
 
     @Test
-    void oneOfFourMayGo() {
+    void oneOfFourVotersCanBeRemoved() {
         assertThat(NodeRemovalProblems.objection(voters(4), "n4", false)).isNull();
     }
 
     @Test
-    void oneOfThreeGoesOnlyIfItIsForced() {
+    void removingOneOfThreeVotersRequiresForce() {
         assertThat(NodeRemovalProblems.objection(voters(3), "n3", false))
                 .extracting(Problem::type)
                 .isEqualTo(NodeRemovalProblems.TOO_FEW_VOTERS);
@@ -29,7 +29,7 @@ class NodeRemovalProblemsTest {
     }
 
     @Test
-    void aNodeStaysIfTheOthersHaveNoMajority() {
+    void removalIsRejectedIfTheRemainingVotersHaveNoMajority() {
         var nodes = List.of(
                 node("n1", MembershipState.VOTER, PeerState.ALIVE),
                 node("n2", MembershipState.VOTER, PeerState.FAILED),
@@ -43,7 +43,7 @@ class NodeRemovalProblemsTest {
     }
 
     @Test
-    void aNodeStaysWhileAnotherJoins() {
+    void removalIsRejectedWhileAnotherNodeJoins() {
         assertThat(NodeRemovalProblems.objection(
                         and(voters(4), "n5", MembershipState.CATCHING_UP, PeerState.ALIVE), "n4", false))
                 .extracting(Problem::type)
@@ -54,7 +54,7 @@ class NodeRemovalProblemsTest {
     }
 
     @Test
-    void whoHasNoVoteMayGo() {
+    void aNonVoterCanBeRemoved() {
         assertThat(NodeRemovalProblems.objection(
                         and(voters(3), "n4", MembershipState.SPARE, PeerState.FAILED), "n4", false))
                 .isNull();

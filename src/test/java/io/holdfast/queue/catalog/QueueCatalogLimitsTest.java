@@ -51,7 +51,7 @@ class QueueCatalogLimitsTest {
     }
 
     @Test
-    void theCatalogDependsOnNoSessionAndNoTime() {
+    void catalogUsesNoSessionsOrDeadlines() {
         ask(define(JOBS));
 
         assertThat(machine.nextDeadline()).isEmpty();

@@ -85,6 +85,7 @@ class QueueCatalogModelTest extends CatalogModel<QueueCatalogCommand, QueueName,
                 other.bytesMax(),
                 other.inFlightMax(),
                 other.onFailure(),
-                other.deadMillis());
+                other.deadMillis(),
+                other.deduplicationMode());
     }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.queue.redis;
 
-import static io.holdfast.queue.redis.MirrorStage.JOBS;
+import static io.holdfast.queue.redis.MirrorFixture.JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,12 +43,12 @@ class MirrorTest {
     private Path directory;
 
     private RedisServer redis;
-    private MirrorStage cluster;
+    private MirrorFixture cluster;
 
     @BeforeEach
     void start() throws IOException {
         redis = new RedisServer(directory);
-        cluster = new MirrorStage(redis, "old");
+        cluster = new MirrorFixture(redis, "old");
     }
 
     @AfterEach
@@ -79,10 +79,10 @@ class MirrorTest {
         return numbers;
     }
 
-    /** Loses the cluster, and forms another one. */
+    /** Simulates the loss of the cluster by replacing it with a new, empty one. */
     private void lose(String next) {
         cluster.close();
-        cluster = new MirrorStage(redis, next);
+        cluster = new MirrorFixture(redis, next);
     }
 
     private void restore() {
@@ -126,8 +126,8 @@ class MirrorTest {
     }
 
     /**
-     * A missing replica does not mean deleted messages, and the next leader would only add messages that were never in
-     * the stream.
+     * A missing replica must not be mistaken for deleted messages. The next leader would not repair the mirror,
+     * because it adds only messages that were never in the stream.
      */
     @Test
     void nothingIsRemovedWhenTheGroupMovesAwayDuringAnUpdate() {
@@ -161,7 +161,7 @@ class MirrorTest {
     }
 
     @Test
-    void anEmptiedQueueHasAnEmptyStreamAndContinues() {
+    void purgeEmptiesTheStreamAndLaterMessagesAreStillMirrored() {
         cluster.define(QueueSettings.DEFAULT);
         send(5);
         cluster.mirror();
@@ -274,7 +274,8 @@ class MirrorTest {
                 1 << 20,
                 9,
                 QueueSettings.OnFailure.SKIP,
-                0);
+                0,
+                QueueSettings.DeduplicationMode.PENDING);
         cluster.define(settings);
         cluster.send(grouped("a", "a1"));
         cluster.send(new NewMessage(null, null, 0, 7, 0, 0, payload("urgent")));
@@ -326,7 +327,7 @@ class MirrorTest {
     }
 
     @Test
-    void onlyQueuesOfAnotherClusterAreRestoredOrDiscardedAndOnlyByAnEmptyCluster() {
+    void restoreAndDiscardRequireAnEmptyClusterAndAnotherClustersMirror() {
         cluster.define(QueueSettings.DEFAULT);
         send(3);
         cluster.mirror();

@@ -34,7 +34,7 @@ class MirroredFailoverTest {
         try (var before = new RedisServer(Files.createDirectory(directory.resolve("before")));
                 var after = new RedisServer(Files.createDirectory(directory.resolve("after")));
                 var address = new MovingAddress(before.port());
-                var cluster = new MirrorStage(RedisUser.at(address.port()), "cluster")) {
+                var cluster = new MirrorFixture(RedisUser.at(address.port()), "cluster")) {
             cluster.define(QueueSettings.DEFAULT);
             long first = send(cluster);
             cluster.mirror();
@@ -48,11 +48,28 @@ class MirroredFailoverTest {
         }
     }
 
-    private static long send(MirrorStage cluster) {
+    @Test
+    void unresponsiveConnectionIsReplaced() throws IOException {
+        try (var redis = new RedisServer(directory);
+                var address = new MovingAddress(redis.port());
+                var cluster = new MirrorFixture(RedisUser.at(address.port()), "cluster")) {
+            cluster.define(QueueSettings.DEFAULT);
+            long first = send(cluster);
+            cluster.mirror();
+
+            address.silenceConnections();
+            long second = send(cluster);
+            Eventually.until(() -> isMirrored(cluster));
+
+            assertThat(cluster.mirrored()).containsExactly(first, second);
+        }
+    }
+
+    private static long send(MirrorFixture cluster) {
         return cluster.send(new NewMessage(null, null, 0, 0, 0, 0, new Payload(new byte[] {1})));
     }
 
-    private static boolean isMirrored(MirrorStage cluster) {
+    private static boolean isMirrored(MirrorFixture cluster) {
         try {
             cluster.mirror();
             return cluster.mirrored().size() == 2;
@@ -70,7 +87,7 @@ class MirroredFailoverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"6.0.16", "5.0.14", "6.1"})
-    void aRedisThatIsTooOldIsNamed(String version) {
+    void unsupportedRedisVersionIsReported(String version) {
         assertThatThrownBy(() -> MirrorStore.checkVersion(version))
                 .isInstanceOf(MirrorStore.Unreachable.class)
                 .hasMessage("the mirror needs Redis 6.2 or later, and this is " + version);
@@ -78,7 +95,7 @@ class MirroredFailoverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"6.2", "6.2.0", "7.0.15", "10.0", "", "255.255.255", "unstable"})
-    void everyOtherIsTried(String version) {
+    void supportedOrUnknownRedisVersionIsAccepted(String version) {
         MirrorStore.checkVersion(version);
     }
 }

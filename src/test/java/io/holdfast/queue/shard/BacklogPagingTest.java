@@ -1,7 +1,7 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.queue.shard.QueueStage.JOBS;
-import static io.holdfast.queue.shard.QueueStage.newMessage;
+import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static io.holdfast.queue.shard.QueueFixture.newMessage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.InMemoryKeyValueStore;
@@ -25,12 +25,14 @@ import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.testing.Rows;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests paging with long backlogs, which {@link QueueModelTest} does not have. */
+@Slow
 class BacklogPagingTest {
 
     private static final int BATCH = QueueLimits.BATCH_MAX;
@@ -52,7 +54,7 @@ class BacklogPagingTest {
         Pair(BacklogPaging.Size size) {
             this.size = size;
             this.paged = new QueueMachine(storage, size);
-            ask(new Configure(JOBS, 1, 1, new QueueStage.Wish().settings()));
+            ask(new Configure(JOBS, 1, 1, new QueueFixture.SettingsBuilder().settings()));
         }
 
         QueueResult ask(QueueCommand command) {
@@ -109,11 +111,11 @@ class BacklogPagingTest {
     }
 
     private static void receiveAndSettle(Pair pair, SeededRandom seededRandom) {
-        var receive = new Receive(JOBS, BATCH, QueueStage.BYTES_MAX, 1_000, "", 1);
+        var receive = new Receive(JOBS, BATCH, QueueFixture.BYTES_MAX, 1_000, "", 1);
         var leases = ((Delivered) pair.ask(receive)).leases();
         var settlements = leases.stream()
                 .filter(_ -> seededRandom.percent(98))
-                .map(lease -> QueueStage.settlement(
+                .map(lease -> QueueFixture.settlement(
                         lease,
                         seededRandom.percent(90) ? Verdict.ACK : seededRandom.pick(VERDICTS),
                         Settlement.BY_QUEUE,
@@ -135,10 +137,7 @@ class BacklogPagingTest {
         }
     }
 
-    /**
-     * During recovery, dead messages are between many that are paged out, so that chunks with few remaining rows are
-     * emptied.
-     */
+    /** During recovery, dead letters are scattered among many paged-out messages, so that sparse chunks are emptied. */
     @Test
     void pagesMayBeLargerThanTheResidentPart() {
         var pair = new Pair(new BacklogPaging.Size(100, 5_000));
@@ -148,7 +147,7 @@ class BacklogPagingTest {
         }
         var received = new ArrayList<List<MessageLease>>();
         for (int i = 0; i < batches; i++) {
-            var receive = new Receive(JOBS, BATCH, QueueStage.BYTES_MAX, 1_000_000, "", 1);
+            var receive = new Receive(JOBS, BATCH, QueueFixture.BYTES_MAX, 1_000_000, "", 1);
             received.add(((Delivered) pair.ask(receive)).leases());
         }
         for (var leases : received) {
@@ -156,7 +155,7 @@ class BacklogPagingTest {
                     JOBS,
                     leases.stream()
                             .filter(lease -> lease.message() % 40 != 1)
-                            .map(lease -> QueueStage.settlement(
+                            .map(lease -> QueueFixture.settlement(
                                     lease,
                                     lease.message() % 40 == 0 ? Verdict.BURY : Verdict.UNSEEN,
                                     Settlement.BY_QUEUE,
@@ -174,35 +173,35 @@ class BacklogPagingTest {
     /** New messages arrive meanwhile, and the backlog goes through many more pages than exist at any time. */
     @Test
     void aLongBacklogIsDeliveredInOrder() {
-        var stage = new QueueStage(new InMemoryKeyValueStore(), new BacklogPaging.Size(2_000, 900));
+        var fixture = new QueueFixture(new InMemoryKeyValueStore(), new BacklogPaging.Size(2_000, 900));
         int backlog = 500;
         int late = 2_500;
         for (int i = 0; i < backlog; i++) {
-            send(stage);
+            send(fixture);
         }
 
         long last = 0;
         for (int i = 0; i < backlog + late; i++) {
-            var leases = stage.receive(BATCH);
+            var leases = fixture.receive(BATCH);
             assertThat(leases).hasSize(BATCH);
             for (var lease : leases) {
                 assertThat(lease.message()).isGreaterThan(last);
                 last = lease.message();
             }
             if (i < late) {
-                send(stage);
+                send(fixture);
             }
-            stage.ask(new Settle(
+            fixture.ask(new Settle(
                     JOBS,
                     leases.stream()
-                            .map(lease -> QueueStage.settlement(lease, Verdict.ACK, Settlement.BY_QUEUE, null))
+                            .map(lease -> QueueFixture.settlement(lease, Verdict.ACK, Settlement.BY_QUEUE, null))
                             .toList()));
         }
 
-        assertThat(stage.machine().messageCount()).isZero();
+        assertThat(fixture.machine().messageCount()).isZero();
     }
 
-    private static void send(QueueStage stage) {
-        stage.ask(new Send(JOBS, Collections.nCopies(BATCH, newMessage(null))));
+    private static void send(QueueFixture fixture) {
+        fixture.ask(new Send(JOBS, Collections.nCopies(BATCH, newMessage(null))));
     }
 }

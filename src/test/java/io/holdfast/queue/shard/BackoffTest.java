@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BackoffTest {
 
-    private static final QueueSettings SETTINGS = new QueueStage.Wish().settings();
+    private static final QueueSettings SETTINGS = new QueueFixture.SettingsBuilder().settings();
 
     private static LongStream delays(int failures) {
         return LongStream.range(0, 1_000).map(message -> Backoff.of(SETTINGS, message << 10, failures));
@@ -27,15 +27,15 @@ class BackoffTest {
     }
 
     @Test
-    void messagesThatFailedTogetherReturnAtDifferentTimes() {
+    void messagesThatFailedTogetherAreRedeliveredAtDifferentTimes() {
         assertThat(delays(4).distinct().count()).isGreaterThan(600);
     }
 
     @Test
     void withoutBackoffThereIsNoDelay() {
-        var wish = new QueueStage.Wish();
-        wish.backoff = 0;
+        var builder = new QueueFixture.SettingsBuilder();
+        builder.backoff = 0;
 
-        assertThat(Backoff.of(wish.settings(), 77, 1)).isZero();
+        assertThat(Backoff.of(builder.settings(), 77, 1)).isZero();
     }
 }

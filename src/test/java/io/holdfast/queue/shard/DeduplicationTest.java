@@ -18,7 +18,7 @@ class DeduplicationTest {
     private record Entry(String id, long number, long at) {}
 
     @Test
-    void findsTheSameEntriesAsAList() {
+    void lookupsMatchAReferenceList() {
         SeededRandom.seeds(2, 500).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var storage = new ShardStorage(new InMemoryKeyValueStore(), 7);
@@ -46,7 +46,7 @@ class DeduplicationTest {
         });
     }
 
-    /** Ids expire with nearly every send, and so many removed ranges would slow down every read. */
+    /** Ids expire on nearly every send, and that many range deletions would slow down every read. */
     @Test
     void expiredIdsAreRemovedOneByOne() {
         var store = new StoreWithoutRanges(new InMemoryKeyValueStore());

@@ -11,9 +11,9 @@ class MessageIndexTest {
 
     private static final int STEPS = 20_000;
 
-    /** Has many blocks, and removes so many rows that blocks are merged. */
+    /** Fills many blocks, and then removes enough rows for blocks to be merged. */
     @Test
-    void findsTheSameRowsAsASortedMap() {
+    void lookupsMatchASortedMap() {
         SeededRandom.seeds(5, 500).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var slab = new MessageSlab();
@@ -34,7 +34,7 @@ class MessageIndexTest {
         });
     }
 
-    /** Inserts rows in any order, like messages that were paged out. */
+    /** Inserts rows in random order, as happens when paged-out messages are loaded again. */
     @Test
     void rowsCanBeInsertedBetweenOthers() {
         SeededRandom.seeds(5, 500).forEach(seed -> {
@@ -60,8 +60,8 @@ class MessageIndexTest {
     }
 
     /**
-     * Like a long backlog that is consumed: the front is removed, pages are read back one by one, and new messages are
-     * at the end.
+     * Simulates consuming a long backlog: rows are removed at the head, pages are loaded one by one, and new messages
+     * are appended.
      */
     @Test
     void pagesCanBeInsertedAfterTheFrontWasRemoved() {

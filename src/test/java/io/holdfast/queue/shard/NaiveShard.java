@@ -9,14 +9,15 @@ import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueEvent;
+import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Delivered;
-import io.holdfast.queue.QueueResult.Fate;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
-import io.holdfast.queue.QueueResult.Settling;
+import io.holdfast.queue.QueueResult.SendOutcome;
+import io.holdfast.queue.QueueResult.SettleOutcome;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.Expiry;
 import io.holdfast.queue.QueueSettings.OnFailure;
@@ -26,6 +27,7 @@ import io.holdfast.queue.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -58,6 +60,11 @@ final class NaiveShard {
         String failure = "";
         boolean failedByLapse;
         long death;
+        long ownTtl;
+        long fingerprint;
+
+        @Nullable
+        String pendingId;
 
         Message(long number, NewMessage newMessage, long sent) {
             this.number = number;
@@ -103,6 +110,9 @@ final class NaiveShard {
     final List<Settlement> settled = new ArrayList<>();
     final ShardCounters shardCounters = new ShardCounters();
     boolean groupsTurn;
+    boolean revised;
+    final Map<String, Message> pendingIds = new TreeMap<>();
+    QueueQueryResult.@Nullable EndedRedrive lastRedrive;
     boolean sendingPaused;
     boolean receivingPaused;
     long pauseEnds = NEVER;
@@ -158,7 +168,13 @@ final class NaiveShard {
     }
 
     long share(long limit) {
-        return (limit + settings.shards() - 1) / settings.shards();
+        if (!revised) {
+            return (limit + settings.shards() - 1) / settings.shards();
+        }
+        // Distributes the limit round-robin.
+        return Math.max(
+                1,
+                (limit + settings.shards() - 1 - Math.min(shard.number(), settings.shards() - 1)) / settings.shards());
     }
 
     int claimable() {
@@ -220,13 +236,14 @@ final class NaiveShard {
 
     void die(Message message, String cause, @Nullable String said) {
         message.state = MessageState.DEAD;
-        message.lapsed = false;
+        message.lapsed &= revised && !cause.equals("buried");
         message.lease = 0;
-        message.nonce = 0;
+        message.nonce = message.lapsed ? message.nonce : 0;
+        message.since = at.millis();
         message.said = said != null && !said.isEmpty();
         message.reason = message.said ? said : cause;
         message.death = ++deaths;
-        message.deadline = settings.deadMillis() == 0 ? NEVER : at.millis() + settings.deadMillis();
+        message.deadline = revised || settings.deadMillis() == 0 ? NEVER : at.millis() + settings.deadMillis();
         message.expires = NEVER;
         message.consumer = "";
         refresh(message.group);
@@ -236,6 +253,7 @@ final class NaiveShard {
 
     void end(Message message) {
         messages.remove(message.number);
+        pendingIds.values().remove(message);
         refresh(message.group);
     }
 
@@ -295,7 +313,18 @@ final class NaiveShard {
     // Commands.
 
     Acceptance accept(long number, NewMessage newMessage) {
-        long window = settings.deduplicationMillis();
+        boolean whilePending = settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
+        var pendingId = whilePending ? newMessage.deduplicationId() : null;
+        var holder = pendingId == null ? null : pendingIds.get(pendingId);
+        if (holder != null && holder.state != MessageState.DEAD) {
+            if (holder.fingerprint != newMessage.fingerprint()) {
+                shardCounters.refused++;
+                return new Acceptance(SendOutcome.ID_REUSED, 0);
+            }
+            shardCounters.duplicates++;
+            return new Acceptance(SendOutcome.DUPLICATE, holder.number);
+        }
+        long window = whilePending ? 0 : settings.deduplicationMillis();
         var id = window == 0 ? null : newMessage.deduplicationId();
         if (id != null) {
             for (int i = 0; i < 100 && !ids.isEmpty() && ids.getFirst().at() <= at.millis() - window; i++) {
@@ -305,10 +334,10 @@ final class NaiveShard {
                 if (before.id().equals(id) && before.at() > at.millis() - window) {
                     if (before.fingerprint() != newMessage.fingerprint()) {
                         shardCounters.refused++;
-                        return new Acceptance(Fate.ID_REUSED, 0);
+                        return new Acceptance(SendOutcome.ID_REUSED, 0);
                     }
                     shardCounters.duplicates++;
-                    return new Acceptance(Fate.DUPLICATE, before.number());
+                    return new Acceptance(SendOutcome.DUPLICATE, before.number());
                 }
             }
         }
@@ -316,7 +345,7 @@ final class NaiveShard {
                 || bytes() + newMessage.payload().bytes().length > share(settings.bytesMax());
         if (sendingPaused || full) {
             shardCounters.refused++;
-            return new Acceptance(sendingPaused ? Fate.PAUSED : Fate.QUEUE_FULL, 0);
+            return new Acceptance(sendingPaused ? SendOutcome.PAUSED : SendOutcome.QUEUE_FULL, 0);
         }
         if (id != null) {
             ids.add(new Id(id, number, newMessage.fingerprint(), at.millis()));
@@ -326,13 +355,19 @@ final class NaiveShard {
         long ttl = newMessage.ttlMillis() == 0 ? settings.ttlMillis() : newMessage.ttlMillis();
         message.expires = ttl == 0 ? NEVER : available + ttl;
         messages.put(number, message);
+        message.ownTtl = revised ? newMessage.ttlMillis() : 0;
+        message.fingerprint = newMessage.fingerprint();
+        message.pendingId = pendingId;
+        if (pendingId != null) {
+            pendingIds.put(pendingId, message);
+        }
         if (newMessage.delayMillis() == 0) {
             ready(message, available);
         } else {
             delayed(message, available);
         }
         shardCounters.sent++;
-        return new Acceptance(Fate.SENT, number);
+        return new Acceptance(SendOutcome.SENT, number);
     }
 
     QueueResult receive(Receive command) {
@@ -365,7 +400,7 @@ final class NaiveShard {
         List<MessageLease> leases() {
             for (int priority = 9; priority > 0; priority--) {
                 while (grant(ungrouped(priority))) {
-                    // continue with the next
+                    // the loop condition does the work
                 }
             }
             turns();
@@ -384,11 +419,12 @@ final class NaiveShard {
                 var group = nextGroup();
                 var alone = ungrouped(0);
                 boolean groups = group != null && (groupsTurn || alone == null);
+                boolean goesAlone = groups && revised && first(group).failures > 0;
                 if (!grant(groups ? first(group) : alone)) {
                     return;
                 }
                 groupsTurn = !groups;
-                if (groups) {
+                if (groups && !goesAlone) {
                     picked.add(group);
                 }
             }
@@ -475,20 +511,23 @@ final class NaiveShard {
         }
     }
 
-    Settling settle(Settlement settlement) {
+    SettleOutcome settle(Settlement settlement) {
         var message = messages.get(settlement.message());
         boolean current = message != null
                 && message.lease == settlement.lease()
                 && message.nonce == settlement.nonce()
                 && (message.state == MessageState.IN_FLIGHT
                         || (message.lapsed && List.of(Verdict.ACK, Verdict.BURY).contains(settlement.verdict())));
+        if (message != null && message.state == MessageState.DEAD) {
+            current = message.lapsed && message.nonce == settlement.nonce() && settlement.verdict() == Verdict.ACK;
+        }
         if (!current) {
             boolean known = settled.stream()
                     .anyMatch(other -> other.message() == settlement.message()
                             && other.lease() == settlement.lease()
                             && other.nonce() == settlement.nonce()
                             && other.verdict() == settlement.verdict());
-            return known ? Settling.ALREADY : Settling.STALE;
+            return known ? SettleOutcome.ALREADY : SettleOutcome.STALE;
         }
         if (settlement.verdict() != Verdict.EXTEND) {
             settled.add(settlement);
@@ -523,7 +562,7 @@ final class NaiveShard {
             case EXTEND -> message.deadline = Math.max(message.deadline, at.millis() + settlement.millis());
             case BURY -> die(message, "buried", settlement.reason());
         }
-        return Settling.DONE;
+        return SettleOutcome.DONE;
     }
 
     QueueResult reschedule(Message message, QueueCommand.Reschedule command) {
@@ -551,7 +590,7 @@ final class NaiveShard {
         return new QueueResult.Rescheduled();
     }
 
-    /** Sets a state in which the message cannot be delivered, until its new state is set. */
+    /** Makes the message undeliverable until the caller sets its new state. */
     private void rejoin(Message message) {
         message.state = MessageState.DELAYED;
     }
@@ -592,6 +631,12 @@ final class NaiveShard {
 
     void endRedrive(boolean cancelled) {
         events.add(new QueueEvent.RedriveEnded(shard, task.command.task(), task.redriven, cancelled));
+        if (revised) {
+            lastRedrive = new QueueQueryResult.EndedRedrive(
+                    new QueueQueryResult.RedriveView(
+                            task.command.task(), task.total, task.seen, task.redriven, task.command.perSecond()),
+                    cancelled);
+        }
         task = null;
     }
 
@@ -612,7 +657,9 @@ final class NaiveShard {
             task.seen++;
             boolean meant =
                     (task.command.group() == null || task.command.group().equals(message.group))
-                            && (task.command.reason() == null || message.reason.startsWith(task.command.reason()));
+                            && (task.command.reason() == null
+                                    || message.reason.startsWith(task.command.reason())
+                                    || (revised && message.failure.startsWith(task.command.reason())));
             if (meant) {
                 redrive(message);
                 task.redriven++;
@@ -633,14 +680,23 @@ final class NaiveShard {
         message.failedByLapse = false;
         message.attempts = 0;
         message.failures = 0;
-        message.expires = settings.ttlMillis() == 0 ? NEVER : at.millis() + settings.ttlMillis();
+        message.lapsed = false;
+        long ttl = message.ownTtl > 0 ? message.ownTtl : settings.ttlMillis();
+        message.expires = ttl == 0 ? NEVER : at.millis() + ttl;
         ready(message, at.millis());
         shardCounters.redriven++;
     }
 
     long nextDue() {
         long next = Math.min(pauseEnds, task == null ? NEVER : task.next);
+        next = Math.min(next, all(_ -> true).mapToLong(this::keptUntil).min().orElse(NEVER));
         return Math.min(next, all(_ -> true).mapToLong(Message::due).min().orElse(NEVER));
+    }
+
+    private long keptUntil(Message message) {
+        return revised && message.state == MessageState.DEAD && settings.deadMillis() > 0
+                ? message.since + settings.deadMillis()
+                : NEVER;
     }
 
     void timePassed() {
@@ -655,9 +711,14 @@ final class NaiveShard {
                     .min(Comparator.comparingLong(Message::due).thenComparingLong(message -> message.number))
                     .orElse(null);
             if (due == null) {
-                return;
+                break;
             }
             comeDue(due);
+        }
+        for (var dead : all(message -> keptUntil(message) <= at.millis()).toList()) {
+            end(dead);
+            shardCounters.deadExpired++;
+            dropped++;
         }
     }
 
@@ -671,15 +732,46 @@ final class NaiveShard {
                     ready(message, message.deadline);
                 }
             }
-            case IN_FLIGHT -> {
-                message.lapsed = true;
-                message.failedByLapse = true;
-                message.failure = "lapsed";
-                shardCounters.lapsed++;
-                failed(message, -1);
+            case IN_FLIGHT -> lapse(message);
+            case DEAD -> {
+                if (revised) {
+                    message.deadline = NEVER;
+                } else {
+                    drop(message);
+                }
             }
-            case DEAD -> drop(message);
         }
+    }
+
+    private void lapse(Message message) {
+        var batch = all(other -> revised
+                        && settings.onFailure() != OnFailure.BURY_GROUP
+                        && other.state == MessageState.IN_FLIGHT
+                        && other.group != null
+                        && other.group.equals(message.group)
+                        && other.lease / 1024 == message.lease / 1024)
+                .sorted(Comparator.comparingLong(other -> other.lease))
+                .toList();
+        if (batch.indexOf(message) > 0) {
+            unreached(message);
+            return;
+        }
+        message.lapsed = true;
+        message.failedByLapse = true;
+        message.failure = "lapsed";
+        shardCounters.lapsed++;
+        failed(message, -1);
+        batch.stream()
+                .skip(1)
+                .filter(other -> other.deadline <= at.millis())
+                .toList()
+                .forEach(this::unreached);
+    }
+
+    private void unreached(Message message) {
+        message.lapsed = true;
+        shardCounters.lapsed++;
+        comeBack(message, 0);
     }
 
     MessageView view(Message message) {

@@ -4,14 +4,14 @@ import io.holdfast.core.Event;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Settle;
-import io.holdfast.queue.QueueCommand.Turn;
+import io.holdfast.queue.QueueCommand.SettleAndReceive;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.Delivered;
+import io.holdfast.queue.QueueResult.SettleOutcome;
 import io.holdfast.queue.QueueResult.Settled;
-import io.holdfast.queue.QueueResult.Settling;
-import io.holdfast.queue.QueueResult.Turned;
+import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
 import java.util.LinkedHashMap;
@@ -29,8 +29,8 @@ final class QueueInvariants {
     void applied(QueueCommand command, QueueResult result) {
         switch (result) {
             case Settled settled when command instanceof Settle settle -> settled(settle, settled.settlements());
-            case Turned turned
-            when command instanceof Turn turn -> {
+            case SettledAndReceived turned
+            when command instanceof SettleAndReceive turn -> {
                 settled(turn.settle(), turned.settlements());
                 handedOut(turned.leases());
             }
@@ -39,10 +39,10 @@ final class QueueInvariants {
         }
     }
 
-    private void settled(Settle command, List<Settling> outcomes) {
+    private void settled(Settle command, List<SettleOutcome> outcomes) {
         for (int i = 0; i < outcomes.size(); i++) {
             var settlement = command.settlements().get(i);
-            if (outcomes.get(i) == Settling.DONE && settlement.verdict() == Verdict.ACK) {
+            if (outcomes.get(i) == SettleOutcome.DONE && settlement.verdict() == Verdict.ACK) {
                 hold(acked.add(settlement.message()), "INV-3: acked twice: " + settlement);
             }
         }
@@ -71,7 +71,7 @@ final class QueueInvariants {
 
     void stands(Shard shard, ShardView view) {
         var counts = view.counts();
-        long ended = counts.acked() + counts.expired() + counts.cancelled() + counts.purged();
+        long ended = counts.acked() + counts.expired() + counts.deadExpired() + counts.cancelled() + counts.purged();
         long there = view.ready() + view.inFlight() + view.delayed() + view.dead();
         hold(counts.sent() == ended + there, "INV-1: the counters of " + shard + " do not add up: " + view);
     }

@@ -1,9 +1,9 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.queue.shard.QueueStage.JOBS;
-import static io.holdfast.queue.shard.QueueStage.VISIBILITY;
-import static io.holdfast.queue.shard.QueueStage.newMessage;
-import static io.holdfast.queue.shard.QueueStage.settlement;
+import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static io.holdfast.queue.shard.QueueFixture.VISIBILITY;
+import static io.holdfast.queue.shard.QueueFixture.newMessage;
+import static io.holdfast.queue.shard.QueueFixture.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,31 +24,32 @@ import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueQueryResult.Messages;
 import io.holdfast.queue.QueueResult;
-import io.holdfast.queue.QueueResult.Fate;
 import io.holdfast.queue.QueueResult.Purged;
-import io.holdfast.queue.QueueResult.Settling;
+import io.holdfast.queue.QueueResult.SendOutcome;
+import io.holdfast.queue.QueueResult.SettleOutcome;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
+import io.holdfast.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests each limit at its value and one above. */
+/** Tests each limit with the largest allowed value and the first value above it. */
 class QueueLimitsTest {
 
     private static final List<MessageState> ALL = List.of(MessageState.values());
 
-    private final QueueStage stage = new QueueStage(wish -> {
-        wish.deduplication = 1_000;
-        return wish;
+    private final QueueFixture fixture = new QueueFixture(builder -> {
+        builder.deduplication = 1_000;
+        return builder;
     });
 
     private void send(int count, NewMessage newMessage) {
         for (int left = count; left > 0; left -= QueueLimits.BATCH_MAX) {
-            stage.ask(new Send(JOBS, Collections.nCopies(Math.min(left, QueueLimits.BATCH_MAX), newMessage)));
+            fixture.ask(new Send(JOBS, Collections.nCopies(Math.min(left, QueueLimits.BATCH_MAX), newMessage)));
         }
     }
 
@@ -67,10 +68,10 @@ class QueueLimitsTest {
     @Test
     void aReceiveStopsAtTheByteLimitButDeliversAtLeastOneMessage() {
         var large = new NewMessage(null, null, 0, 0, 0, 0, new Payload(new byte[100]));
-        stage.sent(large, large, large);
+        fixture.sent(large, large, large);
 
-        var two = (QueueResult.Delivered) stage.ask(new Receive(JOBS, 3, 200, 0, "", 1));
-        var one = (QueueResult.Delivered) stage.ask(new Receive(JOBS, 3, 1, 0, "", 1));
+        var two = (QueueResult.Delivered) fixture.ask(new Receive(JOBS, 3, 200, 0, "", 1));
+        var one = (QueueResult.Delivered) fixture.ask(new Receive(JOBS, 3, 1, 0, "", 1));
 
         assertThat(two.leases()).hasSize(2);
         assertThat(one.leases()).hasSize(1);
@@ -80,31 +81,31 @@ class QueueLimitsTest {
     void aMillionDeadlinesAtOnceDoNotBlockTheGroup() {
         int many = 2 * QueueLimits.DEADLINES_MAX + 1;
         send(many, newMessage(null, 0, 60_000));
-        stage.passUnseen(60_000);
+        fixture.passUnseen(60_000);
 
-        stage.tick();
-        long first = stage.view().ready();
-        boolean goesOn = stage.isDue();
-        stage.tick();
-        stage.tick();
+        fixture.tick();
+        long first = fixture.view().ready();
+        boolean goesOn = fixture.isDue();
+        fixture.tick();
+        fixture.tick();
 
         assertThat(first).isEqualTo(QueueLimits.DEADLINES_MAX);
         assertThat(goesOn).isTrue();
-        assertThat(stage.view().ready()).isEqualTo(many);
-        assertThat(stage.isDue()).isFalse();
+        assertThat(fixture.view().ready()).isEqualTo(many);
+        assertThat(fixture.isDue()).isFalse();
     }
 
     @Test
     void aBusyShardDoesNotDelayOthers() {
         var other = new Shard(new QueueName("other"), 0);
-        stage.ask(new QueueCommand.Configure(other, 1, 1, QueueSettings.DEFAULT));
+        fixture.ask(new QueueCommand.Configure(other, 1, 1, QueueSettings.DEFAULT));
         send(2 * QueueLimits.DEADLINES_MAX, newMessage(null, 0, 60_000));
-        stage.ask(new Send(other, List.of(newMessage(null, 0, 60_001))));
-        stage.passUnseen(60_001);
+        fixture.ask(new Send(other, List.of(newMessage(null, 0, 60_001))));
+        fixture.passUnseen(60_001);
 
-        stage.tick();
+        fixture.tick();
 
-        var view = (QueueQueryResult.ShardView) stage.machine().query(new QueueQuery.OfShard(other), stage.now());
+        var view = (QueueQueryResult.ShardView) fixture.machine().query(new QueueQuery.OfShard(other), fixture.now());
         assertThat(view.ready()).isEqualTo(1);
     }
 
@@ -112,37 +113,37 @@ class QueueLimitsTest {
     void aPurgeRunsInStepsAndEndsDespiteNewMessages() {
         send(2 * QueueLimits.SWEEP_MAX + 1, newMessage(null));
 
-        var first = (Purged) stage.ask(new Purge(JOBS, ALL, 0, 0));
-        stage.send("later");
-        var second = (Purged) stage.ask(new Purge(JOBS, ALL, 0, first.upTo()));
-        var third = (Purged) stage.ask(new Purge(JOBS, ALL, 0, second.upTo()));
+        var first = (Purged) fixture.ask(new Purge(JOBS, ALL, 0, 0));
+        fixture.send("later");
+        var second = (Purged) fixture.ask(new Purge(JOBS, ALL, 0, first.upTo()));
+        var third = (Purged) fixture.ask(new Purge(JOBS, ALL, 0, second.upTo()));
 
         assertThat(first.messages()).isEqualTo(QueueLimits.SWEEP_MAX);
         assertThat(second.messages()).isEqualTo(QueueLimits.SWEEP_MAX);
         assertThat(third).isEqualTo(new Purged(1, 0));
-        assertThat(stage.machine().messageCount()).isEqualTo(1);
+        assertThat(fixture.machine().messageCount()).isEqualTo(1);
     }
 
     @Test
-    void aPurgeWithoutMatchesScansABoundedNumber() {
-        send(QueueLimits.LOOK_MAX + 1, newMessage(null));
+    void purgeWithoutMatchesScansABoundedNumberOfMessages() {
+        send(QueueLimits.SCAN_MAX + 1, newMessage(null));
 
-        var first = (Purged) stage.ask(new Purge(JOBS, List.of(MessageState.DEAD), 0, 0));
-        var second = (Purged) stage.ask(new Purge(JOBS, List.of(MessageState.DEAD), 0, first.upTo()));
+        var first = (Purged) fixture.ask(new Purge(JOBS, List.of(MessageState.DEAD), 0, 0));
+        var second = (Purged) fixture.ask(new Purge(JOBS, List.of(MessageState.DEAD), 0, first.upTo()));
 
         assertThat(first.upTo()).isPositive();
         assertThat(second).isEqualTo(new Purged(0, 0));
     }
 
     @Test
-    void aPeekScansABoundedNumber() {
-        send(QueueLimits.LOOK_MAX, newMessage(null));
-        long last = stage.send("g");
+    void peekScansABoundedNumberOfMessages() {
+        send(QueueLimits.SCAN_MAX, newMessage(null));
+        long last = fixture.send("g");
         var peek = new QueueQuery.Peek(JOBS, null, "g", 0, 10, false);
 
-        var first = (Messages) stage.machine().query(peek, stage.now());
+        var first = (Messages) fixture.machine().query(peek, fixture.now());
         var second = (Messages)
-                stage.machine().query(new QueueQuery.Peek(JOBS, null, "g", first.next(), 10, false), stage.now());
+                fixture.machine().query(new QueueQuery.Peek(JOBS, null, "g", first.next(), 10, false), fixture.now());
 
         assertThat(first.messages()).isEmpty();
         assertThat(first.next()).isPositive();
@@ -151,48 +152,48 @@ class QueueLimitsTest {
     }
 
     @Test
-    void aLongGroupIsBuriedInStepsAndNotDeliveredMeanwhile() {
-        stage.configure(wish -> {
-            wish.onFailure = OnFailure.BURY_GROUP;
-            return wish;
+    void largeGroupIsDeadLetteredIncrementallyAndNotDeliveredMeanwhile() {
+        fixture.configure(builder -> {
+            builder.onFailure = OnFailure.BURY_GROUP;
+            return builder;
         });
         int many = 2 * QueueLimits.SWEEP_MAX + 500;
         send(many, newMessage("g"));
-        stage.fail(stage.receiveOne());
-        long atOnce = stage.view().dead();
-        var meanwhile = stage.machine()
-                .apply(new Stamp(stage.sequence() + 1, stage.now()), new Receive(JOBS, 1, 100, 0, "", 1))
+        fixture.fail(fixture.receiveOne());
+        long atOnce = fixture.view().dead();
+        var meanwhile = fixture.machine()
+                .apply(new Stamp(fixture.sequence() + 1, fixture.now()), new Receive(JOBS, 1, 100, 0, "", 1))
                 .result();
 
-        stage.pass(0);
-        stage.send("g");
+        fixture.pass(0);
+        fixture.send("g");
 
         assertThat(atOnce).isEqualTo(QueueLimits.SWEEP_MAX + 1);
         assertThat(meanwhile).isEqualTo(new QueueResult.Delivered(List.of()));
-        assertThat(stage.view().dead()).isEqualTo(many);
-        assertThat(stage.receive(10)).hasSize(1);
+        assertThat(fixture.view().dead()).isEqualTo(many);
+        assertThat(fixture.receive(10)).hasSize(1);
     }
 
     @Test
-    void aRedriveKeepsItsRate() {
+    void redriveRespectsItsRateLimit() {
         send(20, newMessage(null));
-        stage.receive(20).forEach(lease -> stage.settle(lease, Verdict.BURY));
-        stage.ask(new QueueCommand.Redrive(JOBS, "again", null, null, 5));
+        fixture.receive(20).forEach(lease -> fixture.settle(lease, Verdict.BURY));
+        fixture.ask(new QueueCommand.Redrive(JOBS, "again", null, null, 5));
 
-        stage.pass(0);
-        long atOnce = stage.view().ready();
+        fixture.pass(0);
+        long atOnce = fixture.view().ready();
         for (int i = 0; i < 10; i++) {
-            stage.pass(100);
+            fixture.pass(100);
         }
-        long afterASecond = stage.view().ready();
-        var task = stage.view().redrive();
+        long afterASecond = fixture.view().ready();
+        var task = fixture.view().redrive();
 
         assertThat(atOnce).isEqualTo(1);
         assertThat(afterASecond).isEqualTo(6);
         assertThat(task).isEqualTo(new QueueQueryResult.RedriveView("again", 20, 6, 6, 5));
-        assertThat(stage.ask(new QueueCommand.CancelRedrive(JOBS, "again")))
+        assertThat(fixture.ask(new QueueCommand.CancelRedrive(JOBS, "again")))
                 .isEqualTo(new QueueResult.RedriveCancelled(6));
-        assertThat(stage.view().redrive()).isNull();
+        assertThat(fixture.view().redrive()).isNull();
     }
 
     @Test
@@ -200,17 +201,17 @@ class QueueLimitsTest {
         int many = QueueLimits.SWEEP_MAX + 1;
         send(many, newMessage("g"));
         for (int left = many; left > 0; left -= QueueLimits.BATCH_MAX) {
-            stage.receive(QueueLimits.BATCH_MAX).forEach(lease -> stage.settle(lease, Verdict.BURY));
+            fixture.receive(QueueLimits.BATCH_MAX).forEach(lease -> fixture.settle(lease, Verdict.BURY));
         }
-        stage.ask(new QueueCommand.Redrive(JOBS, "again", null, null, 0));
+        fixture.ask(new QueueCommand.Redrive(JOBS, "again", null, null, 0));
 
-        stage.tick();
-        long first = stage.view().ready();
-        stage.tick();
+        fixture.tick();
+        long first = fixture.view().ready();
+        fixture.tick();
 
         assertThat(first).isEqualTo(QueueLimits.SWEEP_MAX);
-        assertThat(stage.view().ready()).isEqualTo(many);
-        assertThat(stage.receive(2)).isSortedAccordingTo((one, next) -> Long.compare(one.message(), next.message()));
+        assertThat(fixture.view().ready()).isEqualTo(many);
+        assertThat(fixture.receive(2)).isSortedAccordingTo((one, next) -> Long.compare(one.message(), next.message()));
     }
 
     @Test
@@ -218,31 +219,32 @@ class QueueLimitsTest {
         send(QueueLimits.SETTLED_MAX + 1, newMessage(null));
         var leases = new ArrayList<MessageLease>();
         while (leases.size() <= QueueLimits.SETTLED_MAX) {
-            leases.addAll(stage.receive(QueueLimits.BATCH_MAX));
+            leases.addAll(fixture.receive(QueueLimits.BATCH_MAX));
         }
 
-        leases.forEach(stage::ack);
+        leases.forEach(fixture::ack);
 
-        assertThat(stage.ack(leases.get(0))).isEqualTo(Settling.STALE);
-        assertThat(stage.ack(leases.get(1))).isEqualTo(Settling.ALREADY);
-        assertThat(stage.ack(leases.getLast())).isEqualTo(Settling.ALREADY);
+        assertThat(fixture.ack(leases.get(0))).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.ack(leases.get(1))).isEqualTo(SettleOutcome.ALREADY);
+        assertThat(fixture.ack(leases.getLast())).isEqualTo(SettleOutcome.ALREADY);
     }
 
     @Test
+    @Slow
     void theNumberOfRememberedDeduplicationIdsIsLimited() {
         var newMessages = new ArrayList<NewMessage>();
         for (int i = 0; i <= QueueLimits.DEDUPLICATION_IDS_MAX; i++) {
             newMessages.add(new NewMessage(null, Integer.toString(i), 0, 0, 0, 0, new Payload(new byte[0])));
             if (newMessages.size() == QueueLimits.BATCH_MAX) {
-                stage.ask(new Send(JOBS, newMessages));
+                fixture.ask(new Send(JOBS, newMessages));
                 newMessages.clear();
             }
         }
         var oneMore = newMessages.getLast();
 
-        assertThat(stage.sent(oneMore).messages().getFirst().fate()).isEqualTo(Fate.IDS_EXHAUSTED);
-        stage.pass(1_000);
-        assertThat(stage.sent(oneMore).messages().getFirst().fate()).isEqualTo(Fate.SENT);
+        assertThat(fixture.sent(oneMore).messages().getFirst().fate()).isEqualTo(SendOutcome.IDS_EXHAUSTED);
+        fixture.pass(1_000);
+        assertThat(fixture.sent(oneMore).messages().getFirst().fate()).isEqualTo(SendOutcome.SENT);
     }
 
     @Test
@@ -250,26 +252,26 @@ class QueueLimitsTest {
         int many = QueueLimits.DEADLINES_MAX + 100;
         send(many, newMessage(null));
         for (int left = many; left > 0; left -= QueueLimits.BATCH_MAX) {
-            stage.receive(QueueLimits.BATCH_MAX);
+            fixture.receive(QueueLimits.BATCH_MAX);
         }
-        stage.passUnseen(VISIBILITY);
+        fixture.passUnseen(VISIBILITY);
 
-        stage.tick();
-        long still = stage.view().inFlight();
-        stage.tick();
+        fixture.tick();
+        long still = fixture.view().inFlight();
+        fixture.tick();
 
         assertThat(still).isEqualTo(100);
-        assertThat(stage.view().inFlight()).isZero();
-        assertThat(stage.view().counts().lapsed()).isEqualTo(many);
+        assertThat(fixture.view().inFlight()).isZero();
+        assertThat(fixture.view().counts().lapsed()).isEqualTo(many);
     }
 
     @Test
-    void anEmptyReasonIsNoReason() {
-        stage.send((String) null);
+    void emptyReasonIsTreatedAsAbsent() {
+        fixture.send((String) null);
 
-        stage.settle(settlement(stage.receiveOne(), Verdict.BURY, -1, ""));
+        fixture.settle(settlement(fixture.receiveOne(), Verdict.BURY, -1, ""));
 
-        assertThat(stage.happened())
+        assertThat(fixture.happened())
                 .anyMatch(event -> event instanceof QueueEvent.Buried buried
                         && buried.reason().equals("buried"));
     }

@@ -1,11 +1,11 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.queue.shard.QueueStage.BACKOFF;
-import static io.holdfast.queue.shard.QueueStage.JOBS;
-import static io.holdfast.queue.shard.QueueStage.VISIBILITY;
-import static io.holdfast.queue.shard.QueueStage.newMessage;
-import static io.holdfast.queue.shard.QueueStage.numbers;
-import static io.holdfast.queue.shard.QueueStage.settlement;
+import static io.holdfast.queue.shard.QueueFixture.BACKOFF;
+import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static io.holdfast.queue.shard.QueueFixture.VISIBILITY;
+import static io.holdfast.queue.shard.QueueFixture.newMessage;
+import static io.holdfast.queue.shard.QueueFixture.numbers;
+import static io.holdfast.queue.shard.QueueFixture.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Payload;
@@ -22,11 +22,11 @@ import io.holdfast.queue.QueueQueryResult.Payloads;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Delivered;
-import io.holdfast.queue.QueueResult.Fate;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
-import io.holdfast.queue.QueueResult.Settling;
-import io.holdfast.queue.QueueResult.Turned;
+import io.holdfast.queue.QueueResult.SendOutcome;
+import io.holdfast.queue.QueueResult.SettleOutcome;
+import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.Expiry;
 import io.holdfast.queue.QueueSettings.OnFailure;
@@ -43,30 +43,30 @@ class QueueMachineTest {
 
     private static final int PLENTY = 100;
 
-    private final QueueStage stage = new QueueStage();
+    private final QueueFixture fixture = new QueueFixture();
 
     @Test
     void messagesAreReceivedInOrderAndDeletedByTheirAck() {
-        long first = stage.send((String) null);
-        long second = stage.send((String) null);
+        long first = fixture.send((String) null);
+        long second = fixture.send((String) null);
 
-        var leases = stage.receive(PLENTY);
-        leases.forEach(stage::ack);
+        var leases = fixture.receive(PLENTY);
+        leases.forEach(fixture::ack);
 
         assertThat(numbers(leases)).containsExactly(first, second);
-        assertThat(stage.machine().messageCount()).isZero();
-        assertThat(stage.receive(PLENTY)).isEmpty();
+        assertThat(fixture.machine().messageCount()).isZero();
+        assertThat(fixture.receive(PLENTY)).isEmpty();
     }
 
     @Test
     void payloadsAreAttachedToTheLeases() {
-        stage.send((String) null);
-        var receive = new Receive(JOBS, 1, QueueStage.BYTES_MAX, 0, "", 5);
-        var delivered = stage.ask(receive);
+        fixture.send((String) null);
+        var receive = new Receive(JOBS, 1, QueueFixture.BYTES_MAX, 0, "", 5);
+        var delivered = fixture.ask(receive);
 
-        var before = (Payloads) stage.machine().attachment(receive, delivered);
-        stage.ack(((Delivered) delivered).leases().getFirst());
-        var after = (Payloads) stage.machine().attachment(receive, delivered);
+        var before = (Payloads) fixture.machine().attachment(receive, delivered);
+        fixture.ack(((Delivered) delivered).leases().getFirst());
+        var after = (Payloads) fixture.machine().attachment(receive, delivered);
 
         assertThat(before.bodies().getFirst().payload()).isEqualTo(new Payload(new byte[] {1, 2, 3}));
         assertThat(after.bodies().getFirst().payload()).isNull();
@@ -74,175 +74,175 @@ class QueueMachineTest {
 
     @Test
     void aLateAckIsValidUntilTheNextDelivery() {
-        stage.send((String) null);
-        var lease = stage.receiveOne();
-        stage.pass(VISIBILITY);
+        fixture.send((String) null);
+        var lease = fixture.receiveOne();
+        fixture.pass(VISIBILITY);
 
-        var late = stage.ack(lease);
+        var late = fixture.ack(lease);
 
-        assertThat(late).isEqualTo(Settling.DONE);
-        assertThat(stage.machine().messageCount()).isZero();
+        assertThat(late).isEqualTo(SettleOutcome.DONE);
+        assertThat(fixture.machine().messageCount()).isZero();
     }
 
     @Test
     void anAckAfterTheNextDeliveryIsStale() {
-        stage.send((String) null);
-        var lost = stage.receiveOne();
-        stage.pass(VISIBILITY);
-        stage.pass(BACKOFF);
-        var current = stage.receiveOne();
+        fixture.send((String) null);
+        var lost = fixture.receiveOne();
+        fixture.pass(VISIBILITY);
+        fixture.pass(BACKOFF);
+        var current = fixture.receiveOne();
 
-        assertThat(stage.ack(lost)).isEqualTo(Settling.STALE);
-        assertThat(stage.ack(current)).isEqualTo(Settling.DONE);
+        assertThat(fixture.ack(lost)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.ack(current)).isEqualTo(SettleOutcome.DONE);
         assertThat(current.lease()).isGreaterThan(lost.lease());
         assertThat(current.message()).isEqualTo(lost.message());
     }
 
     @Test
     void afterALeaseExpiredOnlyAckAndBuryAreValid() {
-        stage.send((String) null);
-        var lease = stage.receiveOne();
-        stage.pass(VISIBILITY);
+        fixture.send((String) null);
+        var lease = fixture.receiveOne();
+        fixture.pass(VISIBILITY);
 
-        assertThat(stage.fail(lease)).isEqualTo(Settling.STALE);
-        assertThat(stage.settle(lease, Verdict.RELEASE)).isEqualTo(Settling.STALE);
-        assertThat(stage.settle(lease, Verdict.EXTEND)).isEqualTo(Settling.STALE);
-        assertThat(stage.settle(lease, Verdict.BURY)).isEqualTo(Settling.DONE);
+        assertThat(fixture.fail(lease)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.settle(lease, Verdict.RELEASE)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.settle(lease, Verdict.EXTEND)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.settle(lease, Verdict.BURY)).isEqualTo(SettleOutcome.DONE);
     }
 
     @Test
     void aRepeatedSettlementIsNotStale() {
-        stage.send((String) null);
-        var lease = stage.receiveOne();
-        stage.ack(lease);
+        fixture.send((String) null);
+        var lease = fixture.receiveOne();
+        fixture.ack(lease);
 
-        assertThat(stage.ack(lease)).isEqualTo(Settling.ALREADY);
-        assertThat(stage.fail(lease)).isEqualTo(Settling.STALE);
+        assertThat(fixture.ack(lease)).isEqualTo(SettleOutcome.ALREADY);
+        assertThat(fixture.fail(lease)).isEqualTo(SettleOutcome.STALE);
     }
 
     @Test
-    void aGuessedNonceSettlesNothing() {
-        stage.send((String) null);
-        var lease = stage.receiveOne();
+    void receiptWithAWrongNonceIsRejected() {
+        fixture.send((String) null);
+        var lease = fixture.receiveOne();
 
         var guessed = new Settlement(lease.message(), lease.lease(), lease.nonce() + 1, Verdict.ACK, -1, null);
 
-        assertThat(stage.settle(guessed)).isEqualTo(Settling.STALE);
-        assertThat(stage.view().inFlight()).isEqualTo(1);
+        assertThat(fixture.settle(guessed)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.view().inFlight()).isEqualTo(1);
     }
 
     @Test
-    void anExtensionCountsFromNowAndNeverShortens() {
-        stage.send((String) null);
-        var lease = stage.receiveOne();
-        stage.pass(VISIBILITY - 1);
+    void extensionIsRelativeToTheCurrentTimeAndNeverShortensTheLease() {
+        fixture.send((String) null);
+        var lease = fixture.receiveOne();
+        fixture.pass(VISIBILITY - 1);
 
-        stage.settle(settlement(lease, Verdict.EXTEND, 60_000, null));
-        stage.settle(settlement(lease, Verdict.EXTEND, 1_000, null));
+        fixture.settle(settlement(lease, Verdict.EXTEND, 60_000, null));
+        fixture.settle(settlement(lease, Verdict.EXTEND, 1_000, null));
 
-        assertThat(stage.message(lease.message()).remainingMillis()).isEqualTo(60_000);
-        assertThat(stage.message(lease.message()).consumer()).isEqualTo("worker");
+        assertThat(fixture.message(lease.message()).remainingMillis()).isEqualTo(60_000);
+        assertThat(fixture.message(lease.message()).consumer()).isEqualTo("worker");
     }
 
     @Test
     void aGroupKeepsItsOrderThroughARetry() {
-        long first = stage.send("g");
-        long second = stage.send("g");
-        stage.fail(stage.receiveOne());
+        long first = fixture.send("g");
+        long second = fixture.send("g");
+        fixture.fail(fixture.receiveOne());
 
-        var whileItWaits = stage.receive(PLENTY);
-        stage.pass(BACKOFF);
-        var afterwards = stage.receive(PLENTY);
+        var whileItWaits = fixture.receive(PLENTY);
+        fixture.pass(BACKOFF);
+        var afterwards = fixture.receive(PLENTY);
 
         assertThat(whileItWaits).isEmpty();
         assertThat(numbers(afterwards)).containsExactly(first, second);
     }
 
     @Test
-    void withSkipTheGroupContinuesAfterAFailure() {
-        stage.configure(wish -> {
-            wish.onFailure = OnFailure.SKIP;
-            return wish;
+    void skipPolicyContinuesTheGroupAfterAFailure() {
+        fixture.configure(builder -> {
+            builder.onFailure = OnFailure.SKIP;
+            return builder;
         });
-        long first = stage.send("g");
-        long second = stage.send("g");
-        stage.fail(stage.receiveOne());
+        long first = fixture.send("g");
+        long second = fixture.send("g");
+        fixture.fail(fixture.receiveOne());
 
-        var whileItWaits = stage.receive(PLENTY);
-        whileItWaits.forEach(stage::ack);
-        stage.pass(BACKOFF);
+        var whileItWaits = fixture.receive(PLENTY);
+        whileItWaits.forEach(fixture::ack);
+        fixture.pass(BACKOFF);
 
         assertThat(numbers(whileItWaits)).containsExactly(second);
-        assertThat(numbers(stage.receive(PLENTY))).containsExactly(first);
+        assertThat(numbers(fixture.receive(PLENTY))).containsExactly(first);
     }
 
     @Test
-    void withBuryGroupTheLaterMessagesAreBuriedAfterAFailure() {
-        stage.configure(wish -> {
-            wish.onFailure = OnFailure.BURY_GROUP;
-            return wish;
+    void buryGroupPolicyDeadLettersLaterMessagesAfterAFailure() {
+        fixture.configure(builder -> {
+            builder.onFailure = OnFailure.BURY_GROUP;
+            return builder;
         });
-        long before = stage.send("g");
-        long failing = stage.send("g");
-        long together = stage.send("g");
-        long behind = stage.send(newMessage("g", 0, 5_000));
-        long other = stage.send("h");
-        var batch = stage.receive(4);
+        long before = fixture.send("g");
+        long failing = fixture.send("g");
+        long together = fixture.send("g");
+        long behind = fixture.send(newMessage("g", 0, 5_000));
+        long other = fixture.send("h");
+        var batch = fixture.receive(4);
 
-        stage.fail(batch.get(2));
+        fixture.fail(batch.get(2));
 
         assertThat(numbers(batch)).containsExactly(before, other, failing, together);
-        assertThat(stage.message(failing).reason()).isEqualTo("failures");
-        assertThat(stage.message(together).reason()).isEqualTo("group");
-        assertThat(stage.message(behind).reason()).isEqualTo("group");
-        assertThat(stage.ack(batch.get(3))).isEqualTo(Settling.STALE);
-        assertThat(stage.ack(batch.get(0))).isEqualTo(Settling.DONE);
-        assertThat(stage.ack(batch.get(1))).isEqualTo(Settling.DONE);
+        assertThat(fixture.message(failing).reason()).isEqualTo("failures");
+        assertThat(fixture.message(together).reason()).isEqualTo("group");
+        assertThat(fixture.message(behind).reason()).isEqualTo("group");
+        assertThat(fixture.ack(batch.get(3))).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.ack(batch.get(0))).isEqualTo(SettleOutcome.DONE);
+        assertThat(fixture.ack(batch.get(1))).isEqualTo(SettleOutcome.DONE);
     }
 
     @Test
     void aGroupHasOneBatchInFlightAtATime() {
-        IntStream.range(0, 4).forEach(_ -> stage.send("g"));
-        var batch = stage.receive(2);
+        IntStream.range(0, 4).forEach(_ -> fixture.send("g"));
+        var batch = fixture.receive(2);
 
-        var meanwhile = stage.receive(PLENTY);
-        batch.forEach(stage::ack);
+        var meanwhile = fixture.receive(PLENTY);
+        batch.forEach(fixture::ack);
 
         assertThat(batch).hasSize(2);
         assertThat(meanwhile).isEmpty();
-        assertThat(stage.receive(PLENTY)).hasSize(2);
+        assertThat(fixture.receive(PLENTY)).hasSize(2);
     }
 
     @Test
-    void aLongGroupGetsOneTurnLikeAnyOther() {
-        var noisy = IntStream.range(0, 50).mapToObj(_ -> stage.send("noisy")).toList();
-        long quiet = stage.send("quiet");
-        long alone = stage.send((String) null);
+    void largeGroupDoesNotStarveOtherGroups() {
+        var noisy = IntStream.range(0, 50).mapToObj(_ -> fixture.send("noisy")).toList();
+        long quiet = fixture.send("quiet");
+        long alone = fixture.send((String) null);
 
-        assertThat(numbers(stage.receive(4))).containsExactly(alone, noisy.getFirst(), quiet, noisy.get(1));
+        assertThat(numbers(fixture.receive(4))).containsExactly(alone, noisy.getFirst(), quiet, noisy.get(1));
     }
 
     @Test
-    void messagesWithoutAGroupAndGroupsTakeTurns() {
+    void groupedAndUngroupedMessagesAreDeliveredInTurn() {
         var order = new ArrayList<Long>();
         var alone =
-                IntStream.range(0, 3).mapToObj(_ -> stage.send((String) null)).toList();
-        long one = stage.send("g");
-        long other = stage.send("h");
+                IntStream.range(0, 3).mapToObj(_ -> fixture.send((String) null)).toList();
+        long one = fixture.send("g");
+        long other = fixture.send("h");
 
-        IntStream.range(0, 5).forEach(_ -> order.addAll(numbers(stage.receive(1))));
+        IntStream.range(0, 5).forEach(_ -> order.addAll(numbers(fixture.receive(1))));
 
         assertThat(order).containsExactly(alone.get(0), one, alone.get(1), other, alone.get(2));
     }
 
     @Test
-    void priorityComesFirstAndSurvivesARetry() {
-        long low = stage.send(newMessage(null, 1, 0));
-        long high = stage.send(newMessage(null, 9, 0));
-        var lease = stage.receiveOne();
-        stage.settle(lease, Verdict.RELEASE);
+    void higherPriorityIsDeliveredFirstEvenAfterARetry() {
+        long low = fixture.send(newMessage(null, 1, 0));
+        long high = fixture.send(newMessage(null, 9, 0));
+        var lease = fixture.receiveOne();
+        fixture.settle(lease, Verdict.RELEASE);
 
-        var again = stage.receive(PLENTY);
+        var again = fixture.receive(PLENTY);
 
         assertThat(lease.message()).isEqualTo(high);
         assertThat(numbers(again)).containsExactly(high, low);
@@ -252,27 +252,27 @@ class QueueMachineTest {
     @Test
     void aReturnedMessageKeepsItsPlace() {
         var sent =
-                IntStream.range(0, 4).mapToObj(_ -> stage.send((String) null)).toList();
-        var leases = stage.receive(3);
+                IntStream.range(0, 4).mapToObj(_ -> fixture.send((String) null)).toList();
+        var leases = fixture.receive(3);
 
-        stage.settle(leases.get(2), Verdict.RELEASE);
-        stage.settle(leases.get(0), Verdict.RELEASE);
+        fixture.settle(leases.get(2), Verdict.RELEASE);
+        fixture.settle(leases.get(0), Verdict.RELEASE);
 
-        assertThat(numbers(stage.receive(PLENTY))).containsExactly(sent.get(0), sent.get(2), sent.get(3));
+        assertThat(numbers(fixture.receive(PLENTY))).containsExactly(sent.get(0), sent.get(2), sent.get(3));
     }
 
     @Test
     void attemptsAndFailuresAreCountedSeparately() {
-        stage.send((String) null);
+        fixture.send((String) null);
 
-        stage.settle(stage.receiveOne(), Verdict.RELEASE);
-        stage.settle(stage.receiveOne(), Verdict.UNSEEN);
-        stage.fail(stage.receiveOne());
-        stage.pass(BACKOFF);
-        stage.receiveOne();
-        stage.pass(VISIBILITY);
-        stage.pass(2 * BACKOFF);
-        var lease = stage.receiveOne();
+        fixture.settle(fixture.receiveOne(), Verdict.RELEASE);
+        fixture.settle(fixture.receiveOne(), Verdict.UNSEEN);
+        fixture.fail(fixture.receiveOne());
+        fixture.pass(BACKOFF);
+        fixture.receiveOne();
+        fixture.pass(VISIBILITY);
+        fixture.pass(2 * BACKOFF);
+        var lease = fixture.receiveOne();
 
         assertThat(lease.attempt()).isEqualTo(4);
         assertThat(lease.failures()).isEqualTo(2);
@@ -280,43 +280,43 @@ class QueueMachineTest {
 
     @Test
     void aMessageWhoseLeasesAlwaysExpireBecomesADeadLetter() {
-        long poison = stage.send((String) null);
+        long poison = fixture.send((String) null);
 
         for (int i = 0; i < 3; i++) {
-            stage.receiveOne();
-            stage.pass(VISIBILITY);
-            stage.pass(10 * BACKOFF);
+            fixture.receiveOne();
+            fixture.pass(VISIBILITY);
+            fixture.pass(10 * BACKOFF);
         }
 
-        assertThat(stage.receive(PLENTY)).isEmpty();
-        assertThat(stage.message(poison).state()).isEqualTo(MessageState.DEAD);
-        assertThat(stage.message(poison).reason()).isEqualTo("failures");
-        assertThat(stage.message(poison).failure()).isEqualTo("lapsed");
-        assertThat(stage.happened()).contains(new QueueEvent.Buried(JOBS, poison, null, "failures"));
+        assertThat(fixture.receive(PLENTY)).isEmpty();
+        assertThat(fixture.message(poison).state()).isEqualTo(MessageState.DEAD);
+        assertThat(fixture.message(poison).reason()).isEqualTo("failures");
+        assertThat(fixture.message(poison).failure()).isEqualTo("lapsed");
+        assertThat(fixture.happened()).contains(new QueueEvent.Buried(JOBS, poison, null, "failures"));
     }
 
     @Test
-    void releasesAreLimitedByTheAttempts() {
-        stage.configure(wish -> {
-            wish.attemptsMax = 2;
-            return wish;
+    void releasedMessageIsDeadLetteredAtTheAttemptLimit() {
+        fixture.configure(builder -> {
+            builder.attemptsMax = 2;
+            return builder;
         });
-        long message = stage.send((String) null);
+        long message = fixture.send((String) null);
 
-        stage.settle(stage.receiveOne(), Verdict.RELEASE);
-        stage.settle(stage.receiveOne(), Verdict.RELEASE);
+        fixture.settle(fixture.receiveOne(), Verdict.RELEASE);
+        fixture.settle(fixture.receiveOne(), Verdict.RELEASE);
 
-        assertThat(stage.message(message).reason()).isEqualTo("attempts");
+        assertThat(fixture.message(message).reason()).isEqualTo("attempts");
     }
 
     @Test
-    void aDeadLetterHasTheReasonOfItsConsumer() {
-        long failed = stage.send((String) null);
-        stage.settle(settlement(stage.receiveOne(), Verdict.FAIL, 0, "no route"));
-        var told = stage.message(failed);
+    void deadLetterKeepsTheReasonGivenByTheConsumer() {
+        long failed = fixture.send((String) null);
+        fixture.settle(settlement(fixture.receiveOne(), Verdict.FAIL, 0, "no route"));
+        var told = fixture.message(failed);
 
-        stage.settle(settlement(stage.receiveOne(), Verdict.BURY, -1, "not for us"));
-        var dead = stage.message(failed);
+        fixture.settle(settlement(fixture.receiveOne(), Verdict.BURY, -1, "not for us"));
+        var dead = fixture.message(failed);
 
         assertThat(told.failure()).isEqualTo("no route");
         assertThat(dead.reason()).isEqualTo("not for us");
@@ -327,232 +327,236 @@ class QueueMachineTest {
     void aDuplicateWithinTheWindowIsDropped() {
         var newMessage = new NewMessage("g", "order-1", 7, 0, 0, 0, new Payload(new byte[0]));
         var other = new NewMessage("g", "order-1", 8, 0, 0, 0, new Payload(new byte[0]));
-        long first = stage.send(newMessage);
-        stage.ack(stage.receiveOne());
+        long first = fixture.send(newMessage);
+        fixture.ack(fixture.receiveOne());
 
-        assertThat(stage.sent(newMessage, other).messages())
-                .containsExactly(new Acceptance(Fate.DUPLICATE, first), new Acceptance(Fate.ID_REUSED, 0));
-        stage.pass(60_000);
-        assertThat(stage.sent(newMessage).messages().getFirst().fate()).isEqualTo(Fate.SENT);
+        assertThat(fixture.sent(newMessage, other).messages())
+                .containsExactly(
+                        new Acceptance(SendOutcome.DUPLICATE, first), new Acceptance(SendOutcome.ID_REUSED, 0));
+        fixture.pass(60_000);
+        assertThat(fixture.sent(newMessage).messages().getFirst().fate()).isEqualTo(SendOutcome.SENT);
     }
 
     @Test
     void duplicatesAreRecognisedWhileSendingIsPaused() {
         var newMessage = new NewMessage(null, "order-1", 7, 0, 0, 0, new Payload(new byte[0]));
-        long first = stage.send(newMessage);
-        stage.ask(new Pause(JOBS, true, false, 0));
+        long first = fixture.send(newMessage);
+        fixture.ask(new Pause(JOBS, true, false, 0));
 
-        assertThat(stage.sent(newMessage, QueueStage.newMessage(null)).messages())
-                .containsExactly(new Acceptance(Fate.DUPLICATE, first), new Acceptance(Fate.PAUSED, 0));
+        assertThat(fixture.sent(newMessage, QueueFixture.newMessage(null)).messages())
+                .containsExactly(new Acceptance(SendOutcome.DUPLICATE, first), new Acceptance(SendOutcome.PAUSED, 0));
     }
 
     @Test
     void aFullQueueRejectsSendsButNotSettlements() {
-        stage.configure(wish -> {
-            wish.messagesMax = 3;
-            wish.shards = 2;
-            return wish;
+        fixture.configure(builder -> {
+            builder.messagesMax = 3;
+            builder.shards = 2;
+            return builder;
         });
-        var fates =
-                stage.sent(newMessage(null), newMessage(null), newMessage(null)).messages();
-        var lease = stage.receiveOne();
-        stage.fail(lease);
-        stage.pass(BACKOFF);
-        stage.ack(stage.receiveOne());
+        var fates = fixture.sent(newMessage(null), newMessage(null), newMessage(null))
+                .messages();
+        var lease = fixture.receiveOne();
+        fixture.fail(lease);
+        fixture.pass(BACKOFF);
+        fixture.ack(fixture.receiveOne());
 
-        assertThat(fates).extracting(Acceptance::fate).containsExactly(Fate.SENT, Fate.SENT, Fate.QUEUE_FULL);
-        assertThat(stage.sent(newMessage(null)).messages().getFirst().fate()).isEqualTo(Fate.SENT);
+        assertThat(fates)
+                .extracting(Acceptance::fate)
+                .containsExactly(SendOutcome.SENT, SendOutcome.SENT, SendOutcome.QUEUE_FULL);
+        assertThat(fixture.sent(newMessage(null)).messages().getFirst().fate()).isEqualTo(SendOutcome.SENT);
     }
 
     @Test
     void theNumberOfBytesIsLimited() {
-        stage.configure(wish -> {
-            wish.bytesMax = 7;
-            return wish;
+        fixture.configure(builder -> {
+            builder.bytesMax = 7;
+            return builder;
         });
 
-        assertThat(stage.sent(newMessage(null), newMessage(null), newMessage(null))
+        assertThat(fixture.sent(newMessage(null), newMessage(null), newMessage(null))
                         .messages())
                 .extracting(Acceptance::fate)
-                .containsExactly(Fate.SENT, Fate.SENT, Fate.QUEUE_FULL);
+                .containsExactly(SendOutcome.SENT, SendOutcome.SENT, SendOutcome.QUEUE_FULL);
     }
 
     @Test
     void aPausedQueueDeliversNothingUntilThePauseEnds() {
-        stage.send((String) null);
-        stage.happened();
-        stage.ask(new Pause(JOBS, false, true, 5_000));
+        fixture.send((String) null);
+        fixture.happened();
+        fixture.ask(new Pause(JOBS, false, true, 5_000));
 
-        assertThat(stage.receiveResult(1)).isEqualTo(new Refused(Reason.PAUSED));
-        assertThat(stage.view().pauseEndsMillis()).isEqualTo(5_000);
-        stage.happened();
-        stage.pass(5_000);
-        assertThat(stage.happened())
+        assertThat(fixture.receiveResult(1)).isEqualTo(new Refused(Reason.PAUSED));
+        assertThat(fixture.view().pauseEndsMillis()).isEqualTo(5_000);
+        fixture.happened();
+        fixture.pass(5_000);
+        assertThat(fixture.happened())
                 .containsExactly(new QueueEvent.Paused(JOBS, false, false), new QueueEvent.Available(JOBS, 1));
-        assertThat(stage.receive(1)).hasSize(1);
+        assertThat(fixture.receive(1)).hasSize(1);
     }
 
     @Test
-    void aPurgeDeletesMessagesInFlightOnlyIfNamed() {
-        stage.send((String) null);
-        stage.send((String) null);
-        var lease = stage.receiveOne();
+    void purgeDeletesInFlightMessagesOnlyIfRequested() {
+        fixture.send((String) null);
+        fixture.send((String) null);
+        var lease = fixture.receiveOne();
 
-        var ready = stage.ask(new Purge(JOBS, List.of(MessageState.READY), 0, 0));
-        var acked = stage.ack(lease);
-        stage.send((String) null);
-        var again = stage.receiveOne();
-        stage.ask(new Purge(JOBS, List.of(MessageState.IN_FLIGHT), 0, 0));
+        var ready = fixture.ask(new Purge(JOBS, List.of(MessageState.READY), 0, 0));
+        var acked = fixture.ack(lease);
+        fixture.send((String) null);
+        var again = fixture.receiveOne();
+        fixture.ask(new Purge(JOBS, List.of(MessageState.IN_FLIGHT), 0, 0));
 
         assertThat(ready).isEqualTo(new QueueResult.Purged(1, 0));
-        assertThat(acked).isEqualTo(Settling.DONE);
-        assertThat(stage.ack(again)).isEqualTo(Settling.STALE);
-        assertThat(stage.machine().messageCount()).isZero();
+        assertThat(acked).isEqualTo(SettleOutcome.DONE);
+        assertThat(fixture.ack(again)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.machine().messageCount()).isZero();
     }
 
     @Test
     void aGroupContinuesAfterAPurge() {
-        stage.send("g");
-        stage.receiveOne();
-        long second = stage.send("g");
+        fixture.send("g");
+        fixture.receiveOne();
+        long second = fixture.send("g");
 
-        stage.ask(new Purge(JOBS, List.of(MessageState.IN_FLIGHT), 0, 0));
+        fixture.ask(new Purge(JOBS, List.of(MessageState.IN_FLIGHT), 0, 0));
 
-        assertThat(numbers(stage.receive(PLENTY))).containsExactly(second);
+        assertThat(numbers(fixture.receive(PLENTY))).containsExactly(second);
     }
 
     @Test
     void theNumberOfMessagesInFlightIsLimited() {
-        stage.configure(wish -> {
-            wish.inFlightMax = 2;
-            return wish;
+        fixture.configure(builder -> {
+            builder.inFlightMax = 2;
+            return builder;
         });
-        stage.sent(newMessage(null), newMessage(null), newMessage(null));
+        fixture.sent(newMessage(null), newMessage(null), newMessage(null));
 
-        var leases = stage.receive(PLENTY);
-        var refused = stage.receiveResult(1);
-        stage.happened();
-        stage.ack(leases.getFirst());
+        var leases = fixture.receive(PLENTY);
+        var refused = fixture.receiveResult(1);
+        fixture.happened();
+        fixture.ack(leases.getFirst());
 
         assertThat(leases).hasSize(2);
         assertThat(refused).isEqualTo(new Refused(Reason.TOO_MANY_IN_FLIGHT));
-        assertThat(stage.happened()).containsExactly(new QueueEvent.Available(JOBS, 1));
+        assertThat(fixture.happened()).containsExactly(new QueueEvent.Available(JOBS, 1));
     }
 
     @Test
-    void timeToLiveCountsFromWhenItCanBeReceivedAndNotInFlight() {
-        stage.configure(wish -> {
-            wish.ttl = 10_000;
-            return wish;
+    void ttlStartsAfterTheDelayAndDoesNotExpireInFlightMessages() {
+        fixture.configure(builder -> {
+            builder.ttl = 10_000;
+            return builder;
         });
-        stage.send(newMessage(null, 0, 5_000));
-        stage.send(newMessage(null, 1, 0));
-        var lease = stage.receiveOne();
+        fixture.send(newMessage(null, 0, 5_000));
+        fixture.send(newMessage(null, 1, 0));
+        var lease = fixture.receiveOne();
 
-        stage.pass(14_999);
-        long before = stage.machine().messageCount();
-        stage.pass(1);
-        long after = stage.machine().messageCount();
-        stage.settle(lease, Verdict.RELEASE);
+        fixture.pass(14_999);
+        long before = fixture.machine().messageCount();
+        fixture.pass(1);
+        long after = fixture.machine().messageCount();
+        fixture.settle(lease, Verdict.RELEASE);
 
         assertThat(before).isEqualTo(2);
         assertThat(after).isEqualTo(1);
-        assertThat(stage.machine().messageCount()).isZero();
-        assertThat(stage.view().counts().expired()).isEqualTo(2);
+        assertThat(fixture.machine().messageCount()).isZero();
+        assertThat(fixture.view().counts().expired()).isEqualTo(2);
     }
 
     @Test
-    void expiredMessagesBecomeDeadLettersIfTheQueueWantsIt() {
-        stage.configure(wish -> {
-            wish.ttl = 10_000;
-            wish.expiry = Expiry.BURY;
-            wish.dead = 20_000;
-            return wish;
+    void expiredMessagesBecomeDeadLettersIfConfigured() {
+        fixture.configure(builder -> {
+            builder.ttl = 10_000;
+            builder.expiry = Expiry.BURY;
+            builder.dead = 20_000;
+            return builder;
         });
-        long message = stage.send("g");
+        long message = fixture.send("g");
 
-        stage.pass(10_000);
-        var reason = stage.message(message).reason();
-        stage.pass(20_000);
+        fixture.pass(10_000);
+        var reason = fixture.message(message).reason();
+        fixture.pass(20_000);
 
         assertThat(reason).isEqualTo("expired");
-        assertThat(stage.machine().messageCount()).isZero();
-        assertThat(stage.machine().nextDeadline()).isEmpty();
+        assertThat(fixture.machine().messageCount()).isZero();
+        assertThat(fixture.machine().nextDeadline()).isEmpty();
     }
 
     @Test
     void expiredMessagesAreNotDelivered() {
-        stage.configure(wish -> {
-            wish.ttl = 10_000;
-            return wish;
+        fixture.configure(builder -> {
+            builder.ttl = 10_000;
+            return builder;
         });
-        stage.send((String) null);
-        stage.send("g");
-        stage.passUnseen(10_000);
-        var lateEntry = new Stamp(stage.sequence() + 1, stage.now());
+        fixture.send((String) null);
+        fixture.send("g");
+        fixture.passUnseen(10_000);
+        var lateEntry = new Stamp(fixture.sequence() + 1, fixture.now());
 
-        var result = stage.machine()
+        var result = fixture.machine()
                 .apply(lateEntry, new Receive(JOBS, PLENTY, 100, 0, "", 1))
                 .result();
 
         assertThat(result).isEqualTo(new Delivered(List.of()));
-        assertThat(stage.machine().messageCount()).isZero();
+        assertThat(fixture.machine().messageCount()).isZero();
     }
 
     @Test
-    void aTurnSettlesBeforeItReceives() {
-        stage.send("g");
-        long second = stage.send("g");
-        var lease = stage.receiveOne();
+    void combinedCommandSettlesBeforeItReceives() {
+        fixture.send("g");
+        long second = fixture.send("g");
+        var lease = fixture.receiveOne();
         var settle = new QueueCommand.Settle(JOBS, List.of(settlement(lease, Verdict.ACK, -1, null)));
 
-        var turned = (Turned) stage.ask(new QueueCommand.Turn(settle, new Receive(JOBS, 1, 100, 0, "", 1)));
+        var turned = (SettledAndReceived)
+                fixture.ask(new QueueCommand.SettleAndReceive(settle, new Receive(JOBS, 1, 100, 0, "", 1)));
 
-        assertThat(turned.settlements()).containsExactly(Settling.DONE);
+        assertThat(turned.settlements()).containsExactly(SettleOutcome.DONE);
         assertThat(numbers(turned.leases())).containsExactly(second);
     }
 
     @Test
     void aDelayedMessageBlocksTheLaterOnesOfItsGroup() {
-        stage.send(newMessage("g", 0, 5_000));
-        long second = stage.send("g");
+        fixture.send(newMessage("g", 0, 5_000));
+        long second = fixture.send("g");
 
-        var before = stage.receive(PLENTY);
-        long blocked = stage.view().blockedGroups();
-        stage.pass(5_000);
+        var before = fixture.receive(PLENTY);
+        long blocked = fixture.view().blockedGroups();
+        fixture.pass(5_000);
 
         assertThat(before).isEmpty();
         assertThat(blocked).isEqualTo(1);
-        assertThat(numbers(stage.receive(PLENTY))).hasSize(2).endsWith(second);
+        assertThat(numbers(fixture.receive(PLENTY))).hasSize(2).endsWith(second);
     }
 
     @Test
     void aDelayedMessageCanBeRescheduledAndCancelled() {
-        long soon = stage.send(newMessage(null, 0, 50_000));
-        long never = stage.send(newMessage(null, 0, 50_000));
+        long soon = fixture.send(newMessage(null, 0, 50_000));
+        long never = fixture.send(newMessage(null, 0, 50_000));
 
-        stage.ask(new QueueCommand.Reschedule(JOBS, soon, 0, 5));
-        var cancelled = stage.ask(new QueueCommand.Cancel(JOBS, never));
+        fixture.ask(new QueueCommand.Reschedule(JOBS, soon, 0, 5));
+        var cancelled = fixture.ask(new QueueCommand.Cancel(JOBS, never));
 
-        assertThat(stage.receiveOne().priority()).isEqualTo(5);
+        assertThat(fixture.receiveOne().priority()).isEqualTo(5);
         assertThat(cancelled).isEqualTo(new QueueResult.Cancelled());
-        assertThat(stage.ask(new QueueCommand.Cancel(JOBS, soon))).isEqualTo(new Refused(Reason.IN_FLIGHT));
-        assertThat(stage.ask(new QueueCommand.Cancel(JOBS, never))).isEqualTo(new Refused(Reason.NO_MESSAGE));
+        assertThat(fixture.ask(new QueueCommand.Cancel(JOBS, soon))).isEqualTo(new Refused(Reason.IN_FLIGHT));
+        assertThat(fixture.ask(new QueueCommand.Cancel(JOBS, never))).isEqualTo(new Refused(Reason.NO_MESSAGE));
     }
 
     @Test
-    void aRedriveResetsTheCountersAndKeepsTheNumber() {
-        long message = stage.send("g");
-        stage.settle(settlement(stage.receiveOne(), Verdict.BURY, -1, "no address"));
-        stage.ask(new QueueCommand.Redrive(JOBS, "again", null, "no ", 0));
-        stage.pass(0);
+    void redriveResetsTheCountersAndKeepsTheMessageNumber() {
+        long message = fixture.send("g");
+        fixture.settle(settlement(fixture.receiveOne(), Verdict.BURY, -1, "no address"));
+        fixture.ask(new QueueCommand.Redrive(JOBS, "again", null, "no ", 0));
+        fixture.pass(0);
 
-        var lease = stage.receiveOne();
+        var lease = fixture.receiveOne();
 
         assertThat(lease.message()).isEqualTo(message);
         assertThat(lease.attempt()).isEqualTo(1);
-        assertThat(stage.message(message).reason()).isEmpty();
-        assertThat(stage.happened())
+        assertThat(fixture.message(message).reason()).isEmpty();
+        assertThat(fixture.happened())
                 .contains(
                         new QueueEvent.RedriveBegun(JOBS, "again", 1),
                         new QueueEvent.RedriveEnded(JOBS, "again", 1, false));
@@ -560,83 +564,86 @@ class QueueMachineTest {
 
     @Test
     void aRecreatedQueueIsEmptyAndItsFencingTokensKeepGrowing() {
-        stage.send("g");
-        var before = stage.receiveOne();
+        fixture.send("g");
+        var before = fixture.receiveOne();
 
-        stage.ask(new QueueCommand.Configure(JOBS, 2, 1, QueueSettings.DEFAULT));
-        var empty = stage.receive(PLENTY);
-        stage.send("g");
+        fixture.ask(new QueueCommand.Configure(JOBS, 2, 1, QueueSettings.DEFAULT));
+        var empty = fixture.receive(PLENTY);
+        fixture.send("g");
 
         assertThat(empty).isEmpty();
-        assertThat(stage.ack(before)).isEqualTo(Settling.STALE);
-        assertThat(stage.receiveOne().fence()).isGreaterThan(before.fence());
+        assertThat(fixture.ack(before)).isEqualTo(SettleOutcome.STALE);
+        assertThat(fixture.receiveOne().fence()).isGreaterThan(before.fence());
     }
 
     @Test
-    void anOlderBirthOrVersionChangesNothing() {
-        stage.ask(new QueueCommand.Configure(JOBS, 5, 9, QueueSettings.DEFAULT));
-        stage.send((String) null);
+    void commandsForAnOlderQueueDefinitionAreIgnored() {
+        fixture.ask(new QueueCommand.Configure(JOBS, 5, 9, QueueSettings.DEFAULT));
+        fixture.send((String) null);
 
-        assertThat(stage.ask(new QueueCommand.Configure(JOBS, 4, 20, QueueSettings.DEFAULT)))
+        assertThat(fixture.ask(new QueueCommand.Configure(JOBS, 4, 20, QueueSettings.DEFAULT)))
                 .isEqualTo(new QueueResult.Configured(5, 9));
-        stage.ask(new QueueCommand.Drop(JOBS, 4));
-        assertThat(stage.machine().messageCount()).isEqualTo(1);
-        stage.ask(new QueueCommand.Drop(JOBS, 5));
-        assertThat(stage.machine().shardCount()).isZero();
+        fixture.ask(new QueueCommand.Drop(JOBS, 4));
+        assertThat(fixture.machine().messageCount()).isEqualTo(1);
+        fixture.ask(new QueueCommand.Drop(JOBS, 5));
+        assertThat(fixture.machine().shardCount()).isZero();
     }
 
     @Test
     void aDroppedShardLeavesNothingInStorage() {
-        stage.sent(newMessage("g"), newMessage(null), new NewMessage(null, "id", 1, 0, 0, 0, new Payload(new byte[1])));
-        stage.settle(settlement(stage.receiveOne(), Verdict.FAIL, 0, "why"));
-        stage.ask(new QueueCommand.Drop(JOBS, 1));
+        fixture.sent(
+                newMessage("g"), newMessage(null), new NewMessage(null, "id", 1, 0, 0, 0, new Payload(new byte[1])));
+        fixture.settle(settlement(fixture.receiveOne(), Verdict.FAIL, 0, "why"));
+        fixture.ask(new QueueCommand.Drop(JOBS, 1));
 
         var left = new ArrayList<byte[]>();
-        stage.keyValueStore().scan(new byte[0], new byte[] {(byte) 0xff}, (key, _) -> left.add(key));
+        fixture.keyValueStore().scan(new byte[0], new byte[] {(byte) 0xff}, (key, _) -> left.add(key));
 
         assertThat(left).isEmpty();
     }
 
     @Test
-    void onlyAnEmptyReceiveIsAnsweredWithoutTheLog() {
+    void receiveSkipsTheLogOnlyIfItReturnsNoMessages() {
         var receive = new Receive(JOBS, 1, 100, 0, "", 1);
         var settle = new QueueCommand.Settle(JOBS, List.of(new Settlement(1, 1, 1, Verdict.ACK, -1, null)));
-        var empty = stage.machine().answerWithoutLog(receive, stage.now());
-        stage.send(newMessage(null, 0, 1_000));
+        var empty = fixture.machine().answerWithoutLog(receive, fixture.now());
+        fixture.send(newMessage(null, 0, 1_000));
 
         assertThat(empty).isEqualTo(new Delivered(List.of()));
-        assertThat(stage.machine().answerWithoutLog(receive, stage.now() + 999)).isEqualTo(new Delivered(List.of()));
-        assertThat(stage.machine().answerWithoutLog(receive, stage.now() + 1_000))
+        assertThat(fixture.machine().answerWithoutLog(receive, fixture.now() + 999))
+                .isEqualTo(new Delivered(List.of()));
+        assertThat(fixture.machine().answerWithoutLog(receive, fixture.now() + 1_000))
                 .isNull();
-        assertThat(stage.machine().answerWithoutLog(new QueueCommand.Turn(settle, receive), stage.now()))
+        assertThat(fixture.machine()
+                        .answerWithoutLog(new QueueCommand.SettleAndReceive(settle, receive), fixture.now()))
                 .isNull();
     }
 
     @Test
-    void impossibleCommandsAreAnsweredWithoutTheLog() {
+    void commandsForAMissingOrPausedShardAreRejectedWithoutALogEntry() {
         var nowhere = new Shard(new QueueName("nowhere"), 3);
-        stage.ask(new Pause(JOBS, false, true, 0));
+        fixture.ask(new Pause(JOBS, false, true, 0));
 
-        assertThat(stage.machine().answerWithoutLog(new QueueCommand.Cancel(nowhere, 1), 0))
+        assertThat(fixture.machine().answerWithoutLog(new QueueCommand.Cancel(nowhere, 1), 0))
                 .isEqualTo(new Refused(Reason.NO_SHARD));
-        assertThat(stage.machine().answerWithoutLog(new QueueCommand.Drop(nowhere, 1), 0))
+        assertThat(fixture.machine().answerWithoutLog(new QueueCommand.Drop(nowhere, 1), 0))
                 .isNull();
-        assertThat(stage.machine().answerWithoutLog(new Receive(JOBS, 1, 100, 0, "", 1), stage.now()))
+        assertThat(fixture.machine().answerWithoutLog(new Receive(JOBS, 1, 100, 0, "", 1), fixture.now()))
                 .isEqualTo(new Refused(Reason.PAUSED));
     }
 
     @Test
     void theAgeIsThatOfTheOldestReceivableMessage() {
-        stage.send(newMessage(null, 0, 4_000));
-        stage.send("g");
-        stage.pass(3_000);
-        long ofTheGroup = stage.view().oldestReadyMillis();
-        var lease = stage.receiveOne();
-        stage.pass(3_000);
+        fixture.send(newMessage(null, 0, 4_000));
+        fixture.send("g");
+        fixture.pass(3_000);
+        long ofTheGroup = fixture.view().oldestReadyMillis();
+        var lease = fixture.receiveOne();
+        fixture.pass(3_000);
 
         assertThat(ofTheGroup).isEqualTo(3_000);
-        assertThat(stage.view().oldestReadyMillis()).isEqualTo(2_000);
-        assertThat(stage.view().oldestInFlightMillis()).isEqualTo(3_000);
+        assertThat(fixture.view().oldestReadyMillis()).isEqualTo(2_000);
+        assertThat(fixture.view().oldestInFlightMillis()).isEqualTo(3_000);
         assertThat(lease.ageMillis()).isEqualTo(3_000);
     }
 }

@@ -1,7 +1,7 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.queue.shard.QueueStage.JOBS;
-import static io.holdfast.queue.shard.QueueStage.newMessage;
+import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static io.holdfast.queue.shard.QueueFixture.newMessage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Payload;
@@ -13,28 +13,30 @@ import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.testing.DiscardingKeyValueStore;
+import io.holdfast.testing.Slow;
 import io.holdfast.testing.UsedHeap;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Measures the heap use of a message, with a key-value store that discards everything. */
+@Slow
 class QueueMemoryTest {
 
     private static final int MESSAGES = 1_000_000;
     private static final int KEPT_OF = 25;
 
-    private static QueueStage stage() {
-        return new QueueStage(new DiscardingKeyValueStore(), wish -> wish);
+    private static QueueFixture fixture() {
+        return new QueueFixture(new DiscardingKeyValueStore(), builder -> builder);
     }
 
-    private static QueueStage stageWith(NewMessage newMessage) {
-        var stage = stage();
+    private static QueueFixture stageWith(NewMessage newMessage) {
+        var fixture = fixture();
         for (int i = 0; i < MESSAGES / QueueLimits.BATCH_MAX; i++) {
-            stage.ask(new Send(JOBS, Collections.nCopies(QueueLimits.BATCH_MAX, newMessage)));
+            fixture.ask(new Send(JOBS, Collections.nCopies(QueueLimits.BATCH_MAX, newMessage)));
         }
-        assertThat(stage.machine().messageCount()).isEqualTo(MESSAGES);
-        return stage;
+        assertThat(fixture.machine().messageCount()).isEqualTo(MESSAGES);
+        return fixture;
     }
 
     private static NewMessage expiring(int size) {
@@ -48,13 +50,13 @@ class QueueMemoryTest {
         assertThat(bytes / (double) MESSAGES).isBetween(60.0, 100.0);
     }
 
-    /** Messages without a group, priority, delay or time to live are paged out behind the front. */
+    /** Messages without a group, priority, delay or time to live are paged out, except at the head of the queue. */
     @Test
     void aLongBacklogOfPlainMessagesTakesAlmostNoMemory() {
         long bytes = UsedHeap.keptBy(() -> {
-            var stage = stageWith(newMessage(null));
-            assertThat(stage.machine().heapBytes()).isLessThan(10L * MESSAGES);
-            return stage;
+            var fixture = stageWith(newMessage(null));
+            assertThat(fixture.machine().heapBytes()).isLessThan(10L * MESSAGES);
+            return fixture;
         });
 
         assertThat(bytes / (double) MESSAGES).isLessThan(10);
@@ -65,40 +67,40 @@ class QueueMemoryTest {
         int left = MESSAGES / KEPT_OF;
 
         long bytes = UsedHeap.keptBy(() -> {
-            var stage = stageWith(expiring(3));
+            var fixture = stageWith(expiring(3));
             for (int i = 0; i < MESSAGES / QueueLimits.BATCH_MAX; i++) {
-                settleMost(stage);
+                settleMost(fixture);
             }
-            assertThat(stage.machine().messageCount()).isEqualTo(left);
-            return stage;
+            assertThat(fixture.machine().messageCount()).isEqualTo(left);
+            return fixture;
         });
 
         assertThat(bytes / (double) left).isLessThan(250);
     }
 
-    private static void settleMost(QueueStage stage) {
-        var receive = new Receive(JOBS, QueueLimits.BATCH_MAX, QueueStage.BYTES_MAX, 0, "", 1);
-        var leases = ((Delivered) stage.ask(receive)).leases();
-        stage.ask(new Settle(
+    private static void settleMost(QueueFixture fixture) {
+        var receive = new Receive(JOBS, QueueLimits.BATCH_MAX, QueueFixture.BYTES_MAX, 0, "", 1);
+        var leases = ((Delivered) fixture.ask(receive)).leases();
+        fixture.ask(new Settle(
                 JOBS,
                 leases.stream()
-                        .map(lease -> QueueStage.settlement(
+                        .map(lease -> QueueFixture.settlement(
                                 lease, lease.message() % 1024 % KEPT_OF == 12 ? Verdict.BURY : Verdict.ACK, -1, null))
                         .toList()));
-        stage.happened();
+        fixture.happened();
     }
 
     @Test
-    void aGroupOfItsOwnTakesAFewHundredBytesMore() {
+    void messageInItsOwnGroupTakesAFewHundredBytesMore() {
         int many = 200_000;
 
         long bytes = UsedHeap.keptBy(() -> {
-            var stage = stage();
+            var fixture = fixture();
             for (int i = 0; i < many; i++) {
-                stage.ask(new Send(JOBS, List.of(newMessage("customer-" + i))));
+                fixture.ask(new Send(JOBS, List.of(newMessage("customer-" + i))));
             }
-            stage.happened();
-            return stage;
+            fixture.happened();
+            return fixture;
         });
 
         assertThat(bytes / (double) many).isBetween(200.0, 400.0);

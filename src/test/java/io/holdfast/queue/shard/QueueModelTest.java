@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the machine with the reference model {@link NaiveShard}: results, events and views, after each of many
- * random moves. A failure reports its seed and the smallest sequence of moves that fails.
+ * Compares the state machine's results, events and views with those of {@link NaiveShard} after each random operation.
+ * A failure reports its seed and a minimal failing sequence.
  */
 class QueueModelTest {
 
@@ -19,11 +19,11 @@ class QueueModelTest {
     private static final int CASES_SOAKING = 200_000;
 
     @Test
-    void theMachineAgreesWithTheNaiveShards() {
+    void machineMatchesTheReferenceModel() {
         SeededRandom.seeds(CASES, CASES_SOAKING).forEach(seed -> play(seed, BacklogPaging.Size.USUAL));
     }
 
-    /** The same, with so few resident messages that nearly every message is paged out once. */
+    /** Keeps so few messages in memory that nearly every message is paged out at some point. */
     @Test
     void pagingDoesNotChangeResults() {
         SeededRandom.seeds(CASES / 4, CASES_SOAKING)
@@ -35,7 +35,7 @@ class QueueModelTest {
     }
 
     @Test
-    void everyKindOfMoveIsDrawn() {
+    void generatorCoversEveryOperationType() {
         var kinds = QueueMove.draw(new SeededRandom(1), 2_000).stream()
                 .map(Object::getClass)
                 .collect(Collectors.toSet());

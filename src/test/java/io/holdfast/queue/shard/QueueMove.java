@@ -14,29 +14,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A random operation on a shard. It is valid whatever was done before, so that any move can be left out when a failure
- * is shrunk.
- */
+/** A random shard operation. It is valid in any state, so the shrinker can remove any operation from a sequence. */
 sealed interface QueueMove {
 
     List<Shard> SHARDS = List.of(new Shard(new QueueName("a"), 0), new Shard(new QueueName("b"), 1));
     List<String> GROUPS = List.of("g", "h", "i");
     List<String> IDS = List.of("x", "y", "z");
 
-    record Make(Shard shard, int births, boolean newer, QueueSettings settings) implements QueueMove {}
+    record ConfigureMove(Shard shard, int births, boolean newer, QueueSettings settings, boolean revised)
+            implements QueueMove {}
 
-    record Remove(Shard shard, int births) implements QueueMove {}
+    record DropMove(Shard shard, int births) implements QueueMove {}
 
-    record Put(Shard shard, List<NewMessage> drafts) implements QueueMove {}
+    record SendMove(Shard shard, List<NewMessage> drafts) implements QueueMove {}
 
-    record Take(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer) implements QueueMove {}
+    record ReceiveMove(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer)
+            implements QueueMove {}
 
-    record Decide(Shard shard, List<Pick> picks) implements QueueMove {}
+    record SettleMove(Shard shard, List<Pick> picks) implements QueueMove {}
 
-    record Both(Decide decide, Take take) implements QueueMove {}
+    record SettleAndReceiveMove(SettleMove decide, ReceiveMove take) implements QueueMove {}
 
-    /** @param back selects a lease: 0 is the newest that the shard ever had */
+    /** @param back selects a current or past lease, counting back from the newest (0) */
     record Pick(
             int back,
             Verdict verdict,
@@ -44,23 +43,23 @@ sealed interface QueueMove {
             @Nullable String reason,
             boolean madeUp) {}
 
-    /** @param back selects a message: 0 is the newest that the shard ever had */
-    record Withdraw(Shard shard, int back) implements QueueMove {}
+    /** @param back selects a current or past message, counting back from the newest (0) */
+    record CancelMove(Shard shard, int back) implements QueueMove {}
 
-    record Shift(Shard shard, int back, long delayMillis, int priority) implements QueueMove {}
+    record RescheduleMove(Shard shard, int back, long delayMillis, int priority) implements QueueMove {}
 
-    record Sweep(Shard shard, List<MessageState> states, long ageMillis, int back) implements QueueMove {}
+    record PurgeMove(Shard shard, List<MessageState> states, long ageMillis, int back) implements QueueMove {}
 
-    record Halt(Shard shard, boolean sending, boolean receiving, long forMillis) implements QueueMove {}
+    record PauseMove(Shard shard, boolean sending, boolean receiving, long forMillis) implements QueueMove {}
 
-    record Revive(
+    record RedriveMove(
             Shard shard,
             String task,
             @Nullable String group,
             @Nullable String reason,
             int perSecond) implements QueueMove {}
 
-    record StopReviving(Shard shard, String task) implements QueueMove {}
+    record CancelRedriveMove(Shard shard, String task) implements QueueMove {}
 
     record Pass(long millis) implements QueueMove {}
 
@@ -70,7 +69,8 @@ sealed interface QueueMove {
     static List<QueueMove> draw(SeededRandom seededRandom, int count) {
         var moves = new ArrayList<QueueMove>(count);
         boolean floods = seededRandom.percent(4);
-        SHARDS.forEach(shard -> moves.add(new Make(shard, 0, true, settings(seededRandom, floods))));
+        SHARDS.forEach(shard ->
+                moves.add(new ConfigureMove(shard, 0, true, settings(seededRandom, floods), seededRandom.percent(50))));
         while (moves.size() < count) {
             moves.add(draw(seededRandom, floods));
         }
@@ -81,7 +81,7 @@ sealed interface QueueMove {
         var shard = seededRandom.percent(80) ? SHARDS.getFirst() : SHARDS.getLast();
         int dice = seededRandom.below(100);
         if (dice < 24) {
-            return new Put(shard, drafts(seededRandom, floods));
+            return new SendMove(shard, drafts(seededRandom, floods));
         }
         if (dice < 42) {
             return take(seededRandom, shard, floods);
@@ -90,44 +90,47 @@ sealed interface QueueMove {
             return decide(seededRandom, shard, floods);
         }
         if (dice < 65) {
-            return new Both(decide(seededRandom, shard, floods), take(seededRandom, shard, floods));
+            return new SettleAndReceiveMove(decide(seededRandom, shard, floods), take(seededRandom, shard, floods));
         }
         if (dice < 69) {
-            return new Withdraw(shard, seededRandom.below(12));
+            return new CancelMove(shard, seededRandom.below(12));
         }
         if (dice < 73) {
-            return new Shift(
+            return new RescheduleMove(
                     shard,
                     seededRandom.below(12),
                     Math.max(-1, seededRandom.below(4) * 700L - 700),
                     seededRandom.below(4) - 1);
         }
         if (dice < 75) {
-            return new Sweep(shard, states(seededRandom), some(seededRandom, 60, 3_000), seededRandom.below(20) - 5);
+            return new PurgeMove(
+                    shard, states(seededRandom), some(seededRandom, 60, 3_000), seededRandom.below(20) - 5);
         }
         if (dice < 77) {
-            return new Halt(shard, seededRandom.percent(30), seededRandom.percent(30), some(seededRandom, 30, 3_000));
+            return new PauseMove(
+                    shard, seededRandom.percent(30), seededRandom.percent(30), some(seededRandom, 30, 3_000));
         }
         if (dice < 81) {
             return revive(seededRandom, shard);
         }
         if (dice < 82) {
-            return new StopReviving(shard, seededRandom.pick(IDS));
+            return new CancelRedriveMove(shard, seededRandom.pick(IDS));
         }
         if (dice < 84) {
             return seededRandom.percent(70)
-                    ? new Make(
+                    ? new ConfigureMove(
                             shard,
                             seededRandom.percent(10) ? 1 : 0,
                             seededRandom.percent(80),
-                            settings(seededRandom, floods))
-                    : new Remove(shard, seededRandom.percent(20) ? 0 : -1);
+                            settings(seededRandom, floods),
+                            seededRandom.percent(30))
+                    : new DropMove(shard, seededRandom.percent(20) ? 0 : -1);
         }
         return dice < 97 ? new Pass(seededRandom.between(0, 1_500)) : new Reload();
     }
 
-    private static Take take(SeededRandom seededRandom, Shard shard, boolean floods) {
-        return new Take(
+    private static ReceiveMove take(SeededRandom seededRandom, Shard shard, boolean floods) {
+        return new ReceiveMove(
                 shard,
                 floods ? 1 + seededRandom.below(100) : 1 + seededRandom.below(6),
                 seededRandom.percent(80) ? 1_000 : 1 + seededRandom.below(20),
@@ -135,14 +138,14 @@ sealed interface QueueMove {
                 seededRandom.percent(50) ? "" : seededRandom.pick(IDS));
     }
 
-    private static Decide decide(SeededRandom seededRandom, Shard shard, boolean floods) {
+    private static SettleMove decide(SeededRandom seededRandom, Shard shard, boolean floods) {
         var picks = new ArrayList<Pick>();
         int back = seededRandom.below(8);
         for (int i = floods ? 1 + seededRandom.below(100) : 1 + seededRandom.below(4); i > 0; i--) {
             picks.add(pick(seededRandom, back++));
             back += seededRandom.percent(30) ? seededRandom.below(4) : 0;
         }
-        return new Decide(shard, seededRandom.percent(50) ? picks.reversed() : picks);
+        return new SettleMove(shard, seededRandom.percent(50) ? picks.reversed() : picks);
     }
 
     private static Pick pick(SeededRandom seededRandom, int back) {
@@ -160,8 +163,8 @@ sealed interface QueueMove {
         return new Pick(back, verdict, Math.max(-1, millis), reason, seededRandom.percent(4));
     }
 
-    private static Revive revive(SeededRandom seededRandom, Shard shard) {
-        return new Revive(
+    private static RedriveMove revive(SeededRandom seededRandom, Shard shard) {
+        return new RedriveMove(
                 shard,
                 seededRandom.pick(IDS),
                 seededRandom.percent(70) ? null : seededRandom.pick(GROUPS),
@@ -211,12 +214,15 @@ sealed interface QueueMove {
                 seededRandom.percent(80) || floods ? 100_000 : 10 + seededRandom.below(100),
                 seededRandom.percent(70) || floods ? 1_000 : 1 + seededRandom.below(6),
                 seededRandom.pick(List.of(OnFailure.values())),
-                some(seededRandom, 60, 4_000));
+                some(seededRandom, 60, 4_000),
+                seededRandom.percent(70)
+                        ? QueueSettings.DeduplicationMode.WINDOW
+                        : QueueSettings.DeduplicationMode.PENDING);
     }
 
     /**
-     * Returns 0 with the given chance, otherwise a random time up to the maximum, which is so short that most times end
-     * within one run.
+     * Returns 0 with the given probability, otherwise a random duration up to the maximum. Durations are short, so
+     * that most deadlines expire within one run.
      */
     private static long some(SeededRandom seededRandom, int chanceOfNone, int max) {
         return seededRandom.percent(chanceOfNone) ? 0 : 1 + seededRandom.below(max);

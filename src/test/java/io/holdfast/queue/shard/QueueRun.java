@@ -23,7 +23,7 @@ import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.QueueResult.Sent;
-import io.holdfast.queue.QueueResult.Turned;
+import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Shard;
 import io.holdfast.testing.InMemoryGroups;
@@ -87,42 +87,43 @@ final class QueueRun {
 
     private QueueCommand commandOf(QueueMove move) {
         return switch (move) {
-            case QueueMove.Make make -> {
+            case QueueMove.ConfigureMove make -> {
                 births += make.births();
                 versions += make.newer() ? 1 : 0;
-                yield new QueueCommand.Configure(make.shard(), births, versions, make.settings());
+                yield new QueueCommand.Configure(make.shard(), births, versions, make.settings(), make.revised());
             }
-            case QueueMove.Remove remove -> new QueueCommand.Drop(remove.shard(), births + remove.births());
-            case QueueMove.Put put -> new QueueCommand.Send(put.shard(), put.drafts());
-            case QueueMove.Take take -> receive(take);
-            case QueueMove.Decide decide -> settle(decide);
-            case QueueMove.Both both -> new QueueCommand.Turn(settle(both.decide()), receive(both.take()));
-            case QueueMove.Withdraw one -> new QueueCommand.Cancel(one.shard(), number(one.shard(), one.back()));
-            case QueueMove.Shift shift ->
+            case QueueMove.DropMove remove -> new QueueCommand.Drop(remove.shard(), births + remove.births());
+            case QueueMove.SendMove put -> new QueueCommand.Send(put.shard(), put.drafts());
+            case QueueMove.ReceiveMove take -> receive(take);
+            case QueueMove.SettleMove decide -> settle(decide);
+            case QueueMove.SettleAndReceiveMove both ->
+                new QueueCommand.SettleAndReceive(settle(both.decide()), receive(both.take()));
+            case QueueMove.CancelMove one -> new QueueCommand.Cancel(one.shard(), number(one.shard(), one.back()));
+            case QueueMove.RescheduleMove shift ->
                 new QueueCommand.Reschedule(
                         shift.shard(), number(shift.shard(), shift.back()), shift.delayMillis(), shift.priority());
-            case QueueMove.Sweep sweep ->
+            case QueueMove.PurgeMove sweep ->
                 new QueueCommand.Purge(
                         sweep.shard(),
                         sweep.states(),
                         sweep.ageMillis(),
                         sweep.back() < 0 ? 0 : number(sweep.shard(), sweep.back()));
-            case QueueMove.Halt halt ->
+            case QueueMove.PauseMove halt ->
                 new QueueCommand.Pause(halt.shard(), halt.sending(), halt.receiving(), halt.forMillis());
-            case QueueMove.Revive revive ->
+            case QueueMove.RedriveMove revive ->
                 new QueueCommand.Redrive(
                         revive.shard(), revive.task(), revive.group(), revive.reason(), revive.perSecond());
-            case QueueMove.StopReviving stop -> new QueueCommand.CancelRedrive(stop.shard(), stop.task());
+            case QueueMove.CancelRedriveMove stop -> new QueueCommand.CancelRedrive(stop.shard(), stop.task());
             case QueueMove.Pass _, QueueMove.Reload _ -> throw new IllegalArgumentException("no command: " + move);
         };
     }
 
-    private QueueCommand.Receive receive(QueueMove.Take take) {
+    private QueueCommand.Receive receive(QueueMove.ReceiveMove take) {
         return new QueueCommand.Receive(
                 take.shard(), take.max(), take.bytesMax(), take.visibilityMillis(), take.consumer(), sequence * 31);
     }
 
-    private Settle settle(QueueMove.Decide decide) {
+    private Settle settle(QueueMove.SettleMove decide) {
         var settlements = decide.picks().stream()
                 .map(pick -> {
                     var lease = lease(decide.shard(), pick.back());
@@ -200,11 +201,11 @@ final class QueueRun {
         switch (result) {
             case Sent sent ->
                 sent.messages().stream()
-                        .filter(message -> message.fate() == QueueResult.Fate.SENT)
+                        .filter(message -> message.fate() == QueueResult.SendOutcome.SENT)
                         .forEach(message -> numbers.computeIfAbsent(command.shard(), _ -> new ArrayList<>())
                                 .add(message.message()));
             case Delivered delivered -> handedOut(command, result, delivered.leases());
-            case Turned turned -> handedOut(command, result, turned.leases());
+            case SettledAndReceived turned -> handedOut(command, result, turned.leases());
             default -> {}
         }
     }
@@ -267,6 +268,7 @@ final class QueueRun {
                 QueueMove.GROUPS.forEach(shard::refresh);
             }
         }
+        shard.revised |= command.revised();
         shard.announce();
         return new QueueResult.Configured(shard.birth, shard.version);
     }
@@ -284,11 +286,12 @@ final class QueueRun {
             case Settle settle ->
                 new QueueResult.Settled(
                         settle.settlements().stream().map(shard::settle).toList());
-            case QueueCommand.Turn turn -> {
+            case QueueCommand.SettleAndReceive turn -> {
                 var settled =
                         turn.settle().settlements().stream().map(shard::settle).toList();
                 var received = shard.receive(turn.receive());
-                yield new Turned(settled, received instanceof Delivered delivered ? delivered.leases() : List.of());
+                yield new SettledAndReceived(
+                        settled, received instanceof Delivered delivered ? delivered.leases() : List.of());
             }
             case QueueCommand.Cancel cancel -> cancel(shard, cancel);
             case QueueCommand.Reschedule reschedule -> reschedule(shard, reschedule);
@@ -365,7 +368,7 @@ final class QueueRun {
         }
     }
 
-    /** Nobody can tell that the shards were moved to a new group. */
+    /** Moving the shards to a new group must have no observable effect. */
     private void redistribute(Rows rows) {
         var groups = InMemoryGroups.of(1, new Stamp(sequence, now));
         var redistribution = new ShardRedistribution(groups);
@@ -375,7 +378,7 @@ final class QueueRun {
         storage = groups.stores().getFirst();
         machine = new QueueMachine(storage, paging);
         machine.load(moved.source(), QueuePrimitive.QUEUES.snapshotVersion());
-        // New shards must have other ids.
+        // New shards must not reuse ids.
         sequence += QueueMove.SHARDS.size();
     }
 
@@ -391,6 +394,9 @@ final class QueueRun {
             merge(keys, 'h', shard.messages.size());
             merge(keys, 'p', shard.messages.size());
             merge(keys, 'd', shard.ids.size());
+            merge(keys, 'i', shard.pendingIds.size());
+            merge(keys, 'x', (int) shard.all(message -> message.ownTtl > 0 || message.pendingId != null)
+                    .count());
             merge(keys, 'n', (int) shard.all(NaiveShard.Message::hasNote).count());
         }
         return keys;
@@ -464,7 +470,8 @@ final class QueueRun {
                 shard.receivingPaused,
                 shard.pauseEnds == NaiveShard.NEVER ? 0 : shard.pauseEnds - now,
                 redriveOf(shard),
-                shard.shardCounters.counts());
+                shard.shardCounters.counts(),
+                shard.lastRedrive);
     }
 
     private static QueueQueryResult.@Nullable RedriveView redriveOf(NaiveShard shard) {
@@ -484,7 +491,7 @@ final class QueueRun {
                 .orElse(0);
     }
 
-    /** Builds the failure message only if the values differ, which is cheaper than an assertion. */
+    /** Asserts equality. For speed, the failure message is built only if the values differ. */
     private static void same(@Nullable Object expected, @Nullable Object actual, Object what) {
         if (expected == null ? actual != null : !expected.equals(actual)) {
             assertThat(actual).as("%s", what).isEqualTo(expected);

@@ -1,6 +1,6 @@
 package io.holdfast.queue.shard;
 
-import static io.holdfast.queue.shard.QueueStage.JOBS;
+import static io.holdfast.queue.shard.QueueFixture.JOBS;
 
 import io.holdfast.core.Payload;
 import io.holdfast.queue.NewMessage;
@@ -44,21 +44,21 @@ final class QueueSpeed {
     }
 
     private static void tell(String kind, int depth, int batch, LongFunction<NewMessage> newMessages) {
-        var stage = new QueueStage(new DiscardingKeyValueStore(), wish -> {
-            wish.deduplication = 1_000;
-            return wish;
+        var fixture = new QueueFixture(new DiscardingKeyValueStore(), builder -> {
+            builder.deduplication = 1_000;
+            return builder;
         });
         long sent = 0;
         for (; sent < depth; sent++) {
-            stage.ask(new Send(JOBS, List.of(newMessages.apply(sent))));
-            stage.passUnseen(1);
+            fixture.ask(new Send(JOBS, List.of(newMessages.apply(sent))));
+            fixture.passUnseen(1);
         }
         long nanos = 0;
         for (int round = 0; round < ROUNDS; round++) {
             long begun = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             for (int i = 0; i < MESSAGES; i += batch, sent += batch) {
                 live(
-                        stage,
+                        fixture,
                         LongStream.range(sent, sent + batch)
                                 .mapToObj(newMessages)
                                 .toList());
@@ -68,15 +68,16 @@ final class QueueSpeed {
         System.out.printf("%s, %,d before it: %d nanoseconds a message%n", kind, depth, nanos / MESSAGES);
     }
 
-    private static void live(QueueStage stage, List<NewMessage> newMessages) {
-        stage.passUnseen(1);
-        stage.ask(new Send(JOBS, newMessages));
-        var delivered = (Delivered) stage.ask(new Receive(JOBS, newMessages.size(), QueueStage.BYTES_MAX, 0, "", 7));
-        stage.ask(new Settle(
+    private static void live(QueueFixture fixture, List<NewMessage> newMessages) {
+        fixture.passUnseen(1);
+        fixture.ask(new Send(JOBS, newMessages));
+        var delivered =
+                (Delivered) fixture.ask(new Receive(JOBS, newMessages.size(), QueueFixture.BYTES_MAX, 0, "", 7));
+        fixture.ask(new Settle(
                 JOBS,
                 delivered.leases().stream()
-                        .map(lease -> QueueStage.settlement(lease, Verdict.ACK, Settlement.BY_QUEUE, null))
+                        .map(lease -> QueueFixture.settlement(lease, Verdict.ACK, Settlement.BY_QUEUE, null))
                         .toList()));
-        stage.happened();
+        fixture.happened();
     }
 }

@@ -26,14 +26,16 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a move to one group does to a shard is compared by {@link QueueModelTest}; here are several, with other times. */
+/** Tests redistribution across several groups with different clocks; {@link QueueModelTest} covers a single group. */
 class ShardRedistributionTest {
 
     private static final QueueName JOBS = new QueueName("jobs");
     private static final int SHARDS = 4;
     private static final long DELAY_MILLIS = 5_000;
 
-    /** A group of the backup, in which every shard of the queue with its parity has the id 1 or 2. */
+    /**
+     * A data group of the cluster that was backed up. It holds the queue's even or odd shards, under the ids 1 and 2.
+     */
     private static final class Old {
 
         private final InMemoryKeyValueStore store = new InMemoryKeyValueStore();
@@ -74,7 +76,7 @@ class ShardRedistributionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 8})
-    void everyShardIsWhereItsNameSaysWithAsMuchTimeLeft(int count) {
+    void shardsMoveToTheirGroupsAndKeepRemainingTimes(int count) {
         var olds = List.of(new Old(0, 1_000_000), new Old(1, 50));
         var last = new Stamp(100, 1_000_000);
         var groups = InMemoryGroups.of(count, last);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +25,7 @@ class CloudEventsTest {
     private final Http http;
     private final String queue = "/api/v1/queues/events-" + QUEUES.incrementAndGet();
 
-    CloudEventsTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    CloudEventsTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         consensus.lead();
         http = new Http(port);
     }
@@ -58,7 +58,7 @@ class CloudEventsTest {
                 ", \"data\": \"hi\", \"datacontenttype\": \"text/plain\"    | hi        | text/plain",
                 ", \"data\": \"hi\", \"datacontenttype\": null              | \"hi\"    | application/json",
             })
-    void anAttributeThatIsNullIsNotThere(String more, String body, String type) {
+    void nullAttributeIsOmitted(String more, String body, String type) {
         assertThat(send(STRUCTURED, event("1", more)).status()).isEqualTo(201);
 
         var received = received();
@@ -68,14 +68,14 @@ class CloudEventsTest {
     }
 
     @Test
-    void dataStandsThereOnce() {
+    void dataAndBase64DataAreMutuallyExclusive() {
         var refused = send(STRUCTURED, event("1", ", \"data\": 1, \"data_base64\": \"aGk=\""));
 
         assertThat(refused.status()).isEqualTo(400);
-        assertThat(refused.detail()).contains("\"data\" or \"data_base64\"");
+        assertThat(refused.detail()).contains("both \"data\" and \"data_base64\"");
     }
 
-    /** 3.1.3.2 */
+    /** See section 3.1.3.2 of the binding. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -112,7 +112,7 @@ class CloudEventsTest {
         assertThat(received.header("ce-source")).isEqualTo("/s");
     }
 
-    /** 3.3 */
+    /** See section 3.3 of the binding. */
     @Test
     void aBatchIsOneMessagePerEvent() {
         var batch = "[" + event("1", ", \"data\": 1") + "," + event("2", ", \"data\": 2") + "]";

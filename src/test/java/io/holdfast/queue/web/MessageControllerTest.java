@@ -11,7 +11,7 @@ import io.holdfast.queue.QueueName;
 import io.holdfast.queue.Shard;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,14 +35,16 @@ class MessageControllerTest {
 
     private static final AtomicInteger QUEUES = new AtomicInteger();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
     private final int port;
     private final String queue = "/api/v1/queues/sent-" + QUEUES.incrementAndGet();
 
     MessageControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.groups = groups;
         http = new Http(port);
@@ -103,7 +105,7 @@ class MessageControllerTest {
     }
 
     @Test
-    void bodiesOfAnyKindAreKept() {
+    void bodiesOfAnyTypeArePreserved() {
         send("text/plain", "grüß".getBytes(StandardCharsets.UTF_8), "");
         assertThat(received().path("body").asString()).isEqualTo("grüß");
 
@@ -157,7 +159,7 @@ class MessageControllerTest {
                 .isEqualTo(400);
         assertThat(send("text/plain", new byte[] {'x'}, "?delay=1s&deliverAt=2030-01-01T00:00:00Z")
                         .detail())
-                .contains("say the same");
+                .contains("mutually exclusive");
         assertThat(send("text/plain", new byte[] {'x'}, "?deliverAt=tomorrow").status())
                 .isEqualTo(400);
         assertThat(send("text/plain", new byte[] {'x'}, "", "Holdfast-Attribute-a!", "x")
@@ -180,7 +182,7 @@ class MessageControllerTest {
     }
 
     @Test
-    void theSameKeySendsOnceAndHeadersBelongToTheRequest() {
+    void retrySendsOnceAndHeadersArePartOfTheFingerprint() {
         var first = http.post(queue + "/messages", "{}", "Idempotency-Key", queue, "Holdfast-Attribute-n", "1");
         var again = http.post(queue + "/messages", "{}", "Idempotency-Key", queue, "Holdfast-Attribute-n", "1");
         var other = http.post(queue + "/messages", "{}", "Idempotency-Key", queue, "Holdfast-Attribute-n", "2");
@@ -303,7 +305,7 @@ class MessageControllerTest {
     }
 
     @Test
-    void aRepeatedBatchIsSentOnce() {
+    void retriedBatchIsEnqueuedOnce() {
         http.put(queue + "-spread", "{\"shards\": 6}");
         var messages = IntStream.range(0, 50)
                 .mapToObj(i -> "{\"body\": " + i + "}")
@@ -325,7 +327,7 @@ class MessageControllerTest {
                 .isEqualTo(50);
     }
 
-    /** Each invalid message has another problem; the valid ones are sent. */
+    /** Each invalid message fails for a different reason; the valid ones are sent. */
     @Test
     void anInvalidMessageDoesNotRejectTheOthers() {
         var sent = http.post(queue + "/messages/batch", """
@@ -362,7 +364,7 @@ class MessageControllerTest {
 
     /** Headers arrive as bytes, which the container decodes as Latin-1. */
     @Test
-    void aGroupIsTheSameInAHeaderAndInTheQuery() throws IOException {
+    void groupHeaderAndQueryParameterAreEquivalent() throws IOException {
         assertThat(sendRaw("Holdfast-Group: Müller".getBytes(StandardCharsets.UTF_8)))
                 .startsWith("HTTP/1.1 201");
         assertThat(sendRaw("Holdfast-Group: M%C3%BCller".getBytes(StandardCharsets.UTF_8)))
@@ -414,7 +416,7 @@ class MessageControllerTest {
     }
 
     @Test
-    void numbersThatSayNothingElseAreNotReadAsSomethingElse() {
+    void outOfRangeOptionsAreNotTreatedAsDefaults() {
         var id = http.post(queue + "/messages", "1", "Holdfast-Delay", "1h").string("id");
 
         assertThat(http.send(http.request(queue + "/messages/" + id)
@@ -428,11 +430,11 @@ class MessageControllerTest {
                 .contains("between 1 and 100000");
         assertThat(http.post(queue + "/messages", "1", "Holdfast-Group", "g", "Holdfast-Priority", "1")
                         .detail())
-                .contains("a message of a group has no priority");
+                .contains("a message in a group cannot have a priority");
     }
 
     @Test
-    void batchesCanBeLinesOrCloudEvents() {
+    void batchesCanBeNdjsonOrCloudEvents() {
         var lines = http.send(http.request(queue + "/messages/batch", "Content-Type", "application/x-ndjson")
                 .POST(BodyPublishers.ofString("{\"body\": 1}\n\n{\"text\": \"two\"}\r\n")));
         var events =

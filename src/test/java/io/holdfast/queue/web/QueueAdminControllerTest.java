@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -26,14 +26,16 @@ class QueueAdminControllerTest {
 
     private static final AtomicInteger QUEUES = new AtomicInteger();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
     private final String name = "kept-" + QUEUES.incrementAndGet();
     private final String queue = "/api/v1/queues/" + name;
 
     QueueAdminControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.groups = groups;
         http = new Http(port);
@@ -268,7 +270,7 @@ class QueueAdminControllerTest {
     }
 
     @Test
-    void aPauseEndsByItself() {
+    void timedPauseEndsAutomatically() {
         http.post(queue + "/pause", "{\"for\": \"1m\"}");
         assertThat(http.get(queue + "/stats")
                         .json()
@@ -329,7 +331,7 @@ class QueueAdminControllerTest {
     }
 
     @Test
-    void statsNameUnavailableShards() {
+    void statsListUnavailableShards() {
         int first = 0;
         groups.group(first).failNext(() -> new NoLeaderException("nobody leads"));
 

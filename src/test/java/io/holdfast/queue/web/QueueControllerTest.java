@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -21,14 +21,16 @@ class QueueControllerTest {
 
     private static final AtomicInteger QUEUES = new AtomicInteger();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
     private final String name = "defined-" + QUEUES.incrementAndGet();
     private final String queue = "/api/v1/queues/" + name;
 
     QueueControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.groups = groups;
         http = new Http(port);
@@ -74,7 +76,7 @@ class QueueControllerTest {
     }
 
     @Test
-    void shardsAreFixed() {
+    void shardCountCannotBeChanged() {
         http.put(queue, "{\"shards\": 2}");
 
         var refused = http.put(queue, "{\"shards\": 3}");
@@ -160,7 +162,7 @@ class QueueControllerTest {
     @Test
     void onlyDefinitionsNeedTheCoordinationLeader() {
         http.put(queue, "{}");
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         assertThat(http.put(queue, "{}").code()).isEqualTo("not-leader");
         assertThat(http.delete(queue).code()).isEqualTo("not-leader");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -16,19 +16,21 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 
-/** {@code GET /queues?stats=true}: a list with the figures of each queue. */
+/** Tests {@code GET /queues?stats=true}, which lists the queues with their statistics. */
 @EdgeTest
 class QueueSummariesTest {
 
     private static final String QUEUES = "/api/v1/queues";
 
     private final String name = "summed-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
 
     QueueSummariesTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ReplicaDataGroups groups, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ReplicaDataGroups groups,
+            @LocalServerPort int port) {
         this.consensus = consensus;
         this.groups = groups;
         http = new Http(port);
@@ -53,7 +55,7 @@ class QueueSummariesTest {
     }
 
     @Test
-    void theFiguresAreThoseOfItsStats() {
+    void summaryMatchesTheQueueStats() {
         http.put(QUEUES + "/" + name, "{\"shards\": 3}");
         for (int i = 0; i < 9; i++) {
             send("group-" + i);
@@ -76,7 +78,7 @@ class QueueSummariesTest {
     }
 
     @Test
-    void groupsWithoutACopyHereAreNamed() {
+    void groupsWithoutALocalReplicaAreListed() {
         http.put(QUEUES + "/" + name, "{\"shards\": 3}");
         for (int i = 0; i < 9; i++) {
             send("group-" + i);
@@ -95,7 +97,7 @@ class QueueSummariesTest {
     }
 
     @Test
-    void aListWithoutStatsIsAsItWas() {
+    void listWithoutStatsHasNoSummaries() {
         http.put(QUEUES + "/" + name, "{}");
 
         assertThat(http.get(QUEUES + "?prefix=" + name).json().at("/queues/0").has("stats"))
@@ -123,7 +125,7 @@ class QueueSummariesTest {
         "stats=true&limit=0, '\"limit\" must be between 1 and 500, not 0'",
         "stats=perhaps, '\"stats\" must be true or false, not \"perhaps\"'"
     })
-    void badInputIsExplained(String query, String detail) {
+    void invalidInputIsRejectedWithAReason(String query, String detail) {
         var refused = http.get(QUEUES + "?" + query);
 
         assertThat(refused.status()).isEqualTo(400);

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.service.MessageReceipt;
+import io.holdfast.queue.service.ReceiveWaiters;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -18,9 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,7 @@ class ReceiveControllerTest {
 
     private static final AtomicInteger QUEUES = new AtomicInteger();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final ReceiveWaiters room;
     private final MeterRegistry meters;
@@ -46,7 +47,7 @@ class ReceiveControllerTest {
     private final String queue = "/api/v1/queues/received-" + QUEUES.incrementAndGet();
 
     ReceiveControllerTest(
-            @Autowired ReplicaConsensus consensus,
+            @Autowired InMemoryCoordinationGroup consensus,
             @Autowired ReplicaDataGroups groups,
             @Autowired ReceiveWaiters room,
             @Autowired MeterRegistry meters,
@@ -90,7 +91,7 @@ class ReceiveControllerTest {
         int before = room.count();
         var answer = CompletableFuture.supplyAsync(
                 () -> receive(body), task -> Thread.ofVirtual().start(task));
-        await(() -> room.count() > before || answer.isDone());
+        Eventually.until(() -> room.count() > before || answer.isDone());
         return answer;
     }
 
@@ -100,16 +101,8 @@ class ReceiveControllerTest {
     private CompletableFuture<Http.Answer> sleeping(String body) {
         int before = room.sleeping();
         var answer = receiving(body);
-        await(() -> room.sleeping() > before || answer.isDone());
+        Eventually.until(() -> room.sleeping() > before || answer.isDone());
         return answer;
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("patience").isLessThan(end);
-            Thread.onSpinWait();
-        }
     }
 
     private static String receipt(Http.Answer received) {
@@ -205,7 +198,7 @@ class ReceiveControllerTest {
     }
 
     @Test
-    void waitersAreServedInTheirOrder() {
+    void waitersAreServedInArrivalOrder() {
         var first = IntStream.range(0, 3)
                 .mapToObj(_ -> sleeping("{\"wait\": \"20s\"}"))
                 .toList();
@@ -261,9 +254,9 @@ class ReceiveControllerTest {
                     .write(("POST " + queue + "/receive?wait=10s HTTP/1.1\r\nHost: x\r\n"
                                     + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}")
                             .getBytes(StandardCharsets.US_ASCII));
-            await(() -> room.count() > before);
+            Eventually.until(() -> room.count() > before);
         }
-        await(() -> room.count() == before);
+        Eventually.until(() -> room.count() == before);
         send(1);
 
         assertThat(receive("{}").json().at("/messages/0/attempt").asInt()).isEqualTo(1);
@@ -275,7 +268,7 @@ class ReceiveControllerTest {
 
         receiveAndGo("");
 
-        await(() -> inState("ready") == 1);
+        Eventually.until(() -> inState("ready") == 1);
         assertThat(receive("{}").json().at("/messages/0/attempt").asInt()).isEqualTo(1);
     }
 
@@ -308,7 +301,7 @@ class ReceiveControllerTest {
                     .write(("POST " + queue + "/receive HTTP/1.1\r\nHost: x\r\n" + header
                                     + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}")
                             .getBytes(StandardCharsets.US_ASCII));
-            await(() -> receives() > before);
+            Eventually.until(() -> receives() > before);
         }
     }
 
@@ -354,7 +347,7 @@ class ReceiveControllerTest {
     }
 
     @Test
-    void messagesCanBeLines() {
+    void messagesCanBeReceivedAsNdjson() {
         send(2);
 
         var lines = http.post(queue + "/receive", "{\"max\": 5}", "Accept", "application/x-ndjson");
@@ -451,7 +444,7 @@ class ReceiveControllerTest {
         var first = receive("{}");
         var turn = CompletableFuture.supplyAsync(() -> http.post(
                 queue + "/settle", "{\"acks\": [\"" + receipt(first) + "\"], \"receive\": {\"wait\": \"10s\"}}"));
-        await(() -> room.count() > 0);
+        Eventually.until(() -> room.count() > 0);
 
         send(1);
 
@@ -475,7 +468,7 @@ class ReceiveControllerTest {
     }
 
     @Test
-    void decisionsAreGroupedByShard() {
+    void settlementsAreGroupedByShard() {
         http.put(queue + "w", "{\"shards\": 6}");
         var messages = IntStream.range(0, 30)
                 .mapToObj(i -> "{\"body\": " + i + "}")
@@ -559,7 +552,7 @@ class ReceiveControllerTest {
         send(1);
         var first = receive("{\"visibility\": \"1s\"}");
         for (int i = 0; i < groups.count(); i++) {
-            // The message returns with a failure, and is delivered again after its back-off.
+            // The delivery counts as failed, and the message is redelivered after its back-off.
             groups.group(i).pass(Duration.ofSeconds(5));
             groups.group(i).pass(Duration.ofSeconds(5));
         }
@@ -580,8 +573,10 @@ class ReceiveControllerTest {
                         .detail())
                 .contains("at most 100");
         assertThat(http.post(queue + "/settle", "{}").status()).isEqualTo(400);
-        assertThat(http.post(queue + "/settle", "{\"acks\": [\"x\"]}").status()).isEqualTo(400);
-        assertThat(http.post(queue + "/settle", "{\"extends\": [{\"receipt\": \"x\"}]}")
+        assertThat(http.post(queue + "/settle", "{\"acks\": [\"x\"]}").text()).contains("\"invalid\"");
+        assertThat(http.post(
+                                queue + "/settle",
+                                "{\"extends\": [{\"receipt\": \"" + new MessageReceipt(0, 1, 1, 1) + "\"}]}")
                         .status())
                 .isEqualTo(400);
         assertThat(http.post(queue + "/settle", "{\"fails\": [{}]}").detail()).contains("receipt");

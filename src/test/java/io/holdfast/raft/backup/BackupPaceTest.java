@@ -17,7 +17,7 @@ class BackupPaceTest {
     });
 
     @Test
-    void partsFollowOneAnotherAtTheRate() {
+    void partsAreSentAtTheConfiguredRate() {
         for (int i = 0; i < 11; i++) {
             pace.await(BYTES);
             now += PART / 4;
@@ -35,7 +35,7 @@ class BackupPaceTest {
     }
 
     @Test
-    void aSlowClientIsNotHeldUpAndDoesNotSaveTimeForLater() {
+    void aSlowClientIsNotDelayedAndEarnsNoBurstCredit() {
         pace.await(BYTES);
         now += 10 * PART;
         pace.await(BYTES);

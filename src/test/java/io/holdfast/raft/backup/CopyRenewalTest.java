@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 
 class CopyRenewalTest {
 
-    /** The parts of one group may take longer than an idle copy is kept. */
+    /** Transferring one group may take longer than the idle timeout of the snapshot copies. */
     @Test
-    void copiesAreRenewedBeforeTheyAreGivenUp() {
+    void copiesAreRenewedBeforeTheyExpire() {
         var nanos = new AtomicLong();
         var renewed = new AtomicInteger();
         var renewal = new CopyRenewal(renewed::incrementAndGet, nanos::get);

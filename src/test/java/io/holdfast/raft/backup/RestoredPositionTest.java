@@ -23,9 +23,9 @@ class RestoredPositionTest {
         return Instant.parse(time).toEpochMilli();
     }
 
-    /** The old cluster went on for a month, and then so did the first one that was restored. */
+    /** The old cluster ran for another month, and so did the first restored cluster. */
     @Test
-    void laterRestoresOfOneArchiveBeginAboveWhatCameBetween() {
+    void aLaterRestoreOfTheSameArchiveStartsAboveEarlierClusters() {
         var first = RestoredPosition.of(saved(5_000), SAVED, millis("2027-02-01T00:00:00Z"));
         var second = RestoredPosition.of(saved(5_000), SAVED, millis("2027-03-01T00:00:00Z"));
 
@@ -37,9 +37,12 @@ class RestoredPositionTest {
         assertThat(first.term()).isEqualTo(3);
     }
 
-    /** A cluster that was restored itself is just below the clock, and may be restored again within seconds. */
+    /**
+     * The position of a restored cluster is just below the clock value, and the cluster may be restored again within
+     * seconds.
+     */
     @Test
-    void theBackupOfARestoredClusterIsRestoredTwice() {
+    void positionsIncreaseWhenABackupOfARestoredClusterIsRestoredTwice() {
         var restored = RestoredPosition.of(saved(5_000), SAVED, SAVED);
         var saved = saved(restored.sequence() + 100);
 
@@ -51,7 +54,7 @@ class RestoredPositionTest {
     }
 
     @Test
-    void aClusterAheadOfTheClockIsContinuedFromThere() {
+    void aPositionAheadOfTheClockIsUsedAsTheBase() {
         long ahead = 1L << 50;
 
         var first = RestoredPosition.of(saved(ahead), SAVED, SAVED + 60_000);
@@ -62,7 +65,7 @@ class RestoredPositionTest {
     }
 
     @Test
-    void aClockThatWasNeverSetLeadsAwayFromTheArchiveAsWell() {
+    void thePositionExceedsTheArchiveEvenWithAnUnsetClock() {
         var position = RestoredPosition.of(saved(5_000), SAVED, 0);
 
         assertThat(position.sequence()).isEqualTo(5_000 + (1L << 40));

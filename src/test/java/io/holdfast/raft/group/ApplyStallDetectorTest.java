@@ -23,7 +23,7 @@ class ApplyStallDetectorTest {
     }
 
     @Test
-    void aReplicaThatProgressesOrHasAllEntriesIsNot() {
+    void aReplicaThatProgressesOrHasAllEntriesIsNotStalled() {
         for (int second = 0; second < 60; second++) {
             int applied = second / 3;
             applyStallDetector.tick(applied, () -> 1_000, second * 1_000L);

@@ -6,7 +6,7 @@ import java.lang.management.MemoryUsage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A heap of 1,000 bytes, of which the state may have from 100 to 500. */
+/** Uses a simulated heap of 1,000 bytes, with a state limit between 100 and 500 bytes. */
 class HeapMeasurementTest {
 
     private static final int SIZE = 1_000;
@@ -33,7 +33,7 @@ class HeapMeasurementTest {
     }
 
     @Test
-    void refusalsEndSoonAfterTheLoadThatFilledTheHeap() {
+    void rejectionsStopSoonAfterTheLoadThatFilledTheHeapEnds() {
         leftByLast = 900;
         used = 400;
         assertThat(isFullAfter(0)).isTrue();
@@ -46,7 +46,7 @@ class HeapMeasurementTest {
     }
 
     @Test
-    void aHeapThatStaysFullIsNotCollectedAgainAndAgain() {
+    void aHeapThatStaysFullIsNotCollectedRepeatedly() {
         leftByLast = 900;
         used = 900;
 
@@ -58,7 +58,7 @@ class HeapMeasurementTest {
     }
 
     @Test
-    void aStateThatHoversAtItsLimitIsNotCollectedAgainAndAgain() {
+    void aStateThatHoversAtItsLimitIsNotCollectedRepeatedly() {
         leftByLast = 900;
         used = 900;
         long max = heap.stateBytesMax(STATE, LEAST, MOST);
@@ -72,7 +72,7 @@ class HeapMeasurementTest {
     }
 
     @Test
-    void nothingIsCollectedWhileNothingIsRefused() {
+    void noCollectionIsRequestedWhileRequestsAreAccepted() {
         leftByLast = 600;
         used = 600;
 

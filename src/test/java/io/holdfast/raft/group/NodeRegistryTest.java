@@ -1,8 +1,9 @@
 package io.holdfast.raft.group;
 
-import static io.holdfast.nodes.NodePrimitive.ROSTER;
+import static io.holdfast.nodes.NodePrimitive.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeRecord;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeRegistryTest {
 
-    private final AppliedState state = new AppliedState(List.of(ROSTER), Replicas.codec(List.of(ROSTER)));
+    private final AppliedState state = new AppliedState(List.of(NODES), Replicas.codec(List.of(NODES)));
     private final PeerDirectory peerDirectory = PeerDirectory.of(
             new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", List.of()), 8080);
     private final NodeRegistry nodeRegistry = new NodeRegistry(peerDirectory, () -> null, true, 3);
@@ -29,7 +30,7 @@ class NodeRegistryTest {
 
     /** The calling thread also ends the process when a group's state cannot be read, so it must not fail here. */
     @Test
-    void theLastRosterIsKeptWhileTheStateCannotBeRead() {
+    void theLastRegistryIsKeptWhileTheStateCannotBeRead() {
         enlist(1, "n2");
         nodeRegistry.tick(state);
 
@@ -38,7 +39,7 @@ class NodeRegistryTest {
 
         assertThat(nodeRegistry.rows()).extracting(NodeRecord::node).containsExactly("n2");
 
-        state.replace(state.newReplica(null), 2);
+        state.replace(state.newReplica(null), 2, EventFeed.EventId.endOf(2));
         enlist(3, "n3");
         enlist(4, "n4");
         nodeRegistry.tick(state);

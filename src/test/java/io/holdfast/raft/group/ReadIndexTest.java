@@ -9,12 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A read has no timeout of its own, so every way in which the rounds can end must end it, too. */
+/** A read has no timeout of its own, so it must complete or fail however the confirmation round ends. */
 @Timeout(60)
 class ReadIndexTest {
 
     @Test
-    void aReadAfterTheEndIsRefused() {
+    void aReadAfterCloseIsRejected() {
         var readIndex = new ReadIndex(() -> null, "coordination", null, 1_000);
         readIndex.close();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.raft.ratis.PeerContacts.Contact;
 import org.junit.jupiter.api.Test;
 
-/** Which reachable followers the leader of a group takes for stuck. */
+/** The conditions under which a leader considers a reachable follower stuck. */
 class ReplicationWatchdogTest {
 
     private static final long COMMITTED = 70;
@@ -26,7 +26,7 @@ class ReplicationWatchdogTest {
         assertThat(standing(0, COMMITTED, 19_000)).isZero();
     }
 
-    /** Its log appender ended with an error: the rest of the node is well, but it receives nothing. */
+    /** Simulates a failed log appender: the follower is healthy, but receives nothing for this group. */
     @Test
     void aReachableFollowerWithoutContactInTheGroupIsStuck() {
         assertThat(standing(5_000, COMMITTED, 1_000)).isZero();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class StalledLogDetectorTest {
 
-    /** How many the detector remembers. */
-    private static final int LOOKS = 32;
+    /** The number of checks that the detector remembers. */
+    private static final int SAMPLES = 32;
 
     private final CountDownLatch successorSought = new CountDownLatch(1);
     private final StalledLogDetector detector = new StalledLogDetector(
@@ -26,7 +26,7 @@ class StalledLogDetectorTest {
             });
 
     @Test
-    void theHandOverStartsWhileNoVirtualThreadCanRun() throws InterruptedException {
+    void theLeadershipTransferStartsEvenIfNoVirtualThreadCanRun() throws InterruptedException {
         var group = mock(LocalGroup.class);
         int carriers = Runtime.getRuntime().availableProcessors();
         var held = new CountDownLatch(carriers);
@@ -35,7 +35,7 @@ class StalledLogDetectorTest {
             for (int i = 0; i < carriers; i++) {
                 Thread.startVirtualThread(() -> {
                     held.countDown();
-                    // Keeps its carrier, as a write to a file does.
+                    // Pins its carrier thread, as a file write does.
                     while (diskHangs.get()) {
                         Thread.onSpinWait();
                     }
@@ -53,38 +53,38 @@ class StalledLogDetectorTest {
 
     @Test
     void aDiskThatHangsIsStalledAfterTwoSeconds() {
-        for (int look = 0; look < StalledLogDetector.STALLS_MAX; look++) {
+        for (int tick = 0; tick < StalledLogDetector.STALLS_MAX; tick++) {
             assertThat(detector.isStalled(5, true)).isFalse();
         }
         assertThat(detector.isStalled(5, true)).isTrue();
     }
 
     @Test
-    void soIsOneThatTakesHalfASecondForEachWriteAfterFour() {
-        int look = 0;
-        for (; look < 2 * StalledLogDetector.STALLS_MAX - 1; look++) {
-            assertThat(detector.isStalled(look / 2, true)).isFalse();
+    void aDiskWithHalfSecondWritesIsStalledAfterFourSeconds() {
+        int tick = 0;
+        for (; tick < 2 * StalledLogDetector.STALLS_MAX - 1; tick++) {
+            assertThat(detector.isStalled(tick / 2, true)).isFalse();
         }
-        assertThat(detector.isStalled(look / 2, true)).isTrue();
+        assertThat(detector.isStalled(tick / 2, true)).isTrue();
     }
 
     @Test
-    void aBusyDiskThatGoesOnIsNotStalled() {
-        for (int look = 0; look < 100; look++) {
-            assertThat(detector.isStalled(look, true)).isFalse();
+    void aBusyDiskThatMakesProgressIsNotStalled() {
+        for (int tick = 0; tick < 100; tick++) {
+            assertThat(detector.isStalled(tick, true)).isFalse();
         }
     }
 
     @Test
-    void rareStallsAreForgotten() {
-        for (int look = 0; look < 1_000; look++) {
-            assertThat(detector.isStalled(look / LOOKS, look % LOOKS < 4)).isFalse();
+    void infrequentStallsDoNotAccumulate() {
+        for (int tick = 0; tick < 1_000; tick++) {
+            assertThat(detector.isStalled(tick / SAMPLES, tick % SAMPLES < 4)).isFalse();
         }
     }
 
     @Test
     void anIdleLogIsNotStalled() {
-        for (int look = 0; look < 100; look++) {
+        for (int tick = 0; tick < 100; tick++) {
             assertThat(detector.isStalled(5, false)).isFalse();
         }
         assertThat(detector.isStalled(5, true)).isFalse();

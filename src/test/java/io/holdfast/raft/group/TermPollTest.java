@@ -11,19 +11,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class TermPollTest {
 
     private static final long TERM = 4;
 
-    /** Those that are missing here do not answer. */
+    /** Members that are not listed here do not respond. */
     private final Map<String, Long> terms = new HashMap<>(Map.of("n2", TERM, "n3", TERM, "n4", TERM, "n5", TERM));
 
     private final List<String> asked = new ArrayList<>();
     private final TermPoll poll = new TermPoll(this::ask, 1, 1);
 
     @Test
-    void onlyTheLastMajorityIsAskedWhileItAnswers() throws InterruptedException {
+    void onlyThePreviousMajorityIsPolledWhileItResponds() throws InterruptedException {
         assertThat(round("n2", "n3")).isTrue();
         assertThat(asked).containsExactly("n2", "n3");
 
@@ -32,7 +33,7 @@ class TermPollTest {
     }
 
     @Test
-    void aMemberThatFallsSilentIsReplaced() throws InterruptedException {
+    void unresponsiveMemberIsReplaced() throws InterruptedException {
         round("n2", "n3");
         terms.remove("n2");
 
@@ -44,7 +45,7 @@ class TermPollTest {
     }
 
     @Test
-    void anEarlierAnswerNeverCounts() throws InterruptedException {
+    void aResponseFromAnEarlierRoundDoesNotCount() throws InterruptedException {
         round("n2", "n3");
         terms.clear();
 
@@ -60,12 +61,23 @@ class TermPollTest {
     }
 
     @Test
-    void aLargerGroupNeedsItsOwnMajority() throws InterruptedException {
+    void aLargerGroupNeedsMoreConfirmations() throws InterruptedException {
         round("n2", "n3");
 
         assertThat(round("n2", "n3", "n4", "n5")).isTrue();
         assertThat(round("n2", "n3", "n4", "n5")).isTrue();
         assertThat(asked).containsExactly("n2", "n3");
+    }
+
+    @Test
+    @Timeout(10)
+    void aLeaderThatIsDeposedDoesNotWaitForTheTimeout() throws InterruptedException {
+        terms.clear();
+        var quorum = new TermQuorum(TERM, List.of(List.of("n1", "n2")), "n1");
+        var peers = List.of(RaftPeer.newBuilder().setId("n2").build());
+
+        assertThat(new TermPoll(this::ask, 1, 60_000).run(quorum, peers, () -> true))
+                .isFalse();
     }
 
     private boolean round(String... others) throws InterruptedException {
@@ -74,7 +86,7 @@ class TermPollTest {
         var peers = Stream.of(others)
                 .map(id -> RaftPeer.newBuilder().setId(id).build())
                 .toList();
-        return poll.run(new TermQuorum(TERM, List.of(members), "n1"), peers);
+        return poll.run(new TermQuorum(TERM, List.of(members), "n1"), peers, () -> false);
     }
 
     private CompletableFuture<PeerResponse> ask(RaftPeer peer) {

@@ -18,12 +18,12 @@ class TermQuorumTest {
     }
 
     @Test
-    void oneOfThreeIsNot() throws Exception {
+    void oneOfThreeIsNotAMajority() throws Exception {
         assertThat(new TermQuorum(4, List.of(THREE, NONE), "n1").await(1)).isFalse();
     }
 
     @Test
-    void twoOfThreeInTheSameTermAre() throws Exception {
+    void twoOfThreeInTheSameTermAreAMajority() throws Exception {
         var termQuorum = new TermQuorum(4, List.of(THREE, NONE), "n1");
         termQuorum.count(new PeerResponse.Term("n3", 4));
 
@@ -31,7 +31,7 @@ class TermQuorumTest {
     }
 
     @Test
-    void oneOfFiveAndAnotherAreNotEnough() {
+    void twoOfFiveAreNotAMajority() {
         var termQuorum = new TermQuorum(4, List.of(List.of("n1", "n2", "n3", "n4", "n5"), NONE), "n1");
         termQuorum.count(new PeerResponse.Term("n3", 4));
 
@@ -58,7 +58,7 @@ class TermQuorumTest {
     }
 
     @Test
-    void aHigherTermDeposesAtOnce() throws Exception {
+    void aHigherTermDeposesTheLeaderImmediately() throws Exception {
         var termQuorum = new TermQuorum(4, List.of(THREE, NONE), "n1");
         termQuorum.count(new PeerResponse.Term("n2", 5));
         termQuorum.count(new PeerResponse.Term("n3", 4));

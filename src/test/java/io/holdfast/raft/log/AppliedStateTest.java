@@ -4,6 +4,7 @@ import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cluster.EventFeed;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
@@ -20,8 +21,8 @@ class AppliedStateTest {
     private final AppliedState state = new AppliedState(List.of(LOCKS), Replicas.codec(List.of(LOCKS)));
 
     /**
-     * The old state is freed before a snapshot is loaded, as both may not fit into memory, and reads must not take the
-     * gap for the state.
+     * The old state is freed before a snapshot is loaded, as both may not fit into memory, and reads must not see the
+     * empty state in between.
      */
     @Test
     void aReleasedStateTakesNoMemoryAndCannotBeRead() {
@@ -33,8 +34,8 @@ class AppliedStateTest {
 
         assertThat(state.heapBytes()).isZero();
         assertThatThrownBy(() -> state.read(Replica::last)).isInstanceOf(NoLeaderException.class);
-        assertThat((Object) state.glance(Replica::last)).isNull();
-        state.replace(state.newReplica(null), 7);
+        assertThat((Object) state.peek(Replica::last)).isNull();
+        state.replace(state.newReplica(null), 7, EventFeed.EventId.endOf(7));
         assertThat((Object) state.read(Replica::last)).isNotNull();
     }
 }

@@ -18,7 +18,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void requestsWaitUntilAllClientsAreBack() {
+    void aBatchWaitsForTheNextRequestOfEveryClient() {
         linger.entryEnded(16, 0, 1_000);
 
         assertThat(linger.leftNanos(15, 1_100)).isEqualTo(900);
@@ -26,7 +26,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void nobodyWaitsForLongerThanTheLastCommitTook() {
+    void aBatchWaitsNoLongerThanTheLastCommitTook() {
         linger.entryEnded(16, 0, 1_000);
 
         assertThat(linger.leftNanos(1, 2_000)).isZero();
@@ -34,7 +34,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void aSlowCommitDoesNotMakeALongWait() {
+    void theWaitIsCappedAfterASlowCommit() {
         long late = 100 * BatchLinger.NANOS_MAX;
         linger.entryEnded(16, 0, late);
 
@@ -42,7 +42,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void theWaitGoesOnWhileTheNodeIsSaturated() {
+    void theWaitContinuesWhileTheNodeIsSaturated() {
         linger.entryEnded(16, 0, 1_000);
 
         isSaturated = true;
@@ -54,7 +54,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void theWaitOfASaturatedNodeEndsToo() {
+    void theWaitIsBoundedOnASaturatedNode() {
         isSaturated = true;
         linger.entryEnded(16, 0, 1_000);
         long end = 1_000 + BatchLinger.SATURATED_NANOS_MAX;
@@ -63,9 +63,9 @@ class BatchLingerTest {
         assertThat(linger.leftNanos(1, end)).isZero();
     }
 
-    /** As with a contended lock, whose waiters do not come back. */
+    /** Lingering is useless for a contended lock, for example, whose waiters send no further requests. */
     @Test
-    void afterAWaitInVainThereIsNoneForAWhile() {
+    void anUnsuccessfulWaitSuspendsLingering() {
         linger.waitedInVain();
         for (int entry = 0; entry < BatchLinger.ENTRIES_SKIPPED; entry++) {
             linger.entryEnded(2, 0, 1_000);

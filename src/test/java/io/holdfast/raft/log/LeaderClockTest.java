@@ -11,7 +11,7 @@ class LeaderClockTest {
     private final LeaderClock clock = new LeaderClock(nanos::get);
 
     @Test
-    void continuesFromTheLastStamp() {
+    void theClockContinuesFromTheLastTimestamp() {
         clock.start(1_000);
         pass(40);
 
@@ -19,7 +19,7 @@ class LeaderClockTest {
     }
 
     @Test
-    void losesNoFractionsOfAMillisecond() {
+    void theClockLosesNoFractionsOfAMillisecond() {
         clock.start(0);
         for (int i = 0; i < 1_000; i++) {
             nanos.addAndGet(300_000);
@@ -30,26 +30,26 @@ class LeaderClockTest {
     }
 
     @Test
-    void aStallCountsForOneStrideOnly() {
+    void aStallAdvancesTheClockByOnlyTheMaximumStep() {
         clock.start(0);
         pass(60_000);
 
-        assertThat(clock.tick()).isEqualTo(LeaderClock.STRIDE_MILLIS_MAX);
-        assertThat(clock.tick()).isEqualTo(LeaderClock.STRIDE_MILLIS_MAX);
+        assertThat(clock.tick()).isEqualTo(LeaderClock.STEP_MILLIS_MAX);
+        assertThat(clock.tick()).isEqualTo(LeaderClock.STEP_MILLIS_MAX);
     }
 
     @Test
-    void aStrideOfExactlyTheLimitCountsFully() {
+    void aStepOfExactlyTheLimitCountsFully() {
         clock.start(0);
-        pass(LeaderClock.STRIDE_MILLIS_MAX);
+        pass(LeaderClock.STEP_MILLIS_MAX);
 
-        assertThat(clock.tick()).isEqualTo(LeaderClock.STRIDE_MILLIS_MAX);
+        assertThat(clock.tick()).isEqualTo(LeaderClock.STEP_MILLIS_MAX);
     }
 
     @Test
-    void timeCountedBeforeItLedIsDiscarded() {
+    void timeCountedBeforeBecomingLeaderIsDiscarded() {
         for (int look = 0; look < 100; look++) {
-            pass(LeaderClock.LOOK_MILLIS);
+            pass(LeaderClock.TICK_MILLIS);
             clock.tick();
         }
 

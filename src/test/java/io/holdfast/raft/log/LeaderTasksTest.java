@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Single rounds, without the thread and with a manual clock. */
+/** Runs the leader's tasks one round at a time, with a manual clock and no background thread. */
 class LeaderTasksTest {
 
     private static final SessionId ALICE = new SessionId(1, 1);
@@ -66,7 +66,7 @@ class LeaderTasksTest {
     }
 
     @Test
-    void aRepetitionIsNoSignOfLifeForAnExpiringSession() {
+    void aRetriedRequestDoesNotRenewAnExpiringSession() {
         apply(keyed("take", acquire()));
         fallSilent();
 
@@ -77,7 +77,7 @@ class LeaderTasksTest {
     }
 
     @Test
-    void aKeyThatWasUsedForAnotherRequestIsNoSignOfLife() {
+    void aReusedIdempotencyKeyDoesNotRenewTheSession() {
         apply(keyed("take", acquire()));
         fallSilent();
 
@@ -88,7 +88,7 @@ class LeaderTasksTest {
     }
 
     @Test
-    void aNewRequestSparesAnExpiringSession() {
+    void aNewRequestRenewsAnExpiringSession() {
         fallSilent();
 
         apply(keyed("take", acquire()));
@@ -98,9 +98,9 @@ class LeaderTasksTest {
         assertThat(leaderTasks.keepAlive(ALICE)).hasValue(TTL);
     }
 
-    /** The state has the entry already when the leader decides, but the timers learn of it only afterwards. */
+    /** The entry is already applied when the leader checks for expiry, but the session timers are not yet updated. */
     @Test
-    void aRequestThatIsBeingAppliedSparesTheSession() {
+    void aRequestThatIsBeingAppliedPreventsSessionExpiry() {
         var entry = new LogEntry(0, List.of(keyed("take", acquire())));
         var entryOutcome = state.apply(++index, entry);
         fallSilent();
@@ -112,14 +112,14 @@ class LeaderTasksTest {
     }
 
     @Test
-    void aKeepaliveThatMeetsTheLossOfLeadershipIsNotToldThatTheSessionIsGone() {
+    void aKeepaliveDuringLossOfLeadershipDoesNotReportTheSessionAsEnded() {
         whileConfirming = leaderTasks::end;
 
         assertThatThrownBy(() -> leaderTasks.keepAlive(ALICE)).isInstanceOf(NoLeaderException.class);
     }
 
     @Test
-    void aKeepaliveBeforeTheTimersRunAgainIsNotToldThatTheSessionIsGone() {
+    void aKeepaliveBeforeTheTimersRestartDoesNotReportTheSessionAsEnded() {
         leaderTasks.end();
 
         assertThatThrownBy(() -> leaderTasks.keepAlive(ALICE)).isInstanceOf(NoLeaderException.class);
@@ -129,7 +129,7 @@ class LeaderTasksTest {
     }
 
     @Test
-    void oneTimeEntryIsInFlightAtATime() {
+    void atMostOneClockEntryIsInFlight() {
         apply(keyed("lease", new Acquire(PRINTER, new Owner(ALICE, ""), LockMode.X, 0, 500)));
         pass(1_000);
         leaderTasks.tick();
@@ -142,7 +142,7 @@ class LeaderTasksTest {
         assertThat(log.ticks).hasSize(1);
     }
 
-    /** Its keep-alives were not accepted meanwhile. */
+    /** Keepalives are rejected during the transfer, so that time must not count against a session. */
     @Test
     void noSessionExpiresDuringALeadershipTransferNorRightAfterItFailed() {
         pass(TTL / 2);
@@ -168,8 +168,8 @@ class LeaderTasksTest {
     }
 
     private void pass(long millis) {
-        for (long passed = 0; passed < millis; passed += LeaderClock.LOOK_MILLIS) {
-            nanos += LeaderClock.LOOK_MILLIS * 1_000_000;
+        for (long passed = 0; passed < millis; passed += LeaderClock.TICK_MILLIS) {
+            nanos += LeaderClock.TICK_MILLIS * 1_000_000;
             var unused = leaderTasks.clockMillis();
         }
     }
@@ -196,7 +196,7 @@ class LeaderTasksTest {
         return new Request(new IdempotencyKey("", key), 1, null, command);
     }
 
-    /** Accepts everything and appends nothing. */
+    /** A log that accepts all proposals but never appends them. */
     private static final class HeldLog implements LeaderTasks.Log {
 
         private record Proposed(Request request, CompletableFuture<RequestOutcome> outcome) {}

@@ -24,7 +24,7 @@ class ProposalBatcherTest {
 
     /** The node steps down after it has taken the requests, and before Ratis appends their entry. */
     @Test
-    void whatWasRefusedIsNotAppendedAfterwards() {
+    void aRejectedRequestIsNeverAppendedLater() {
         var codec = new Codec(List.of());
         batcher.set(new ProposalBatcher(
                 codec, () -> 1, this::append, () -> new NoLeaderException("no leader"), Duration.ofSeconds(5)));

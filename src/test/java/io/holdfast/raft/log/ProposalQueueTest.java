@@ -22,7 +22,7 @@ class ProposalQueueTest {
     private final ProposalQueue proposalQueue = new ProposalQueue(() -> false);
 
     @Test
-    void itLimitsTheBytes() {
+    void theQueueIsLimitedInBytes() {
         int large = 1 << 20;
         offer((int) (ProposalQueue.BYTES_MAX / large), large);
         offer(1, (int) (ProposalQueue.BYTES_MAX % large));
@@ -44,14 +44,14 @@ class ProposalQueueTest {
     }
 
     @Test
-    void theLargestRequestFitsWhateverTheHeap() {
+    void theLargestRequestFitsRegardlessOfHeapSize() {
         assertThat(ProposalQueue.bytesMax(64 << 20)).isEqualTo(Codec.ENTRY_BYTES_MAX);
         assertThat(ProposalQueue.bytesMax(512 << 20)).isEqualTo(16 << 20);
         assertThat(ProposalQueue.bytesMax(8L << 30)).isEqualTo(32 << 20);
     }
 
     @Test
-    void theFirstRequestGoesAtOnceAndTheRestShareTheNextEntry() {
+    void theFirstRequestIsProposedImmediatelyAndTheRestShareTheNextEntry() {
         offer(1, SMALL);
         assertThat(proposalQueue.start()).hasSize(1);
 
@@ -66,7 +66,7 @@ class ProposalQueueTest {
     }
 
     @Test
-    void anEntryGoesAlthoughTheClientsOfTheLastOneDoNotComeBack() throws InterruptedException {
+    void batchIsProposedWhenTheLingerTimeExpires() throws InterruptedException {
         offer(10, SMALL);
         proposalQueue.start();
         TimeUnit.NANOSECONDS.sleep(BatchLinger.NANOS_MAX);
@@ -84,9 +84,9 @@ class ProposalQueueTest {
         offer(1, SMALL);
         proposalQueue.start();
 
-        offer(ProposalQueue.WORTH_REQUESTS, SMALL);
-        assertThat(proposalQueue.start()).hasSize(ProposalQueue.WORTH_REQUESTS);
-        offer(1, ProposalQueue.WORTH_BYTES);
+        offer(ProposalQueue.PIPELINE_REQUESTS_MIN, SMALL);
+        assertThat(proposalQueue.start()).hasSize(ProposalQueue.PIPELINE_REQUESTS_MIN);
+        offer(1, ProposalQueue.PIPELINE_BYTES_MIN);
         assertThat(proposalQueue.start()).hasSize(1);
     }
 
@@ -118,14 +118,14 @@ class ProposalQueueTest {
     }
 
     @Test
-    void aFullQueueRefuses() {
+    void aFullQueueRejectsRequests() {
         offer(ProposalQueue.REQUESTS_MAX, SMALL);
         assertThat(proposalQueue.offer(proposal(SMALL, 0))).isFalse();
     }
 
-    /** A lease that cannot be renewed would cause even more load. */
+    /** Rejecting lease renewals would cause even more load. */
     @Test
-    void nodesHaveRoomForTheirOwnRequestsWhenClientsFillTheQueue() {
+    void internalRequestsAreAcceptedWhenClientsFillTheQueue() {
         offer(ProposalQueue.REQUESTS_MAX, SMALL);
         long late = ProposalQueue.WAIT_NANOS_MAX + 1;
 
@@ -139,7 +139,7 @@ class ProposalQueueTest {
     }
 
     @Test
-    void aRequestThatWouldWaitForLongIsRefusedAtOnce() {
+    void aRequestThatWouldWaitTooLongIsRejectedImmediately() {
         proposalQueue.offer(proposal(SMALL, 0));
 
         assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX)))
@@ -156,7 +156,7 @@ class ProposalQueueTest {
     }
 
     @Test
-    void anEntryWithoutRequestsDoesNotCountAsWaiting() {
+    void emptyEntryInFlightDoesNotCauseRequestsToBeRejected() {
         proposalQueue.startEmpty();
 
         assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
@@ -172,9 +172,9 @@ class ProposalQueueTest {
         assertThat(proposalQueue.size()).isOne();
     }
 
-    /** Requests that still wait are withdrawn by the owner. */
+    /** The queue's owner is responsible for withdrawing the remaining requests. */
     @Test
-    void aClosedQueueStartsNothing() {
+    void aClosedQueueStartsNoEntry() {
         proposalQueue.offer(proposal(SMALL, 10));
 
         proposalQueue.close();

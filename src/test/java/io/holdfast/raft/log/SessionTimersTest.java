@@ -20,7 +20,7 @@ class SessionTimersTest {
     private final SessionTimers timers = new SessionTimers();
 
     @Test
-    void aSilentSessionExpiresAfterItsTtlAndNotBefore() {
+    void sessionWithoutKeepalivesExpiresExactlyAtItsTtl() {
         timers.opened(ALICE, TTL, OPENED, 0);
 
         assertThat(timers.takeExpired(TTL - 1, 10)).isEmpty();
@@ -28,7 +28,7 @@ class SessionTimersTest {
     }
 
     @Test
-    void aShortLeaseEndsBeforeALongOneThatWasThereFirst() {
+    void aShortLeaseExpiresBeforeAnOlderLongLease() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.renew(ALICE, TTL - 1);
         assertThat(timers.takeExpired(TTL, 10)).isEmpty();
@@ -40,7 +40,7 @@ class SessionTimersTest {
     }
 
     @Test
-    void sessionsBeyondTheLimitExpireAtTheNextLook() {
+    void sessionsBeyondTheLimitExpireAtTheNextTick() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.opened(BOB, TTL, OPENED, 0);
 
@@ -77,7 +77,7 @@ class SessionTimersTest {
     }
 
     @Test
-    void timeWithoutAcceptedKeepalivesDoesNotCount() {
+    void sessionsAreExtendedByTheTimeKeepalivesWereUnavailable() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.opened(BOB, TTL, OPENED, 0);
         timers.renew(BOB, 8_500);
@@ -85,11 +85,11 @@ class SessionTimersTest {
         timers.prolong(6_000, 9_000);
 
         assertThat(timers.remaining(ALICE, 9_000)).hasValue(4_000);
-        assertThat(timers.remaining(BOB, 9_000)).as("no more than all of it").hasValue(TTL);
+        assertThat(timers.remaining(BOB, 9_000)).as("at most the full lease").hasValue(TTL);
     }
 
     @Test
-    void anExpiringSessionIsNotProlonged() {
+    void anExpiringSessionIsNotExtended() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.takeExpired(TTL, 10);
 
@@ -99,7 +99,7 @@ class SessionTimersTest {
     }
 
     @Test
-    void aSparedSessionLivesOn() {
+    void aSessionWhoseExpiryWasVoidedStaysAlive() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.takeExpired(TTL, 10);
         timers.touched(ALICE, LATER, TTL);
@@ -108,7 +108,7 @@ class SessionTimersTest {
     }
 
     @Test
-    void aRequestThatAdvancedNothingIsNoSignOfLife() {
+    void aRequestThatKeepsTheGenerationDoesNotRenewTheLease() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.takeExpired(TTL, 10);
         timers.touched(ALICE, OPENED, TTL);
@@ -148,7 +148,7 @@ class SessionTimersTest {
     }
 
     @Test
-    void expiresNoMoreThanTheLimitAtOnce() {
+    void theNumberOfExpiriesPerTickIsLimited() {
         timers.opened(ALICE, TTL, OPENED, 0);
         timers.opened(BOB, TTL, OPENED, 0);
 

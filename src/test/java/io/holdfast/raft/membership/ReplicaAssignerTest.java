@@ -9,7 +9,7 @@ import io.holdfast.raft.peer.PeerDirectory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When the leader knows enough to assign the data groups. */
+/** The conditions under which the leader assigns data groups. */
 class ReplicaAssignerTest {
 
     private static final List<String> FIVE = List.of("n1", "n2", "n3", "n4", "n5");
@@ -29,22 +29,22 @@ class ReplicaAssignerTest {
     }
 
     @Test
-    void anUnreachableVoterIsNotWaitedFor() {
+    void assignmentDoesNotWaitForAnUnreachableVoter() {
         var four = FIVE.subList(0, 4).stream().map(ReplicaAssignerTest::row).toList();
 
         assertThat(ReplicaAssigner.knowsAll(four, FIVE, node -> !node.equals("n5")))
                 .isTrue();
     }
 
-    /** Its peer from before it lost its disk is still a voter. */
+    /** The identity that the node had before it lost its disk is still a voter. */
     @Test
-    void aNodeThatIsAboutToChangeItsPeerIsWaitedFor() {
+    void assignmentWaitsForANodeThatIsChangingItsPeerId() {
         assertThat(ReplicaAssigner.knowsAll(List.of(row("n1"), row("n2.cafe")), List.of("n1", "n2"), _ -> true))
                 .isFalse();
     }
 
     @Test
-    void aMovingGroupIsWaitedForAndASettledOneIsNot() {
+    void assignmentWaitsOnlyForGroupsThatAreMoving() {
         assertThat(isMoving(List.of("n1", "n2", "n3"), List.of("n1", "n2", "n4")))
                 .isTrue();
         assertThat(isMoving(List.of("n1", "n2", "n3", "n4"), List.of("n1", "n2", "n4")))
@@ -53,9 +53,11 @@ class ReplicaAssignerTest {
                 .isFalse();
     }
 
-    /** It will not join any more, and the node that it was to replace stays until another one joins. */
+    /**
+     * The leaving node will never join the group, and the node that it was to replace stays until another one joins.
+     */
     @Test
-    void aNodeThatLeavesBeforeItHasTheGroupIsNotWaitedFor() {
+    void assignmentDoesNotWaitForATargetNodeThatIsLeaving() {
         assertThat(isMoving(List.of("n1", "n2", "n3"), List.of("n1", "n2", "leaving")))
                 .isFalse();
         assertThat(isMoving(List.of("n1", "n2", "n3", "leaving"), List.of("n1", "n2", "leaving")))
@@ -63,7 +65,7 @@ class ReplicaAssignerTest {
     }
 
     @Test
-    void aFailedNodeIsNotWaitedForEither() {
+    void assignmentDoesNotWaitForAFailedNode() {
         assertThat(isMoving(List.of("n1", "n2", "n3"), List.of("n1", "n2", "down")))
                 .isFalse();
         assertThat(isMoving(List.of("n1", "n2", "n3"), List.of("n1", "n4", "down")))

@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FrameSenderTest {
 
     /** A stream that accepts a limited number of messages. */
-    private static final class Pipe extends CallStreamObserver<List<PeerFrame>> {
+    private static final class FakeStream extends CallStreamObserver<List<PeerFrame>> {
         private final List<List<PeerFrame>> messages = new ArrayList<>();
         private int room;
         private @Nullable Throwable broken;
         private boolean ended;
 
-        private Pipe(int room) {
+        private FakeStream(int room) {
             this.room = room;
         }
 
@@ -65,12 +65,12 @@ class FrameSenderTest {
         }
     }
 
-    private static final class Sheet implements FrameSender.Outgoing {
+    private static final class TestFrame implements FrameSender.Outgoing {
         private final PeerFrame frame;
         private boolean pointless;
         private boolean departed;
 
-        private Sheet(long call, int bytes) {
+        private TestFrame(long call, int bytes) {
             frame = new PeerFrame(call, 7, new byte[bytes]);
         }
 
@@ -88,10 +88,10 @@ class FrameSenderTest {
 
     @Test
     void framesQueuedWhileTheStreamWasFullShareAMessage() {
-        var pipe = new Pipe(0);
+        var pipe = new FakeStream(0);
         var sender = new FrameSender(pipe);
         for (int call = 1; call <= 3; call++) {
-            sender.send(new Sheet(call, 10));
+            sender.send(new TestFrame(call, 10));
         }
         assertThat(pipe.messages).isEmpty();
 
@@ -103,12 +103,12 @@ class FrameSenderTest {
     }
 
     @Test
-    void aLargeFrameGoesAlone() {
-        var pipe = new Pipe(0);
+    void aLargeFrameIsSentInItsOwnMessage() {
+        var pipe = new FakeStream(0);
         var sender = new FrameSender(pipe);
-        sender.send(new Sheet(1, 10));
-        sender.send(new Sheet(2, FrameSender.MESSAGE_BYTES));
-        sender.send(new Sheet(3, 10));
+        sender.send(new TestFrame(1, 10));
+        sender.send(new TestFrame(2, FrameSender.MESSAGE_BYTES));
+        sender.send(new TestFrame(3, 10));
 
         pipe.room = 2;
         sender.flush();
@@ -121,11 +121,11 @@ class FrameSenderTest {
     }
 
     @Test
-    void pointlessFramesAreDropped() {
-        var pipe = new Pipe(0);
+    void obsoleteFramesAreDropped() {
+        var pipe = new FakeStream(0);
         var sender = new FrameSender(pipe);
-        var forgotten = new Sheet(1, 10);
-        var late = new Sheet(2, 10);
+        var forgotten = new TestFrame(1, 10);
+        var late = new TestFrame(2, 10);
         sender.send(forgotten);
         sender.send(late);
         forgotten.pointless = true;
@@ -133,7 +133,7 @@ class FrameSenderTest {
         late.pointless = true;
 
         pipe.room = 9;
-        sender.send(new Sheet(3, 10));
+        sender.send(new TestFrame(3, 10));
 
         assertThat(pipe.calls()).containsExactly(3L);
         assertThat(forgotten.departed).isFalse();
@@ -142,13 +142,13 @@ class FrameSenderTest {
     @Test
     void aStreamThatThrowsIsClosed() {
         for (var broken : List.of(new IllegalStateException("call was cancelled"), new OutOfMemoryError("direct"))) {
-            var pipe = new Pipe(9);
+            var pipe = new FakeStream(9);
             pipe.broken = broken;
             var sender = new FrameSender(pipe);
-            sender.send(new Sheet(1, 10));
+            sender.send(new TestFrame(1, 10));
             pipe.broken = null;
 
-            sender.send(new Sheet(2, 10));
+            sender.send(new TestFrame(2, 10));
             sender.flush();
 
             assertThat(pipe.calls()).isEmpty();
@@ -158,11 +158,11 @@ class FrameSenderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void framesOfManyThreadsAllGoInOneMessageAtATime(boolean virtual) {
-        var pipe = new Pipe(Integer.MAX_VALUE);
+    void allFramesOfConcurrentThreadsAreSentOneMessageAtATime(boolean virtual) {
+        var pipe = new FakeStream(Integer.MAX_VALUE);
         var sender = new FrameSender(pipe);
         try (var threads = virtual ? Executors.newVirtualThreadPerTaskExecutor() : Executors.newFixedThreadPool(8)) {
-            IntStream.range(0, 20_000).forEach(call -> threads.execute(() -> sender.send(new Sheet(call, 1))));
+            IntStream.range(0, 20_000).forEach(call -> threads.execute(() -> sender.send(new TestFrame(call, 1))));
         }
 
         assertThat(pipe.calls()).hasSize(20_000).doesNotHaveDuplicates();

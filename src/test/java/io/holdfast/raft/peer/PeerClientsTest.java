@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class PeerClientsTest {
 
     private static final Duration SOON = Duration.ofSeconds(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS)));
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -37,15 +37,15 @@ class PeerClientsTest {
     }
 
     @Test
-    void aNodeThatComesBackAfterManyAttemptsIsReachedAtOnce() throws IOException, InterruptedException {
+    void recoveredNodeIsReachedImmediatelyAfterManyFailedAttempts() throws IOException, InterruptedException {
         for (int attempt = 0; attempt < 30; attempt++) {
-            whyFailed(ask("coordination"), PATIENCE).isInstanceOf(PeerClients.UnsentException.class);
+            whyFailed(ask("coordination"), TIMEOUT).isInstanceOf(PeerClients.UnsentException.class);
             Thread.sleep(PeerStream.RECONNECT_MILLIS + 1);
         }
 
         var back = serve();
 
-        assertThat(ask("coordination")).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term("n1", 7));
+        assertThat(ask("coordination")).succeedsWithin(TIMEOUT).isEqualTo(new PeerResponse.Term("n1", 7));
         back.stop();
     }
 
@@ -56,7 +56,7 @@ class PeerClientsTest {
 
         for (var request : List.of(
                 new PeerRequest.TermOf("coordination"), new PeerRequest.Ping(), new PeerRequest.AskCapacity())) {
-            assertThat(links.ask(address, request, PATIENCE.toMillis())).succeedsWithin(PATIENCE);
+            assertThat(links.ask(address, request, TIMEOUT.toMillis())).succeedsWithin(TIMEOUT);
         }
         back.stop();
     }
@@ -64,59 +64,59 @@ class PeerClientsTest {
     @Test
     void everyRequestGetsItsOwnResponseInAnyOrder() throws Exception {
         var gate = new CountDownLatch(1);
-        var back = serve(question -> {
-            if (((PeerRequest.AskReadiness) question).group().equals("0")) {
+        var back = serve(peerRequest -> {
+            if (((PeerRequest.AskReadiness) peerRequest).group().equals("0")) {
                 await(gate);
             }
-            return new PeerResponse.Term(((PeerRequest.AskReadiness) question).group(), 1);
+            return new PeerResponse.Term(((PeerRequest.AskReadiness) peerRequest).group(), 1);
         });
 
         var first = ask("0");
         for (int number = 1; number <= 2_000; number++) {
             var name = Integer.toString(number);
-            assertThat(ask(name)).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term(name, 1));
+            assertThat(ask(name)).succeedsWithin(TIMEOUT).isEqualTo(new PeerResponse.Term(name, 1));
         }
         assertThat(first).isNotDone();
         gate.countDown();
-        assertThat(first).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term("0", 1));
+        assertThat(first).succeedsWithin(TIMEOUT).isEqualTo(new PeerResponse.Term("0", 1));
         back.stop();
     }
 
     @Test
-    void largeMessagesGoThroughBesideSmallOnes() throws Exception {
-        var back = serve(question -> new PeerResponse.Carried(
-                question instanceof PeerRequest.ComponentMessage componentMessage
-                        ? componentMessage.question()
+    void largeAndSmallMessagesShareAConnection() throws Exception {
+        var back = serve(peerRequest -> new PeerResponse.Carried(
+                peerRequest instanceof PeerRequest.ComponentMessage componentMessage
+                        ? componentMessage.payload()
                         : Payload.NONE));
         var large = new Payload(new byte[2 << 20]);
         large.bytes()[large.bytes().length - 1] = 7;
 
         for (int round = 0; round < 10; round++) {
-            var big = links.ask(address, new PeerRequest.ComponentMessage("n1", large), PATIENCE.toMillis());
-            assertThat(links.ask(address, new PeerRequest.Ping(), PATIENCE.toMillis()))
-                    .succeedsWithin(PATIENCE);
-            assertThat(big).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Carried(large));
+            var big = links.ask(address, new PeerRequest.ComponentMessage("n1", large), TIMEOUT.toMillis());
+            assertThat(links.ask(address, new PeerRequest.Ping(), TIMEOUT.toMillis()))
+                    .succeedsWithin(TIMEOUT);
+            assertThat(big).succeedsWithin(TIMEOUT).isEqualTo(new PeerResponse.Carried(large));
         }
         back.stop();
     }
 
     @Test
-    void aRequestWithoutAResponseFailsAlone() throws Exception {
-        var back = serve(question -> {
-            if (question instanceof PeerRequest.Ping) {
+    void aMissingResponseFailsOnlyItsRequest() throws Exception {
+        var back = serve(peerRequest -> {
+            if (peerRequest instanceof PeerRequest.Ping) {
                 throw new IllegalStateException("no");
             }
             return new PeerResponse.Term("n1", 7);
         });
 
-        whyFailed(links.ask(address, new PeerRequest.Ping(), PATIENCE.toMillis()), SOON)
+        whyFailed(links.ask(address, new PeerRequest.Ping(), TIMEOUT.toMillis()), SOON)
                 .isInstanceOf(IllegalStateException.class);
         assertThat(ask("coordination")).succeedsWithin(SOON);
         back.stop();
     }
 
     @Test
-    void aSilentNodeIsWaitedForUntilTheTimeout() throws Exception {
+    void aRequestToASilentNodeTimesOut() throws Exception {
         var gate = new CountDownLatch(1);
         var back = serve(_ -> nodeOfPeer(gate));
 
@@ -129,8 +129,8 @@ class PeerClientsTest {
     }
 
     @Test
-    void aRequestToANodeThatNeverRanIsUnsent() {
-        whyFailed(ask("coordination"), PATIENCE).isInstanceOf(PeerClients.UnsentException.class);
+    void aRequestToANodeThatNeverRanFailsAsUnsent() {
+        whyFailed(ask("coordination"), TIMEOUT).isInstanceOf(PeerClients.UnsentException.class);
     }
 
     @Test
@@ -146,15 +146,15 @@ class PeerClientsTest {
 
         back.stop();
 
-        whyFailed(asked, PATIENCE).isNotInstanceOf(PeerClients.UnsentException.class);
+        whyFailed(asked, TIMEOUT).isNotInstanceOf(PeerClients.UnsentException.class);
         var again = serve(_ -> new PeerResponse.Term("n1", 8));
         Thread.sleep(PeerStream.RECONNECT_MILLIS + 1);
-        assertThat(ask("coordination")).succeedsWithin(PATIENCE).isEqualTo(new PeerResponse.Term("n1", 8));
+        assertThat(ask("coordination")).succeedsWithin(TIMEOUT).isEqualTo(new PeerResponse.Term("n1", 8));
         again.stop();
     }
 
     @Test
-    void aRequestThatIsTooLargeIsUnsentAndFailsAlone() throws Exception {
+    void anOversizedRequestIsNotSentAndDoesNotAffectOthers() throws Exception {
         var gate = new CountDownLatch(1);
         var back = serve(_ -> nodeOfPeer(gate));
         var asked = ask("coordination");
@@ -163,46 +163,46 @@ class PeerClientsTest {
                         links.ask(
                                 address,
                                 new PeerRequest.ComponentMessage("n1", new Payload(new byte[16 << 20])),
-                                PATIENCE.toMillis()),
-                        PATIENCE)
+                                TIMEOUT.toMillis()),
+                        TIMEOUT)
                 .isInstanceOf(PeerClients.UnsentException.class);
         gate.countDown();
-        assertThat(asked).succeedsWithin(PATIENCE);
+        assertThat(asked).succeedsWithin(TIMEOUT);
         back.stop();
     }
 
     @Test
-    void aResponseThatIsTooLargeFailsAlone() throws Exception {
+    void anOversizedResponseFailsOnlyItsRequest() throws Exception {
         var gate = new CountDownLatch(1);
-        var back = serve(question -> {
-            if (question instanceof PeerRequest.Ping) {
+        var back = serve(peerRequest -> {
+            if (peerRequest instanceof PeerRequest.Ping) {
                 return new PeerResponse.Carried(new Payload(new byte[16 << 20]));
             }
             return nodeOfPeer(gate);
         });
         var asked = ask("coordination");
 
-        whyFailed(links.ask(address, new PeerRequest.Ping(), PATIENCE.toMillis()), PATIENCE)
+        whyFailed(links.ask(address, new PeerRequest.Ping(), TIMEOUT.toMillis()), TIMEOUT)
                 .isInstanceOf(IllegalStateException.class);
         gate.countDown();
-        assertThat(asked).succeedsWithin(PATIENCE);
+        assertThat(asked).succeedsWithin(TIMEOUT);
         back.stop();
     }
 
     @Test
-    void aRequestAfterCloseIsUnsent() throws Exception {
+    void aRequestAfterCloseFailsAsUnsent() throws Exception {
         var gate = new CountDownLatch(1);
         var back = serve(_ -> nodeOfPeer(gate));
         links.close();
 
-        whyFailed(links.ask(address, new PeerRequest.Ping(), SOON.toMillis()), PATIENCE)
+        whyFailed(links.ask(address, new PeerRequest.Ping(), SOON.toMillis()), TIMEOUT)
                 .isInstanceOf(PeerClients.UnsentException.class);
         gate.countDown();
         back.stop();
     }
 
     @Test
-    void anUnreadableResponseFailsWhateverIsThrown() throws Exception {
+    void anyDecodingFailureFailsTheRequest() throws Exception {
         var back = serve();
         try {
             var stream = PeerStream.open(
@@ -212,7 +212,7 @@ class PeerClientsTest {
                     },
                     () -> 0,
                     () -> {});
-            whyFailed(stream.ask(messages.encode(new PeerRequest.Ping()), SOON.toMillis(), () -> false), PATIENCE)
+            whyFailed(stream.ask(messages.encode(new PeerRequest.Ping()), SOON.toMillis(), () -> false), TIMEOUT)
                     .isInstanceOf(AssertionError.class);
         } finally {
             back.stop();
@@ -223,7 +223,7 @@ class PeerClientsTest {
         return assertThat(asked).failsWithin(time).withThrowableThat().havingCause();
     }
 
-    /** An answer that is given when the gate opens. */
+    /** A response that is delayed until the gate opens. */
     private static PeerResponse nodeOfPeer(CountDownLatch gate) {
         await(gate);
         return new PeerResponse.Term("n1", 7);
@@ -238,7 +238,7 @@ class PeerClientsTest {
     }
 
     private CompletableFuture<PeerResponse> ask(String group) {
-        return links.ask(address, new PeerRequest.AskReadiness(group), PATIENCE.toMillis());
+        return links.ask(address, new PeerRequest.AskReadiness(group), TIMEOUT.toMillis());
     }
 
     private PeerServer serve() throws IOException {

@@ -17,7 +17,7 @@ class PeerDirectoryTest {
     private static final NodeProperties N1 = new NodeProperties("n1", null, "127.0.0.1", 0);
 
     @Test
-    void aNodeWithoutMembersIsAClusterOfItsOwn() {
+    void anEmptyMemberListMeansASingleNodeCluster() {
         var peerDirectory = PeerDirectory.of(N1, cluster(), 8080);
 
         assertThat(peerDirectory.others()).isEmpty();
@@ -26,7 +26,7 @@ class PeerDirectoryTest {
     }
 
     @Test
-    void readsAMembersIdAddressAndClientUrl() {
+    void aMemberIsParsedIntoIdAddressAndClientUrl() {
         var peerDirectory = PeerDirectory.of(
                 N1, cluster("n1/10.0.0.1:7081/http://a.example:81/", "n2/h2:7082/https://b.example"), 8080);
 
@@ -50,26 +50,26 @@ class PeerDirectoryTest {
                 "n1/h:1/x",
                 "/h:1/http://a"
             })
-    void saysWhatToWriteInsteadOfABadMember(String text) {
+    void aMalformedMemberIsRejectedWithTheExpectedFormat(String text) {
         assertThatThrownBy(() -> PeerDirectory.of(N1, cluster(text), 8080))
                 .isInstanceOf(ConfigurationRefusedException.class)
                 .hasMessageContaining("ID/PEER_HOST:PEER_PORT/CLIENT_URL");
     }
 
     @Test
-    void refusesMembersWithoutThisNode() {
+    void aMemberListWithoutThisNodeIsRejected() {
         assertThatThrownBy(() -> PeerDirectory.of(N1, cluster("n2/h:1/http://a"), 8080))
                 .hasMessageContaining("no entry for this node, n1");
     }
 
     @Test
-    void refusesANodeNamedTwice() {
+    void aDuplicateMemberIsRejected() {
         assertThatThrownBy(() -> PeerDirectory.of(N1, cluster("n1/h:1/http://a", "n1/h:2/http://b"), 8080))
                 .hasMessageContaining("twice");
     }
 
     @Test
-    void nodesMayReachEachOtherElsewhereThanClientsDo() {
+    void theForwardingUrlCanDifferFromTheClientUrl() {
         var peerDirectory =
                 PeerDirectory.of(N1, cluster("n1/h:1/http://127.0.0.1:8081|http://n1:8080/", "n2/h:2/http://b"), 8080);
 
@@ -93,7 +93,7 @@ class PeerDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "N1", "n.1", "-n", "n-", "a23456789012345678901234567890123"})
-    void refusesANodeIdThatCannotBeOne(String id) {
+    void anInvalidNodeIdIsRejected(String id) {
         assertThatThrownBy(() -> new NodeProperties(id, null, "127.0.0.1", 0))
                 .isInstanceOf(ConfigurationRefusedException.class)
                 .hasMessageContaining("holdfast.node.id");

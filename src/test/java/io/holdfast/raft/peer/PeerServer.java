@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 
-/** Stands for another node: one service on a loopback port, without TLS. */
+/** Simulates another node: one service on a loopback port, without TLS. */
 public record PeerServer(PeerPort open, int port) {
 
     public static PeerServer of(PeerService service) throws IOException {

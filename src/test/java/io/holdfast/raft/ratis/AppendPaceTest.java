@@ -10,14 +10,14 @@ class AppendPaceTest {
 
     private static final long MILLI = 1_000_000;
 
-    /** The clock has no fixed origin. */
+    /** The start time is negative, because the clock's origin is arbitrary. */
     private static final long START = -2 * MILLI;
 
     private final AppendPace pace = new AppendPace(START);
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1", "10, 1", "11, 100", "30, 100", "31, 250", "100000, 250"})
-    void pausesGrowWithTheFailuresUpToALimit(int failures, long millis) {
+    void theBackoffGrowsWithFailuresUpToALimit(int failures, long millis) {
         for (int i = 0; i < failures; i++) {
             pace.failed(START);
         }
@@ -29,26 +29,25 @@ class AppendPaceTest {
     }
 
     @Test
-    void aSnapshotIsNeverRepeatedAtOnce() {
+    void aFailedSnapshotIsNeverRetriedImmediately() {
         pace.snapshotFailed(START);
 
         assertThat(pace.untilRetry(START)).isEqualTo(AppendPace.RETRY_MILLIS_MAX);
     }
 
     @Test
-    void aHeartbeatPutsOffTheNewsButNotTheDelayedEntries() {
-        pace.sent(7, true, START);
-        pace.sent(-1, false, START + 4 * MILLI);
+    void aHeartbeatPostponesTheAnnouncementOfACommit() {
+        pace.sent(7, START);
+        pace.sent(-1, START + 4 * MILLI);
 
         assertThat(pace.sentCommit()).isEqualTo(7);
-        assertThat(pace.untilNews(START + 4 * MILLI)).isEqualTo(AppendPace.NEWS_MILLIS);
-        assertThat(pace.untilDelayedEntries(START + 4 * MILLI)).isEqualTo(AppendPace.DELAY_MILLIS - 4);
+        assertThat(pace.untilNews(START + 4 * MILLI)).isEqualTo(AppendPace.COMMIT_NOTICE_MILLIS);
     }
 
-    /** Or the appender would spin through the last fraction. */
+    /** Otherwise the appender would spin during the last fraction of a millisecond. */
     @Test
-    void aFractionOfAMillisecondIsAWholeOne() {
-        long due = START + AppendPace.NEWS_MILLIS * MILLI;
+    void delaysAreRoundedUpToWholeMilliseconds() {
+        long due = START + AppendPace.COMMIT_NOTICE_MILLIS * MILLI;
 
         assertThat(pace.untilNews(due - 1)).isEqualTo(1);
         assertThat(pace.untilNews(due)).isZero();

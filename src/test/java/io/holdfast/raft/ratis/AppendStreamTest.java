@@ -2,6 +2,7 @@ package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.transport.DeliveryProgress;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -22,10 +23,16 @@ import org.junit.jupiter.api.Test;
 class AppendStreamTest {
 
     private final List<Connection> connections = new ArrayList<>();
-    private final AppendStream stream = new AppendStream(new Connections(), new Deaf());
+    private final AppendStream stream = new AppendStream(new Connections(), new NoOpListener());
     private final Connection main = connections.getFirst();
 
-    private static final class Connection extends ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> {
+    private static final class Connection extends ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto>
+            implements DeliveryProgress {
+
+        /** Each request counts as this many bytes. */
+        private static final long BYTES = 1_000;
+
+        private long delivered;
         private final List<Long> calls = new ArrayList<>();
         private Listener<AppendEntriesReplyProto> listener;
         private boolean full;
@@ -39,6 +46,16 @@ class AppendStreamTest {
         @Override
         public void sendMessage(AppendEntriesRequestProto request) {
             calls.add(request.getServerRequest().getCallId());
+        }
+
+        @Override
+        public long sentBytes() {
+            return BYTES * calls.size();
+        }
+
+        @Override
+        public long deliveredBytes() {
+            return delivered;
         }
 
         @Override
@@ -61,7 +78,7 @@ class AppendStreamTest {
     private final class Connections extends Channel {
 
         @Override
-        @SuppressWarnings("unchecked") // only appends are called
+        @SuppressWarnings("unchecked") // the only method called is append
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
             connections.add(new Connection());
             return (ClientCall<Q, A>) connections.getLast();
@@ -73,7 +90,7 @@ class AppendStreamTest {
         }
     }
 
-    private static final class Deaf implements AppendStream.Listener {
+    private static final class NoOpListener implements AppendStream.Listener {
 
         @Override
         public void replied(AppendStream from, AppendEntriesReplyProto reply) {}
@@ -90,7 +107,7 @@ class AppendStreamTest {
                 .setServerRequest(RaftRpcRequestProto.newBuilder().setCallId(call));
     }
 
-    /** Its entry has the index 100 + call. */
+    /** The append's entry has the index 100 + call. */
     private static AppendEntriesRequestProto append(long call) {
         return heartbeat(call)
                 .addEntries(LogEntryProto.newBuilder().setIndex(100 + call))
@@ -105,7 +122,7 @@ class AppendStreamTest {
     }
 
     @Test
-    void onlyAFewAppendsAreUnansweredAndRepliesComeInAnyOrder() {
+    void appendsInFlightAreLimitedAndRepliesCanArriveInAnyOrder() {
         for (int call = 1; call <= AppendStream.UNANSWERED_MAX; call++) {
             assertThat(stream.takesEntries()).isTrue();
             stream.send(append(call), 0);
@@ -119,7 +136,7 @@ class AppendStreamTest {
     }
 
     @Test
-    void anAppendThatIsNeverAnsweredIsForgotten() {
+    void unansweredAppendIsDiscarded() {
         stream.send(append(1), 0);
         stream.send(append(2), 1);
 
@@ -129,7 +146,35 @@ class AppendStreamTest {
     }
 
     @Test
-    void aHeartbeatOvertakesEntriesUnlessItNamesOne() {
+    void heartbeatsUseASecondConnectionWhileAnAppendMakesProgress() {
+        stream.send(append(1), 0);
+        long now = 0;
+        for (int step = 1; step <= 5; step++) {
+            now += AppendStream.UNANSWERED_NANOS - 1;
+            main.delivered = Connection.BYTES + step;
+            assertThat(stream.forgetOverdue(now)).isTrue();
+            stream.send(heartbeat(1 + step).build(), now);
+        }
+        assertThat(main.calls).containsExactly(0L, 1L);
+
+        stream.forgetOverdue(now + AppendStream.UNANSWERED_NANOS);
+
+        assertThat(stream.awaitsReplies()).as("after the bytes have stopped").isFalse();
+    }
+
+    @Test
+    void unansweredAppendTimesOutDespiteLaterTraffic() {
+        stream.send(append(1), 0);
+        main.delivered = main.sentBytes();
+        stream.forgetOverdue(0);
+        main.delivered++;
+
+        assertThat(stream.forgetOverdue(AppendStream.UNANSWERED_NANOS)).isFalse();
+        assertThat(stream.awaitsReplies()).isFalse();
+    }
+
+    @Test
+    void aHeartbeatOvertakesEntriesUnlessItRefersToOne() {
         stream.send(heartbeat(1).build(), 0);
         stream.send(append(2), 0);
         stream.send(heartbeat(3).build(), 0);
@@ -144,7 +189,7 @@ class AppendStreamTest {
     }
 
     @Test
-    void nothingPilesUpOnAFullConnection() {
+    void noRequestsAreQueuedOnAFullConnection() {
         main.full = true;
 
         stream.send(heartbeat(1).build(), 0);

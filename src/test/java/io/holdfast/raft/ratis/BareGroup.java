@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -41,10 +38,10 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** A group of Ratis' servers with nothing of Holdfast but the transport: no watchdog makes up for what that loses. */
+/** A group of Ratis servers that uses only Holdfast's transport, so that no watchdog hides lost messages. */
 final class BareGroup implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
     static final int SNAPSHOT_BYTES = 100_000;
 
     private final Path directory;
@@ -52,7 +49,7 @@ final class BareGroup implements AutoCloseable {
     private final RaftGroupId group = RaftGroupId.randomId();
     private final List<RaftServer> servers = new ArrayList<>();
 
-    /** Has no state, and a snapshot of many chunks. */
+    /** A state machine without state, whose snapshot spans many chunks. */
     private static final class Machine extends BaseStateMachine {
 
         private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
@@ -99,7 +96,7 @@ final class BareGroup implements AutoCloseable {
         }
     }
 
-    /** @param authority null for plain text */
+    /** @param authority the certificate authority, or null to disable TLS */
     BareGroup(Path directory, Authority authority) {
         this.directory = directory;
         this.authority = authority;
@@ -114,17 +111,16 @@ final class BareGroup implements AutoCloseable {
     }
 
     /**
-     * @param port the one that it listens at, which need not be the one in its address
-     * @param ours whether it has our transport, or else Ratis' gRPC
-     * @param members none if a leader will add it
+     * @param port the port to listen on, which may differ from the one in the server's advertised address
+     * @param members the initial members; empty if a leader will add the server
      */
-    RaftServer start(RaftPeer self, int port, boolean ours, List<RaftPeer> members) throws IOException {
+    RaftServer start(RaftPeer self, int port, List<RaftPeer> members) throws IOException {
         var name = self.getId().toString();
         var certificates = authority == null ? null : NodeCertificates.of(authority.bundle(name));
         var settings = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 settings, List.of(directory.resolve(name).toFile()));
-        // Long, so that only a transfer changes the leader; a group's first election comes sooner.
+        // A long election timeout, so that only a transfer changes the leader; a group's first election comes sooner.
         RaftServerConfigKeys.Rpc.setTimeoutMin(settings, TimeDuration.ONE_SECOND.multiply(10));
         RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.ONE_SECOND.multiply(20));
         if (!members.isEmpty()) {
@@ -132,22 +128,14 @@ final class BareGroup implements AutoCloseable {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(settings, TimeDuration.ONE_MILLISECOND.multiply(99));
         }
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(settings, SizeInBytes.valueOf(SNAPSHOT_BYTES / 10));
-        var parameters = new Parameters();
-        if (ours) {
-            RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
-            var service = new PeerService(
-                    new PeerMessages(new Codec(List.of())), _ -> null, ForkJoinPool.commonPool(), () -> 0);
-            var tls = certificates == null ? PeerTls.NONE : PeerTls.of(certificates);
-            parameters = new SocketTransport.Endpoint(new InetSocketAddress("127.0.0.1", port), tls, service, List.of())
-                    .parameters();
-        } else {
-            GrpcConfigKeys.Server.setHost(settings, "127.0.0.1");
-            GrpcConfigKeys.Server.setPort(settings, port);
-            if (certificates != null) {
-                GrpcConfigKeys.TLS.setConf(
-                        parameters, new GrpcTlsConfig(certificates.keyManager(), certificates.trustManager(), true));
-            }
-        }
+
+        RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
+        var service =
+                new PeerService(new PeerMessages(new Codec(List.of())), _ -> null, ForkJoinPool.commonPool(), () -> 0);
+        var tls = certificates == null ? PeerTls.NONE : PeerTls.of(certificates);
+        var parameters = new SocketTransport.Endpoint(new InetSocketAddress("127.0.0.1", port), tls, service, List.of())
+                .parameters();
+
         var server = RaftServer.newBuilder()
                 .setServerId(self.getId())
                 .setGroup(RaftGroup.valueOf(group, members))
@@ -164,7 +152,7 @@ final class BareGroup implements AutoCloseable {
     /** Returns the index of the entry, once it is committed. */
     long append(RaftServer leader) throws IOException {
         var info = leader.getDivision(group).getInfo();
-        await().pollDelay(Duration.ZERO).atMost(PATIENCE).until(info::isLeaderReady);
+        await().pollDelay(Duration.ZERO).atMost(TIMEOUT).until(info::isLeaderReady);
         var reply = leader.submitClientRequestAsync(RaftClientRequest.newBuilder()
                 .setClientId(ClientId.randomId())
                 .setServerId(leader.getId())
@@ -172,21 +160,21 @@ final class BareGroup implements AutoCloseable {
                 .setMessage(Message.valueOf("entry"))
                 .setType(RaftClientRequest.writeRequestType())
                 .build());
-        assertThat(reply).succeedsWithin(PATIENCE).matches(it -> it.isSuccess());
+        assertThat(reply).succeedsWithin(TIMEOUT).matches(it -> it.isSuccess());
         return reply.join().getLogIndex();
     }
 
     void awaitApplied(RaftServer follower, long index) throws IOException {
         var info = follower.getDivision(group).getInfo();
-        await().atMost(PATIENCE).until(() -> info.getLastAppliedIndex() >= index);
+        await().atMost(TIMEOUT).until(() -> info.getLastAppliedIndex() >= index);
     }
 
-    /** Adds the second to a group of the first alone. */
+    /** Adds the second server to a group that consists of the first. */
     void join(RaftServer leader, RaftPeer first, RaftPeer second) throws IOException {
         var joined = leader.setConfigurationAsync(
                 new SetConfigurationRequest(ClientId.randomId(), first.getId(), group, 0, List.of(first, second)));
-        // Ratis' own appender checks only after an entry whether the new member has caught up.
-        await().atMost(PATIENCE).until(() -> append(leader) > 0 && joined.isDone());
+        // Keep appending: Ratis' own appender checks whether the new member has caught up only after an append.
+        await().atMost(TIMEOUT).until(() -> append(leader) > 0 && joined.isDone());
         assertThat(joined.join().getException()).isNull();
     }
 

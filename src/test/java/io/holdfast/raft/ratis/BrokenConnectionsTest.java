@@ -3,6 +3,7 @@ package io.holdfast.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every connection to the only follower breaks after a few messages, in the middle of a request or of a reply. */
+@Slow
 class BrokenConnectionsTest {
 
     private static final int ENTRIES = 300;
@@ -23,7 +25,7 @@ class BrokenConnectionsTest {
     private final AtomicInteger connections = new AtomicInteger();
 
     @Test
-    void everyEntryIsCommittedWithoutALaterOnePushingIt(@TempDir Path directory) throws IOException {
+    void everyEntryIsCommittedWithoutWaitingForALaterEntry(@TempDir Path directory) throws IOException {
         int firstPort = Ports.free();
         int secondPort = Ports.free();
         try (var proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -31,8 +33,8 @@ class BrokenConnectionsTest {
             Thread.startVirtualThread(() -> relayAll(proxy, secondPort));
             var n1 = BareGroup.peer("n1", firstPort);
             var n2 = BareGroup.peer("n2", proxy.getLocalPort());
-            var leader = group.start(n1, firstPort, true, List.of(n1));
-            var follower = group.start(n2, secondPort, true, List.of());
+            var leader = group.start(n1, firstPort, List.of(n1));
+            var follower = group.start(n2, secondPort, List.of());
             group.append(leader);
             group.join(leader, n1, n2);
 
@@ -71,7 +73,7 @@ class BrokenConnectionsTest {
         Thread.startVirtualThread(() -> copy(callee, caller, replyBytes));
     }
 
-    /** Closes both sockets after so many bytes. */
+    /** Closes both sockets after this many bytes. */
     private static void copy(Socket from, Socket to, int bytes) {
         try (from;
                 to) {

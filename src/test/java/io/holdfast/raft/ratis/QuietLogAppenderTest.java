@@ -23,13 +23,13 @@ class QuietLogAppenderTest {
         return request.build();
     }
 
-    /** A follower may have an entry of an earlier leader at the next index, even the first. */
+    /** At the next index, even index 0, the follower may have an uncommitted entry from an earlier leader. */
     @ParameterizedTest
     @CsvSource({"0, 0, -1", "7, 0, -1", "7, 1, 0", "7, 3, 2", "1, 3, 1", "-1, 0, -1"})
-    void nothingIsCommittedThatWasNotSent(long commit, int entries, long told) {
+    void advertisedCommitIndexNeverExceedsTheEntriesSent(long commit, int entries, long expected) {
         assertThat(QuietLogAppender.withoutUnsentCommit(request(commit, entries))
                         .getLeaderCommit())
-                .isEqualTo(told);
+                .isEqualTo(expected);
     }
 
     @Test

@@ -29,10 +29,10 @@ class SnapshotTransferTest {
     private final AtomicInteger chunksRead = new AtomicInteger();
 
     @Test
-    void onlyThreeChunksAreReadAheadOfTheFollower() {
+    void onlyAFewChunksAreReadAheadOfTheFollower() {
         assertThatIOException().isThrownBy(() -> transferToFollowerThatAnswers(10));
 
-        assertThat(chunksRead).hasValue(13);
+        assertThat(chunksRead).hasValue(10 + SnapshotTransfer.UNANSWERED_MAX);
     }
 
     @Test
@@ -47,7 +47,7 @@ class SnapshotTransferTest {
         assertThat(chunksRead).hasValue(CHUNKS);
     }
 
-    /** The follower answers so many chunks, and then its connection breaks. */
+    /** The follower answers this many chunks, and then its connection breaks. */
     private void transferToFollowerThatAnswers(int replies) throws IOException, InterruptedException {
         var appender = mock(LogAppender.class, RETURNS_MOCKS);
         when(appender.isRunning()).thenReturn(true);
@@ -57,7 +57,7 @@ class SnapshotTransferTest {
         doReturn(call).when(channel).newCall(any(), any());
         var chunks = Stream.generate(this::readChunk).limit(CHUNKS);
 
-        SnapshotTransfer.run(appender, channel, chunks::iterator);
+        SnapshotTransfer.run(appender, mock(SnapshotTransfer.Callbacks.class), channel, chunks::iterator);
     }
 
     private static Void answer(ClientCall.Listener<InstallSnapshotReplyProto> transfer, int replies) {

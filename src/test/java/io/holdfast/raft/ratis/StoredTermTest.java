@@ -3,6 +3,7 @@ package io.holdfast.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower cannot write the file with its term, as on a full disk, and the new leader repeats its request. */
+/** A follower fails to persist its term, as on a full disk, and the new leader retries its request. */
+@Slow
 class StoredTermTest {
 
     private static final long TERM = 4;
@@ -41,7 +43,7 @@ class StoredTermTest {
     void start(@TempDir Path directory) throws IOException {
         group = new BareGroup(directory, null);
         int port = Ports.free();
-        var server = group.start(BareGroup.peer("n2", port), port, true, List.of());
+        var server = group.start(BareGroup.peer("n2", port), port, List.of());
         follower = server.getDivision(group.id());
         methods = new ConsensusMethods(server);
         header = RaftRpcRequestProto.newBuilder()
@@ -59,7 +61,7 @@ class StoredTermTest {
     }
 
     @Test
-    void noEntryIsWrittenBeforeItsTerm() throws IOException {
+    void noEntryIsWrittenBeforeItsTermIsStored() throws IOException {
         var append = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header)
                 .setLeaderTerm(TERM)
@@ -74,7 +76,7 @@ class StoredTermTest {
     }
 
     @Test
-    void noSnapshotIsTakenInBeforeItsTerm() throws IOException {
+    void noSnapshotIsAcceptedBeforeItsTermIsStored() throws IOException {
         var chunk = InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(header)
                 .setLeaderTerm(TERM)
@@ -90,14 +92,14 @@ class StoredTermTest {
     private <Q, A> void assertRefusedUntilTheTermIsStored(
             Function<StreamObserver<A>, StreamObserver<Q>> method, Q request) throws IOException {
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(call(method, request)).failsWithin(BareGroup.PATIENCE);
+            assertThat(call(method, request)).failsWithin(BareGroup.TIMEOUT);
         }
         assertThat(follower.getRaftLog().getNextIndex()).isZero();
 
         Files.delete(obstacle);
         Files.delete(obstacle.getParent());
 
-        assertThat(call(method, request)).succeedsWithin(BareGroup.PATIENCE);
+        assertThat(call(method, request)).succeedsWithin(BareGroup.TIMEOUT);
         assertThat(obstacle.getParent().resolveSibling("raft-meta")).content().contains("term=" + TERM);
     }
 

@@ -5,6 +5,7 @@ import static io.holdfast.queue.shard.QueuePrimitive.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.Primitive;
 import io.holdfast.testing.Replicas;
 import io.holdfast.wire.Codec;
@@ -32,7 +33,9 @@ class BackgroundSnapshotsTest {
     @TempDir
     private Path data;
 
-    /** Otherwise it would go on counting from the earlier snapshot, by positions in a log that no longer exists. */
+    /**
+     * Otherwise the next snapshot would be scheduled from the earlier one's position, in a log that no longer exists.
+     */
     @Test
     void aRunningSnapshotEndsBeforeAnotherStateIsLoaded() throws IOException {
         var group = Files.createDirectory(data.resolve("group"));
@@ -71,10 +74,10 @@ class BackgroundSnapshotsTest {
         }
     }
 
-    /** With the answers that it remembers, the coordination group takes long to encode, and its disk may be busy. */
+    /** The coordination group is slow to encode because of its stored results, and its disk may be busy. */
     @Test
     @Timeout(20)
-    void aGroupWithoutStoresGoesOnWhileItsSnapshotIsWritten() throws IOException {
+    void aGroupWithoutStoresKeepsApplyingWhileItsSnapshotIsWritten() throws IOException {
         var goOn = new CountDownLatch(1);
         try (var disk = open(Files.createDirectory(data.resolve("group")))) {
             var storage = new SnapshotStorage(false);
@@ -91,7 +94,7 @@ class BackgroundSnapshotsTest {
         }
     }
 
-    /** A store that stayed frozen would end the node at its next snapshot. */
+    /** A store that stayed frozen would crash the node at the next snapshot. */
     @Test
     void aSnapshotThatFailsAtOnceUnfreezesTheStore() throws IOException {
         var group = Files.createDirectory(data.resolve("group"));
@@ -120,7 +123,7 @@ class BackgroundSnapshotsTest {
     private static BackgroundSnapshots snapshots(
             Primitive<?, ?> primitive, SnapshotStorage storage, BackgroundSnapshots.Listener listener) {
         return new BackgroundSnapshots(
-                new ReplicaSnapshots(new Codec(List.of(primitive)), storage),
+                new ReplicaSnapshots(new Codec(List.of(primitive)), storage, () -> EventFeed.EventId.START),
                 storage,
                 listener,
                 _ -> {},

@@ -17,7 +17,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void theReserveIsUsedUpInSteps() {
+    void spaceLevelDropsAtEachThreshold() {
         assertThat(with(800)).isEqualTo(Room.AMPLE);
         assertThat(with(799)).isEqualTo(Room.LOW);
         assertThat(with(400)).isEqualTo(Room.LOW);
@@ -27,7 +27,7 @@ class DiskSpaceTest {
     }
 
     @Test
-    void theLevelImprovesOnlyWithSomeExtraSpace() {
+    void spaceLevelRecoversWithHysteresis() {
         assertThat(with(399)).isEqualTo(Room.SCARCE);
         assertThat(with(450)).isEqualTo(Room.SCARCE);
         assertThat(with(500)).isEqualTo(Room.LOW);

@@ -15,7 +15,7 @@ class LogBudgetTest {
     private static final int GROUPS = 4;
     private static final long MEGABYTE = 1 << 20;
 
-    /** A log that reaches back to the older of its last two snapshots. */
+    /** A log that retains the entries since its second most recent snapshot. */
     private static final class Group {
 
         private final LogBudget.Log log;
@@ -56,7 +56,7 @@ class LogBudgetTest {
     }
 
     @Test
-    void aGroupThatIsBusyAloneMayUseHalfOfItBetweenTwoSnapshots() {
+    void aSingleBusyGroupCanUseHalfTheBudgetBetweenSnapshots() {
         var log = new LogBudget(BYTES, BYTES, GROUPS).log();
 
         log.append((int) BYTES / 2 - 1);
@@ -66,7 +66,7 @@ class LogBudgetTest {
     }
 
     @Test
-    void aSnapshotIsDueAfterSoManyBytesWhateverRoomThereIs() {
+    void aSnapshotIsDueAtTheSizeThresholdRegardlessOfTheBudget() {
         var log = new LogBudget(BYTES, 100, GROUPS).log();
 
         log.append(99);
@@ -78,7 +78,7 @@ class LogBudgetTest {
     }
 
     @Test
-    void whereTheDiskIsScarceNoLogIsLongerThanItMustBe() {
+    void logsAreKeptMinimalWhenDiskSpaceIsLow() {
         var budget = new LogBudget(BYTES, BYTES, GROUPS);
         var log = budget.log();
         log.append((int) BYTES / 20);
@@ -91,7 +91,7 @@ class LogBudgetTest {
     }
 
     @Test
-    void aClosedLogCountsNoMore() {
+    void aClosedLogNoLongerCountsAgainstTheBudget() {
         var budget = new LogBudget(BYTES, BYTES, GROUPS);
         var log = budget.log();
         log.append(10);
@@ -103,7 +103,7 @@ class LogBudgetTest {
     }
 
     @Test
-    void theDefaultDependsOnTheVolume() {
+    void theDefaultBudgetDependsOnTheVolumeSize() {
         assertThat(segmentBytes(null, 300 * MEGABYTE)).isEqualTo(300 * MEGABYTE / 5 / 20 / 2);
         assertThat(segmentBytes(null, 100_000 * MEGABYTE)).isEqualTo(8 * MEGABYTE);
         assertThat(segmentBytes(null, 0)).isEqualTo(8 * MEGABYTE);

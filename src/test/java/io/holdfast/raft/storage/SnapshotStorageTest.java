@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotStorageTest {
 
-    private static final SnapshotTrigger.Tolerance PATIENT =
+    private static final SnapshotTrigger.Tolerance HIGH_TOLERANCE =
             new SnapshotTrigger.Tolerance(Duration.ofSeconds(10), 1 << 20, 100);
 
     @TempDir
@@ -53,9 +53,9 @@ class SnapshotStorageTest {
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(info, 1, index));
     }
 
-    /** What a leader does for each chunk that it sends. */
+    /** Simulates a leader sending one chunk. */
     private void send() {
-        assertThat(storage.getLatestSnapshot().getFiles()).isNotEmpty();
+        storage.noteSending(storage.newestIndex());
     }
 
     private List<Long> kept() throws IOException {
@@ -69,10 +69,10 @@ class SnapshotStorageTest {
     }
 
     @Test
-    void theLastTwoAreKept() throws IOException {
+    void theLastTwoSnapshotsAreKept() throws IOException {
         for (int index = 1; index <= 4; index++) {
             take(index);
-            assertThat(storage.retain(PATIENT)).isEqualTo(2);
+            assertThat(storage.retain(HIGH_TOLERANCE)).isEqualTo(2);
         }
 
         assertThat(kept()).containsExactly(3L, 4L);
@@ -89,7 +89,7 @@ class SnapshotStorageTest {
         take(5);
         take(6);
 
-        storage.retain(PATIENT);
+        storage.retain(HIGH_TOLERANCE);
 
         assertThat(storage.isSending()).isTrue();
         assertThat(kept()).containsExactly(3L, 4L, 5L, 6L);

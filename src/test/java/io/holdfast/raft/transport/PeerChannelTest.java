@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.testing.Authority;
 import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
 import io.holdfast.tls.NodeCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.DataOutputStream;
@@ -45,12 +46,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls over real sockets to a service that sends each message back. */
+/** Tests calls to an echo service over real sockets. */
+@Slow
 class PeerChannelTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** A message of this one byte is not sent back until the test has ended, or lets it. */
+    /** A message that consists of this byte is not echoed until the test releases it or ends. */
     private static final byte[] BLOCK = {'!'};
 
     private static final MethodDescriptor<byte[], byte[]> ECHO = MethodDescriptor.newBuilder(new Bytes(), new Bytes())
@@ -116,7 +118,7 @@ class PeerChannelTest {
         }
 
         private byte[] next() throws InterruptedException {
-            return received.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return received.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
 
         private void assertEcho() throws InterruptedException {
@@ -126,7 +128,7 @@ class PeerChannelTest {
 
         private void assertRefused() {
             call.sendMessage(new byte[] {1, 2});
-            assertThat(end).succeedsWithin(PATIENCE).isNotEqualTo(Status.Code.OK);
+            assertThat(end).succeedsWithin(TIMEOUT).isNotEqualTo(Status.Code.OK);
             assertThat(received).isEmpty();
         }
     }
@@ -187,7 +189,7 @@ class PeerChannelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void messagesOfEverySizeArriveWholeAndInOrderBeforeTheEnd(boolean tls) throws Exception {
+    void messagesOfEverySizeArriveIntactAndInOrderBeforeTheCallEnds(boolean tls) throws Exception {
         serve(tls);
         var call = call(address, certificates(tls, "n2"));
         var random = new Random(7);
@@ -200,7 +202,7 @@ class PeerChannelTest {
         }
         call.call.halfClose();
 
-        assertThat(call.end).succeedsWithin(PATIENCE).isEqualTo(Status.Code.OK);
+        assertThat(call.end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.OK);
         for (var message : sent) {
             assertThat(ByteBuffer.wrap(call.next())).isEqualTo(ByteBuffer.wrap(message));
         }
@@ -230,7 +232,7 @@ class PeerChannelTest {
         }
     }
 
-    /** The thread that sends may be the one that appends for all followers. */
+    /** The sending thread may be the one that appends entries for all followers. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void sendingNeverWaitsForANodeThatDoesNotRead(boolean tls) throws Exception {
@@ -245,19 +247,19 @@ class PeerChannelTest {
             }
         });
 
-        assertThat(sending).succeedsWithin(PATIENCE);
+        assertThat(sending).succeedsWithin(TIMEOUT);
         assertThat(call.end).isNotDone();
         assertThat(call.call.isReady()).isFalse();
         call.readies.drainPermits();
         unblocked.complete(null);
-        assertThat(call.readies.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(call.readies.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
     }
 
-    /** A request that is cancelled must not end the connection that it shares with others. */
+    /** Cancelling a request must not close the connection that it shares with other requests. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anInterruptedThreadSendsLikeAnyOther(boolean tls) throws Exception {
+    void anInterruptedThreadCanSend(boolean tls) throws Exception {
         serve(tls);
         var call = call(address, certificates(tls, "n2"));
         call.assertEcho();
@@ -273,7 +275,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aSilentNodeEndsItsCallAndAnIdleOneDoesNot() throws Exception {
+    void aCallToASilentNodeTimesOutButAnIdleCallStaysOpen() throws Exception {
         serve(true);
         var idle = call(address, certificates(true, "n2"));
         idle.assertEcho();
@@ -283,7 +285,7 @@ class PeerChannelTest {
 
         silent.call.sendMessage(BLOCK);
 
-        assertThat(silent.end).succeedsWithin(PATIENCE).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(silent.end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(Duration.ofNanos(System.nanoTime() - began))
                 .isGreaterThan(Duration.ofMillis(PeerChannel.SILENT_MILLIS - MessageSocket.PING_MILLIS));
         idle.assertEcho();
@@ -298,7 +300,7 @@ class PeerChannelTest {
         open.close();
         serve(false);
 
-        assertThat(call.end).succeedsWithin(PATIENCE).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(call.end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.UNAVAILABLE);
         call(address, null).assertEcho();
     }
 
@@ -313,7 +315,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aCallThatWaitsForTheGreetingEndsWhenItIsCancelled() throws IOException {
+    void aCallCanBeCancelledDuringTheHandshake() throws IOException {
         try (var paused = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             var call = call(address, null);
             try (var _ = paused.accept()) {
@@ -325,14 +327,14 @@ class PeerChannelTest {
     }
 
     @Test
-    void aCallToNobodyFails() {
+    void aCallToAClosedPortFails() {
         call(address, null).assertRefused();
         call("no port", null).assertRefused();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-3, PeerChannel.MESSAGE_BYTES_MAX + 1, Integer.MAX_VALUE})
-    void anImpossibleLengthEndsOnlyItsConnection(int length) throws Exception {
+    void anInvalidFrameLengthClosesOnlyItsConnection(int length) throws Exception {
         serve(false);
         var other = call(address, null);
         other.assertEcho();
@@ -349,19 +351,71 @@ class PeerChannelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aStrangerIsSentAwayWithoutAWord(boolean tls) throws Exception {
+    void aCallerThatIsNotANodeGetsAtMostATlsAlert(boolean tls) throws Exception {
         serve(tls);
-        for (var words : List.of("GET / HTTP/1.1\r\n\r\n", "holdfast/1\0\4what", "\26\3\1\0\0\0\0\0\0\0")) {
+        for (var words : List.of(
+                "GET / HTTP/1.1\r\n\r\n",
+                "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
+                "holdfast/1\0\4what",
+                "\26\3\1\0\0\0\0\0\0\0")) {
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write(words.getBytes(ISO_8859_1));
-                assertThat(isClosed(socket)).as(words).isTrue();
+                assertThat(isClosed(socket) || (tls && isClosedAfterAlert(socket)))
+                        .as(words)
+                        .isTrue();
             }
         }
         call(address, certificates(tls, "n2")).assertEcho();
     }
 
+    @Test
+    void pendingHandshakesAreLimitedAndDoNotLockOutNodes() throws Exception {
+        serve(false);
+        var strangers = new ArrayList<Socket>();
+        try {
+            for (int i = 0; i <= PendingHandshakes.COUNT_MAX; i++) {
+                strangers.add(new Socket(InetAddress.getLoopbackAddress(), port));
+            }
+            long began = System.nanoTime();
+
+            assertThat(isClosed(strangers.getFirst())).isTrue();
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .isLessThan(Duration.ofMillis(Handshake.GREETING_MILLIS / 2));
+            call(address, null).assertEcho();
+        } finally {
+            strangers.forEach(Handshake::close);
+        }
+    }
+
+    @Test
+    void aSlowHandshakeDoesNotExtendItsDeadline() throws IOException {
+        var pending = new PendingHandshakes();
+        long limit = TimeUnit.MILLISECONDS.toNanos(Handshake.GREETING_MILLIS);
+        try (var slow = new Socket();
+                var greeted = new Socket()) {
+            pending.add(slow, 0);
+            pending.add(greeted, 0);
+            pending.remove(greeted);
+
+            assertThat(pending.closeOverdue(limit / 2)).isEqualTo(Handshake.GREETING_MILLIS / 2);
+            assertThat(slow.isClosed()).isFalse();
+            assertThat(pending.closeOverdue(limit)).isZero();
+            assertThat(slow.isClosed()).isTrue();
+            assertThat(greeted.isClosed()).isFalse();
+        }
+    }
+
+    /** TLS ends a refused handshake with one or two alerts of seven bytes. */
+    private static boolean isClosedAfterAlert(Socket socket) throws IOException {
+        try {
+            return socket.getInputStream().readAllBytes().length <= 2 * 7;
+        } catch (SocketException _) {
+            return true;
+        }
+    }
+
     private static boolean isClosed(Socket socket) throws IOException {
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         try {
             return socket.getInputStream().read() < 0;
         } catch (SocketException _) {
@@ -369,21 +423,19 @@ class PeerChannelTest {
         }
     }
 
-    /** The caller trusts the node, so it is the node that refuses. */
+    /** The caller trusts the node's certificate, so the rejection must come from the node. */
     @Test
-    void aCallerOfAnotherAuthorityIsRefusedInBothProtocols() throws Exception {
+    void aCallerWithADifferentCaIsRefused() throws Exception {
         serve(true);
         var stranger = NodeCertificates.of(theirs.bundle("n2", ours));
 
         call(address, stranger).assertRefused();
         call(address, null).assertRefused();
-        new Call(GrpcClient.newCall(address, ECHO, stranger)).assertRefused();
-        new Call(GrpcClient.newCall(address, ECHO, null)).assertRefused();
-        new Call(GrpcClient.newCall(address, ECHO, certificates(true, "n2"))).assertEcho();
+        call(address, certificates(true, "n2")).assertEcho();
     }
 
     @Test
-    void aNodeOfAnotherAuthorityIsNotCalled() throws Exception {
+    void aNodeWithADifferentCaIsNotCalled() throws Exception {
         serve(true);
 
         call(address, NodeCertificates.of(ours.bundle("n2", theirs))).assertRefused();

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,10 +23,10 @@ class SemaphoreControllerTest {
     /** Every test has its own semaphore, because all share one cluster. */
     private final String semaphore = "semaphore-" + UUID.randomUUID();
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    SemaphoreControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    SemaphoreControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -79,7 +80,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aSizeIsNeededAndHasToBeOne() {
+    void sizeIsRequiredAndValidated() {
         assertThat(http.put(path(""), "{}").detail()).contains("permits");
         assertThat(http.put(path(""), "{\"permits\":0}").status()).isEqualTo(400);
         assertThat(http.put(path(""), "{\"permits\":\"many\"}").status()).isEqualTo(400);
@@ -109,7 +110,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aRequestForTooManyPermitsNamesTheirHolders() {
+    void requestForUnavailablePermitsReportsTheHolders() {
         acquire("{\"owner\":\"alice\",\"permits\":2}");
 
         var answer = acquire("{\"owner\":\"bob\",\"permits\":2}");
@@ -151,7 +152,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aPollClaimsTheGrantBeforeItAnswers() {
+    void pollClaimsTheGrantBeforeResponding() {
         var holder = acquire("{\"owner\":\"alice\",\"permits\":3}");
         var ticket = enqueue("bob", "");
         release(holder);
@@ -165,7 +166,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aClaimThatIsMadeAlreadyIsNotMadeAgain() {
+    void claimedGrantIsNotClaimedAgain() {
         var holder = acquire("{\"owner\":\"alice\",\"permits\":3}");
         var ticket = enqueue("bob", "");
         release(holder);
@@ -187,7 +188,7 @@ class SemaphoreControllerTest {
         var ticket = enqueue("bob", "");
         release(holder);
         var path = path("/tickets/" + ticket.string("ticket"));
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         var answer = http.get(path);
 
@@ -195,7 +196,7 @@ class SemaphoreControllerTest {
         assertThat(answer.code()).isEqualTo("no-leader");
         consensus.lead();
         assertThat(http.get(path).status()).isEqualTo(200);
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
         assertThat(http.get(path).status()).isEqualTo(200);
     }
 
@@ -206,9 +207,7 @@ class SemaphoreControllerTest {
         enqueue("carol", "");
         release(holder);
         var path = path("/tickets/" + late.string("ticket"));
-        for (int i = 0; i < 200 && !state().at("/holders/0/owner").asString("").equals("carol"); i++) {
-            Thread.sleep(20);
-        }
+        Eventually.until(() -> state().at("/holders/0/owner").asString("").equals("carol"));
 
         var answer = http.get(path);
 
@@ -217,7 +216,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aWaitLongerThanThePollIsAnsweredWithATicket() {
+    void waitLongerThanThePollTimeoutReturnsATicket() {
         acquire("{\"owner\":\"alice\",\"permits\":2}");
         enqueue("carol", "");
 
@@ -241,7 +240,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void anOwnerWaitsOnceAndIsToldItsTicket() {
+    void secondWaitOfAnOwnerIsRefusedWithItsTicket() {
         var session = http.post("/api/v1/sessions", "{}").string("session");
         acquire("{\"owner\":\"alice\",\"permits\":3}");
         var body = "{\"session\":\"%s\",\"owner\":\"bob\",\"wait\":\"1m\"}".formatted(session);
@@ -282,16 +281,16 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aReleaseOfSomePermitsClaimsTheRestOfTheGrant() {
+    void partialReleaseClaimsTheRemainingPermits() {
         var answer = http.post(path("/release"), releaseOfOneUnclaimed());
 
         assertThat(answer.json().path("permits").asInt()).isEqualTo(1);
         assertThat(state().at("/holders/0/claimed").asBoolean()).isTrue();
     }
 
-    /** "Nothing was changed" would make the client release one more. */
+    /** Responding "nothing was changed" would make the client release another permit. */
     @Test
-    void aReleaseWhoseRestCannotBeClaimedIsRepeated() {
+    void partialReleaseCanBeRetriedIfClaimingTheRemainderFails() {
         var release = releaseOfOneUnclaimed();
         consensus.succeedNext();
         consensus.failNext(() -> new NoLeaderException("an election"));
@@ -305,7 +304,7 @@ class SemaphoreControllerTest {
         assertThat(state().at("/holders/0/claimed").asBoolean()).isTrue();
     }
 
-    /** The request of a waiter that has got two permits, and not been told yet, to release one of them. */
+    /** A request to release one of two permits that were granted to a waiter but not yet claimed. */
     private String releaseOfOneUnclaimed() {
         var holder = acquire("{\"owner\":\"alice\",\"permits\":3}");
         var waiting = enqueue("bob", "");
@@ -317,7 +316,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aLateReleaseEndsNoNewerHold() {
+    void lateReleaseDoesNotAffectANewerHold() {
         var session = http.post("/api/v1/sessions", "{}").string("session");
         var held = acquire("{\"session\":\"%s\"}".formatted(session));
         release(held);
@@ -352,7 +351,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void drainedItGrantsNothingUntilItIsUndrained() {
+    void drainedSemaphoreGrantsNothingUntilUndrained() {
         http.post(path("/drain"), "");
 
         var refused = acquire("{\"owner\":\"alice\"}");
@@ -365,7 +364,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void whatIsInUseIsNotDeleted() {
+    void semaphoreInUseCannotBeDeleted() {
         var held = acquire("{\"owner\":\"alice\"}");
 
         assertThat(http.delete(path("")).code()).isEqualTo("semaphore-in-use");
@@ -375,7 +374,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aTicketIsCancelledByItsSessionOnly() {
+    void onlyTheOwningSessionCanCancelATicket() {
         acquire("{\"owner\":\"alice\",\"permits\":3}");
         var waiting = enqueue("bob", "");
         var path = path("/tickets/" + waiting.string("ticket"));
@@ -423,7 +422,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aRepetitionIsAnsweredTheSame() {
+    void retryReplaysTheResponse() {
         var first = http.post(path("/acquire"), "{\"owner\":\"alice\"}", "Idempotency-Key", semaphore);
 
         var second = http.post(path("/acquire"), "{\"owner\":\"alice\"}", "Idempotency-Key", semaphore);
@@ -457,7 +456,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aRepeatedReleaseIsNotRefusedAsTooMany() {
+    void retriedPartialReleaseIsIdempotent() {
         var held = acquire("{\"owner\":\"alice\",\"permits\":3}");
         var body = "{\"session\":\"%s\",\"token\":\"%s\",\"permits\":2}"
                 .formatted(held.string("session"), held.string("token"));
@@ -471,7 +470,7 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aHolderInAnotherSessionIsToldToSendThatSession() {
+    void sameOwnerInAnotherSessionGetsASessionHint() {
         acquire("{\"owner\":\"alice\",\"permits\":3}");
 
         assertThat(acquire("{\"owner\":\"alice\"}").detail()).contains("send that \"session\"");
@@ -497,9 +496,19 @@ class SemaphoreControllerTest {
     }
 
     private void awaitWaiters(int count) throws InterruptedException {
-        for (int i = 0; i < 500 && state().path("waiterCount").asInt() < count; i++) {
-            Thread.sleep(10);
-        }
+        Eventually.until(() -> state().path("waiterCount").asInt() >= count);
         assertThat(state().path("waiterCount").asInt()).isEqualTo(count);
+    }
+
+    @Test
+    void aConditionalDefinitionLeavesAnExistingSemaphoreAlone() {
+        var path = "/api/v1/semaphores/" + UUID.randomUUID();
+        assertThat(http.put(path, "{\"permits\":2}", "If-None-Match", "*").status())
+                .isEqualTo(201);
+
+        assertThat(http.put(path, "{\"permits\":5}", "If-None-Match", "*").status())
+                .isEqualTo(412);
+
+        assertThat(http.get(path).string("permits")).isEqualTo("2");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,10 +20,10 @@ class SessionControllerTest {
 
     private static final String GONE = "00000000000000000000000000000000";
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    SessionControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    SessionControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -46,7 +46,7 @@ class SessionControllerTest {
     }
 
     @Test
-    void everythingAboutASessionHasADefault() {
+    void allSessionFieldsHaveDefaults() {
         var answer = http.send(http.request("/api/v1/sessions")
                 .POST(BodyPublishers.noBody())
                 .header("Content-Type", "application/json"));
@@ -82,7 +82,7 @@ class SessionControllerTest {
     @Test
     void onlyTheLeaderKnowsTheRemainingTtl() {
         var session = http.post("/api/v1/sessions", "{}").string("session");
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         var answer = http.get("/api/v1/sessions/" + session);
 
@@ -133,15 +133,15 @@ class SessionControllerTest {
         assertThat(second.path("cursor").isNull()).isTrue();
     }
 
-    /** The same at a node that leads, and forwarded by others. */
+    /** The leader responds directly; other nodes forward the request. */
     @Test
-    void theRemainingTimeIsAskedOfTheLeader() {
+    void remainingTtlIsFetchedFromTheLeader() {
         var session = http.post("/api/v1/sessions", "{}").string("session");
         assertThat(http.get("/api/v1/sessions/" + session + "?remaining=true")
                         .json()
                         .path("remainingMillis")
                         .asLong())
-                .isEqualTo(ReplicaConsensus.REMAINING_MILLIS);
+                .isEqualTo(InMemoryCoordinationGroup.REMAINING_MILLIS);
         try (var n2 = new FakeLeader("n2")) {
             consensus.follow(n2.clusterNode());
 
@@ -169,7 +169,7 @@ class SessionControllerTest {
                 "{\"metadata\":[]}             | \"metadata\" must be",
                 "{\"nom\":\"x\"}               | there is no field \"nom\" here; this request takes lockDelay, metadata, name, ttl"
             })
-    void invalidRequestsAreExplained(String body, String detail) {
+    void invalidRequestsAreRejectedWithAReason(String body, String detail) {
         var answer = http.post("/api/v1/sessions", body);
 
         assertThat(answer.status()).isEqualTo(400);

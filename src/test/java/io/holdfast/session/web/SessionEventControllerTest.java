@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
@@ -18,18 +18,18 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** {@code GET /sessions/{session}/events}: a client learns what happens to what its session owns. */
+/** Tests {@code GET /sessions/{session}/events}, the feed of a session's resources. */
 @EdgeTest
 @Timeout(60)
 class SessionEventControllerTest {
 
     private final String disk = "disk-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
     private String session;
     private String feed;
 
-    SessionEventControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    SessionEventControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -56,7 +56,7 @@ class SessionEventControllerTest {
     }
 
     @Test
-    void itTellsOfEverythingThatTheSessionOwnsAndOfNothingElse() {
+    void feedHasExactlyTheEventsOfTheSessionsResources() {
         var since = http.get(feed).string("last");
         acquire(disk);
         http.post("/api/v1/locks/" + disk + "-2/acquire", "{\"owner\":\"bob\"}");
@@ -94,7 +94,7 @@ class SessionEventControllerTest {
     }
 
     @Test
-    void aClientCanAskForLossesAlone() throws Exception {
+    void feedCanBeFilteredToLosses() throws Exception {
         var losses = feed + "?types=lock.lost,semaphore.lost&wait=50s&since="
                 + http.get(feed).string("last");
         acquire(disk);
@@ -110,7 +110,7 @@ class SessionEventControllerTest {
     }
 
     @Test
-    void anEndedSessionIsGoneAfterItsLastEvents() {
+    void feedOfAnEndedSessionReturnsGoneAfterItsLastEvents() {
         acquire(disk);
         var since = http.get(feed).string("last");
         http.delete("/api/v1/sessions/" + session);
@@ -142,13 +142,13 @@ class SessionEventControllerTest {
     }
 
     @Test
-    void badInputIsExplained() {
+    void invalidInputIsRejectedWithAReason() {
         var unknown = http.get("/api/v1/sessions/00000000000000000000000000000000/events");
 
         assertThat(unknown.status()).isEqualTo(410);
         assertThat(unknown.code()).isEqualTo("session-gone");
         assertThat(http.get("/api/v1/sessions/nobody/events").detail()).contains("32 hexadecimal digits");
-        assertThat(http.get(feed + "?since=yesterday").detail()).contains("\"since\" is the id of an event");
+        assertThat(http.get(feed + "?since=yesterday").detail()).contains("\"since\" must be an event id");
         assertThat(http.get(feed + "?wait=2h").status()).isEqualTo(400);
     }
 }

@@ -6,7 +6,7 @@ import io.holdfast.core.Result;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A repeated request gets the same result as the first time, whichever node leads. */
+/** A retried request gets its original result, regardless of which node is the leader. */
 public final class AnswersNeverChange implements Invariant {
 
     private final Map<IdempotencyKey, Result> answers = new HashMap<>();

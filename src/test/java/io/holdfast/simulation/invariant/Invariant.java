@@ -10,16 +10,16 @@ import java.util.Arrays;
 /** An invariant that is checked during a whole run. It receives every event that could violate it. */
 public interface Invariant {
 
-    /** An entry was applied by the first of the nodes. */
+    /** Called when an entry is applied for the first time on any node. */
     default void happened(Seen seen) {}
 
-    /** A replica applied the entry at this index: the first one, any other one, or one that was restarted. */
+    /** Called whenever any replica applies the entry at this index, including after a restart. */
     default void applied(Replica replica, int index, EntryOutcome entryOutcome) {}
 
-    /** A client received the result of its request. */
+    /** Called when a client receives the result of its request. */
     default void answered(IdempotencyKey key, Result result) {}
 
-    /** A client was told that its session lives at least this long, in simulated real time. */
+    /** Called when a keepalive response guarantees that the session lives until the given simulated real time. */
     default void promised(SessionId session, long untilMillis) {}
 
     /** Throws a violation unless {@code holds}. The message is built only then. */

@@ -9,7 +9,7 @@ import io.holdfast.session.SessionView;
 import java.util.List;
 
 /**
- * An entry that was applied by the first of the nodes, and the resulting state.
+ * The first application of an entry on any node, and the resulting state.
  *
  * @param now the simulated real time, which no replica knows
  */
@@ -27,7 +27,7 @@ public record Seen(
         return scene.locks();
     }
 
-    /** The log sequence of the request at this place in the entry. */
+    /** Returns the sequence number of the request at the given position in the entry. */
     long sequenceOf(int place) {
         return after.sequence() - (entry.requests().size() - 1 - place);
     }

@@ -1,6 +1,6 @@
 package io.holdfast.simulation.invariant;
 
-/** INV-1 and INV-2 of the replica: each step has its own sequence, and cluster time never goes back. */
+/** INV-1 and INV-2 of the replica: each step has a unique sequence number, and cluster time never decreases. */
 public final class TimeNeverRunsBack implements Invariant {
 
     @Override

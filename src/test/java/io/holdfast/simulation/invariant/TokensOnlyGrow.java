@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * INV-2 of locks: each epoch has one token, which is greater than all before. An epoch lasts as long as the lock has a
- * holder.
+ * INV-2 of locks: each epoch has one token, which is greater than all earlier tokens. An epoch lasts as long as the
+ * lock has a holder.
  */
 public final class TokensOnlyGrow implements Invariant {
 

@@ -11,11 +11,11 @@ import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
-import io.holdfast.testing.counter.CounterAnswer.Notes;
-import io.holdfast.testing.counter.CounterAnswer.Value;
 import io.holdfast.testing.counter.CounterCommand.Add;
 import io.holdfast.testing.counter.CounterCommand.Take;
 import io.holdfast.testing.counter.CounterEvent.CounterTopic;
+import io.holdfast.testing.counter.CounterQueryResult.Notes;
+import io.holdfast.testing.counter.CounterQueryResult.Value;
 import io.holdfast.testing.counter.CounterResult.Added;
 import io.holdfast.testing.counter.CounterResult.Empty;
 import io.holdfast.testing.counter.CounterResult.Taken;
@@ -58,8 +58,8 @@ public final class CounterMachine implements Machine<CounterCommand>, QueryableM
 
     @Override
     public RemoteQueryResult query(RemoteQuery<?> remoteQuery, long nowMillis) {
-        return switch ((CounterInquiry<?>) remoteQuery) {
-            case CounterInquiry.ValueOf(var name) -> new Value(values.getOrDefault(name, 0L));
+        return switch ((CounterQuery<?>) remoteQuery) {
+            case CounterQuery.ValueOf(var name) -> new Value(values.getOrDefault(name, 0L));
         };
     }
 

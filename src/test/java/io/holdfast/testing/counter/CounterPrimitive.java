@@ -44,12 +44,14 @@ public class CounterPrimitive extends Primitive<CounterCommand, CounterMachine> 
 
     @Override
     public List<TypeTag<RemoteQuery<?>>> inquiries() {
-        return List.of(new TypeTag<>(1, 1, CounterInquiry.ValueOf.class));
+        return List.of(new TypeTag<>(1, 1, CounterQuery.ValueOf.class));
     }
 
     @Override
     public List<TypeTag<RemoteQueryResult>> answers() {
-        return List.of(new TypeTag<>(1, 1, CounterAnswer.Value.class), new TypeTag<>(2, 1, CounterAnswer.Notes.class));
+        return List.of(
+                new TypeTag<>(1, 1, CounterQueryResult.Value.class),
+                new TypeTag<>(2, 1, CounterQueryResult.Notes.class));
     }
 
     @Override

@@ -7,7 +7,7 @@ public sealed interface CounterResult extends Result {
 
     record Added(long value) implements CounterResult {}
 
-    /** One was subtracted; the note is attached to the result. */
+    /** The counter was decremented; the note is attached to the result. */
     record Taken(long value) implements CounterResult {}
 
     record Empty() implements CounterResult {}

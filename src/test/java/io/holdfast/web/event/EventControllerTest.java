@@ -6,7 +6,7 @@ import io.holdfast.cluster.EventFeed;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.http.HttpClient;
@@ -28,10 +28,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 class EventControllerTest {
 
     private final String lock = "lock-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    EventControllerTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    EventControllerTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -64,7 +64,7 @@ class EventControllerTest {
     }
 
     @Test
-    void typesAreChosen() {
+    void eventsAreFilteredByType() {
         var since = http.get("/api/v1/events").string("last");
         release(acquire("{\"owner\":\"alice\"}"));
 
@@ -77,7 +77,7 @@ class EventControllerTest {
     }
 
     @Test
-    void aPageEndsWhereTheNextBegins() {
+    void consecutivePagesHaveNoGapsOrOverlaps() {
         var since = http.get("/api/v1/events").string("last");
         release(acquire("{\"owner\":\"alice\"}"));
         var path = "/api/v1/events?limit=1&prefix=" + lock + "&since=";
@@ -90,7 +90,7 @@ class EventControllerTest {
     }
 
     @Test
-    void aLongPollIsAnsweredWhenSomethingHappens() throws Exception {
+    void longPollReturnsWhenAnEventOccurs() throws Exception {
         var since = http.get("/api/v1/events").string("last");
         var polled = CompletableFuture.supplyAsync(
                 () -> http.get("/api/v1/events?wait=30s&prefix=" + lock + "&since=" + since),
@@ -103,7 +103,7 @@ class EventControllerTest {
     }
 
     @Test
-    void anImpossibleQuestionIsExplained() {
+    void invalidQueryIsRejectedWithAReason() {
         assertThat(http.get("/api/v1/events?types=lock.stolen").detail())
                 .startsWith("there are no events of type \"lock.stolen\"; there are ")
                 .contains(" deadlock, ");
@@ -114,7 +114,7 @@ class EventControllerTest {
     }
 
     @Test
-    void whatIsNotKeptAnyMoreIsGone() {
+    void eventIdNoLongerRetainedReturns410() {
         var since = http.get("/api/v1/events").string("last");
         var feed = consensus.events();
         var one = feed.after(feed.floor(), 1);
@@ -137,7 +137,7 @@ class EventControllerTest {
 
     /** Otherwise a client would wait forever for events after its cluster was replaced. */
     @Test
-    void whatHasNeverBeenIsGoneToo() {
+    void futureEventIdReturns410() {
         for (var since : List.of("999999999-0", "999999999-0.0-0.0-0.0-0")) {
             var path = since.contains(".") ? "/api/v1/caches/" + lock + "/events" : "/api/v1/events";
             http.put("/api/v1/caches/" + lock, "{}");
@@ -147,7 +147,10 @@ class EventControllerTest {
 
             assertThat(polled.status()).as(polled.text()).isEqualTo(410);
             assertThat(polled.code()).isEqualTo("events-compacted");
-            assertThat(streamed.status()).as(streamed.text()).isEqualTo(410);
+            assertThat(streamed.status())
+                    .as("an EventSource gives up at any other status")
+                    .isEqualTo(200);
+            assertThat(streamed.text()).contains("id: " + polled.string("oldest") + "\nevent: gap\n");
             acquire("{\"owner\":\"alice\"}");
             var next = http.get(path + "?since=" + polled.string("oldest"));
             assertThat(next.status()).as(next.text()).isEqualTo(200);
@@ -206,7 +209,7 @@ class EventControllerTest {
     }
 
     @Test
-    void theTimeNowTellsHowLongAgoAnEventWas() {
+    void responseIncludesTheCurrentClusterTime() {
         var since = http.get("/api/v1/events").string("last");
         acquire("{\"owner\":\"alice\"}");
         consensus.pass(60_000);

@@ -41,7 +41,7 @@ class OpenApiCustomizationTest {
     }
 
     @Test
-    void theDocumentThatIsCheckedInIsTheOneThatIsServed() throws IOException {
+    void checkedInDocumentMatchesTheServedDocument() throws IOException {
         var served = ReadableJson.of(document);
         if (Boolean.getBoolean("holdfast.update")) {
             Files.createDirectories(CHECKED_IN.getParent());
@@ -60,10 +60,10 @@ class OpenApiCustomizationTest {
     }
 
     @Test
-    void operationsHaveNamesOfTheirOwn() {
+    void operationIdsAreUnique() {
         var ids = operations().stream().map(Operation::id).toList();
 
-        assertThat(ids).hasSize(103).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
+        assertThat(ids).hasSize(104).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
     }
 
     @Test
@@ -77,7 +77,7 @@ class OpenApiCustomizationTest {
     }
 
     @Test
-    void aCodeMeansTheSameEverywhere() {
+    void problemCodesAreConsistentAcrossOperations() {
         var titles = new HashSet<String>();
         var codes = new HashSet<String>();
         for (var operation : operations()) {
@@ -102,7 +102,7 @@ class OpenApiCustomizationTest {
     }
 
     @Test
-    void theDocumentIsCompressedForThoseWhoAcceptIt() {
+    void documentIsCompressedIfTheClientAcceptsGzip() {
         var small = http.get("/v3/api-docs", "Accept-Encoding", "deflate, gzip;q=0.8");
 
         assertThat(small.header("Content-Encoding")).isEqualTo("gzip");
@@ -113,7 +113,7 @@ class OpenApiCustomizationTest {
     }
 
     @Test
-    void everyReferenceLeadsSomewhere() {
+    void everyReferenceResolves() {
         var references = document.findValuesAsString("$ref");
 
         assertThat(references)
@@ -122,7 +122,7 @@ class OpenApiCustomizationTest {
     }
 
     @Test
-    void allAnswersOfAnOperationHaveOneSchema() {
+    void responsesOfAnOperationShareOneSchema() {
         for (var operation : operations()) {
             var schemas = new HashSet<String>();
             operation.node().path("responses").properties().stream()
@@ -172,7 +172,7 @@ class OpenApiCustomizationTest {
             assertThat(node.path("responses").propertyNames().containsAll(List.of("422", "504")))
                     .as("what is changed can be asked for again, and what became of it can be unknown")
                     .isNotEqualTo(operation.id().equals("getCacheEntries"));
-            // Mutations below a queue or a cache are handled by any node.
+            // Any node handles writes to the subresources of a queue or cache, so they are never redirected.
             assertThat(node.path("responses").has("307"))
                     .isNotEqualTo(operation.path().matches("/api/v1/(queues/.queue.|caches/.cache.)/.*"));
         }

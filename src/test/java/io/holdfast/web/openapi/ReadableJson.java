@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Writes JSON for readers and diffs: an object or an array has one line if it fits, else one for each member. */
+/**
+ * Formats JSON for reading and diffing: an object or array is written on one line if it fits, otherwise with one
+ * member per line.
+ */
 final class ReadableJson {
 
     private static final int WIDTH = 120;

@@ -65,7 +65,7 @@ class ForwardSignatureTest {
     }
 
     @Test
-    void anotherSecretOpensNothing() {
+    void signatureIsInvalidUnderAnotherSecret() {
         assertThat(new ForwardSignature("y".repeat(32)).open(forwardSignature.sign(ALICE, REQUEST, NOW), REQUEST, NOW))
                 .isNull();
     }

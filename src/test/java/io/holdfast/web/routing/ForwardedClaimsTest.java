@@ -9,8 +9,8 @@ import io.holdfast.web.Api;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.RawClient;
-import io.holdfast.web.ReplicaConsensus;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -28,13 +28,13 @@ class ForwardedClaimsTest {
 
     private final FakeLeader n2 = new FakeLeader("n2");
     private final String lock = "/api/v1/locks/forwarded-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final LoadLimit loadLimit;
     private final Http http;
     private final int port;
 
     ForwardedClaimsTest(
-            @Autowired ReplicaConsensus consensus, @Autowired LoadLimit loadLimit, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus, @Autowired LoadLimit loadLimit, @LocalServerPort int port) {
         this.consensus = consensus;
         this.loadLimit = loadLimit;
         this.http = new Http(port);
@@ -52,7 +52,7 @@ class ForwardedClaimsTest {
     }
 
     @Test
-    void theLeaderLeavesTheClaimToTheNodeThatForwarded() {
+    void grantIsClaimedByTheForwardingNodeNotTheLeader() {
         var held = http.post(lock + "/acquire", "{\"owner\":\"alice\"}");
         var waiting = http.post(lock + "/acquire?poll=0s", WAITING, Api.IDEMPOTENCY_KEY, lock);
         http.post(
@@ -60,14 +60,7 @@ class ForwardedClaimsTest {
                 "{\"session\":\"%s\",\"token\":\"%s\"}".formatted(held.string("session"), held.string("token")));
 
         var told = http.post(
-                lock + "/acquire?poll=0s",
-                WAITING,
-                Api.IDEMPOTENCY_KEY,
-                lock,
-                Api.FORWARDED,
-                "n2",
-                RequestOrigin.CLAIMS,
-                "n2");
+                lock + "/acquire?poll=0s", WAITING, Api.IDEMPOTENCY_KEY, lock, Api.FORWARDED, "n2", Api.CLAIMS, "n2");
 
         var path = "/api/v1/tickets/" + waiting.string("ticket");
         assertThat(told.status()).isEqualTo(200);
@@ -83,7 +76,7 @@ class ForwardedClaimsTest {
     }
 
     @Test
-    void whoIsThereGetsWhatWasClaimedForIt() {
+    void connectedClientGetsItsClaimedGrant() {
         consensus.follow(n2.clusterNode());
         n2.then(exchange -> grant(exchange)).then(200, "{\"state\":\"HELD\"}");
 
@@ -93,14 +86,14 @@ class ForwardedClaimsTest {
         assertThat(answer.json().path("ttlMillis").asInt()).isEqualTo(30_000);
         assertThat(answer.header(RequestOrigin.UNCLAIMED)).isNull();
         assertThat(n2.asked()).hasSize(2);
-        assertThat(n2.asked().get(0).header(RequestOrigin.CLAIMS)).isEqualTo("n1");
+        assertThat(n2.asked().get(0).header(Api.CLAIMS)).isEqualTo("n1");
         assertThat(n2.asked().get(1).method()).isEqualTo("GET");
         assertThat(n2.asked().get(1).uri()).hasToString("/api/v1/tickets/7");
-        assertThat(n2.asked().get(1).header(RequestOrigin.CLAIMS)).isNull();
+        assertThat(n2.asked().get(1).header(Api.CLAIMS)).isNull();
     }
 
     @Test
-    void aGrantThatPassedOnMeanwhileIsNotTold() {
+    void grantThatPassedToAnotherWaiterIsNotReported() {
         consensus.follow(n2.clusterNode());
         n2.then(exchange -> grant(exchange)).then(409, "{\"code\":\"grant-unclaimed\"}");
 
@@ -128,7 +121,7 @@ class ForwardedClaimsTest {
     }
 
     @Test
-    void nothingIsClaimedForWhoHasGone() throws Exception {
+    void nothingIsClaimedForADisconnectedClient() throws Exception {
         consensus.follow(n2.clusterNode());
         var arrived = new CountDownLatch(1);
         var granted = new CountDownLatch(1);
@@ -147,9 +140,9 @@ class ForwardedClaimsTest {
         assertThat(n2.asked()).hasSize(1);
     }
 
-    /** The leader notices by the closed connection that the client no longer waits. */
+    /** The closed connection tells the leader that the client has stopped waiting. */
     @Test
-    void whoHasGoneIsNotWaitedFor() throws Exception {
+    void waitEndsWhenTheClientDisconnects() throws Exception {
         consensus.follow(n2.clusterNode());
         var over = new CountDownLatch(1);
         n2.then(exchange -> over.await());

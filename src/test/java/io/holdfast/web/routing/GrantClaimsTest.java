@@ -12,8 +12,8 @@ import io.holdfast.lock.LockCommand.Cancel;
 import io.holdfast.lock.LockCommand.Claim;
 import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ProblemException;
-import io.holdfast.web.ReplicaConsensus;
 import jakarta.servlet.RequestDispatcher;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -52,7 +52,7 @@ class GrantClaimsTest {
         }
     }
 
-    private final ReplicaConsensus consensus = new ReplicaConsensus();
+    private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup();
     private final GrantClaims claims = new GrantClaims(consensus);
     private final MockHttpServletRequest request = new MockHttpServletRequest("POST", "/api/v1/locks/a/acquire");
 
@@ -88,9 +88,9 @@ class GrantClaimsTest {
         assertThat(consensus.submitted()).extracting(Request::command).containsExactly(CLAIM, GIVE_BACK);
     }
 
-    /** Another request of the owner has been told of the grant in the meantime. */
+    /** Another request of the owner has been notified of the grant in the meantime. */
     @Test
-    void whatAnotherRequestHasClaimedIsNotGivenBack() {
+    void grantClaimedByAnotherRequestIsNotReleased() {
         var told = claims.claim(ticketQuery(new Seat(true), new Seat(true)), new Seat(false));
 
         assertThat(told.isClaimed()).isTrue();

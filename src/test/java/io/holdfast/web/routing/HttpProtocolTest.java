@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thread that keeps its connection between requests must serve it as Tomcat would. */
+/** A thread that stays bound to its connection between requests must behave like standard Tomcat. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpProtocolTest {
 
@@ -50,7 +50,7 @@ class HttpProtocolTest {
     }
 
     @Test
-    void onASaturatedNodeAThreadServesSomeRequestsInARow() throws Exception {
+    void threadServesSeveralConsecutiveRequestsOnASaturatedNode() throws Exception {
         var checks = new Semaphore(0);
         var arrivals = new Semaphore(0);
         start(() -> {
@@ -75,7 +75,7 @@ class HttpProtocolTest {
     }
 
     @Test
-    void requestsAreAnsweredInOrderHoweverTheyAreCutAndJoined() throws Exception {
+    void pipelinedRequestsAreAnsweredInOrderRegardlessOfFragmentation() throws Exception {
         start(() -> true);
         var clients = new ArrayList<Callable<Integer>>();
         for (int seed = 0; seed < 8; seed++) {
@@ -131,7 +131,7 @@ class HttpProtocolTest {
         start(() -> true);
         try (var client = new Client()) {
             client.exchange("one");
-            // Set in the middle of a request, so that it cannot strike before.
+            // The timeout is set during a request, so that it cannot fire earlier.
             client.send(request("two").replace("two", ""));
             protocol.setKeepAliveTimeout(500);
             client.send("two");
@@ -142,7 +142,7 @@ class HttpProtocolTest {
     }
 
     @Test
-    void aConnectionEndsWithTheServer() throws Exception {
+    void connectionClosesWhenTheServerStops() throws Exception {
         start(() -> true);
         try (var client = new Client()) {
             client.exchange("one");
@@ -184,7 +184,7 @@ class HttpProtocolTest {
         return "POST / HTTP/1.1\r\nHost: n1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
     }
 
-    /** Answers with the body of the request as a line. */
+    /** Echoes the request body as one line. */
     private static final class Echo extends HttpServlet {
 
         private static final long serialVersionUID = 1L;

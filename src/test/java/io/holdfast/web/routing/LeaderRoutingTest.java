@@ -1,6 +1,6 @@
 package io.holdfast.web.routing;
 
-import static io.holdfast.web.ReplicaConsensus.N2;
+import static io.holdfast.web.InMemoryCoordinationGroup.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -9,9 +9,9 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.testing.Ports;
 import io.holdfast.web.Api;
 import io.holdfast.web.FakeLeader;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
-import io.holdfast.web.ReplicaConsensus;
 import io.holdfast.web.routing.EdgeProperties.Mode;
 import io.holdfast.web.server.ConnectionDraining;
 import io.holdfast.web.server.EdgeFilter;
@@ -44,7 +44,7 @@ class LeaderRoutingTest {
 
     private static final String PATH = "/api/v1/locks/demo/acquire";
 
-    private final ReplicaConsensus consensus = new ReplicaConsensus();
+    private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup();
     private final FakeLeader n2 = new FakeLeader("n2");
     private final FakeLeader n3 = new FakeLeader("n3");
     private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
@@ -63,7 +63,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void theLeaderAnswersItself() throws Exception {
+    void leaderHandlesRequestsLocally() throws Exception {
         var answer = send(post());
 
         assertThat(answer.getContentAsString()).isEqualTo("here");
@@ -93,7 +93,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void clientsAreNotRedirectedToASilentLeader() throws Exception {
+    void clientsAreNotRedirectedToAnUnresponsiveLeader() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
         consensus.followSilent(N2);
         Thread.startVirtualThread(() -> after(200, () -> consensus.follow(n3.clusterNode())));
@@ -102,7 +102,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void readsAreAnsweredWhereTheyArrive() throws Exception {
+    void readsAreServedByTheReceivingNode() throws Exception {
         consensus.follow(N2);
         var request = new MockHttpServletRequest("GET", "/api/v1/locks/demo");
         request.setServletPath("/api/v1/locks/demo");
@@ -112,7 +112,7 @@ class LeaderRoutingTest {
 
     @ParameterizedTest
     @CsvSource({"Holdfast-Routing, forward", "Authorization, Basic YTpi", "X-Api-Key, secret", "Cookie, session=1"})
-    void aFollowerForwardsForWhoCannotFollowARedirect(String header, String value) throws Exception {
+    void followerForwardsForClientsThatCannotFollowRedirects(String header, String value) throws Exception {
         consensus.follow(n2.clusterNode());
         n2.then(200, "{\"state\":\"HELD\"}");
         var request = post();
@@ -128,7 +128,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aForwardedRequestArrivesWhole() throws Exception {
+    void forwardedRequestArrivesIntact() throws Exception {
         consensus.follow(n2.clusterNode());
         var request = post();
         request.setQueryString("poll=1s");
@@ -155,7 +155,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void refusalsOfTheLeaderArePassedOn() throws Exception {
+    void leaderErrorsAreRelayedToTheClient() throws Exception {
         consensus.follow(n2.clusterNode());
         n2.then(exchange -> {
             exchange.getResponseHeaders().set("X-Extra", "kept");
@@ -173,7 +173,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void thePropertyMakesForwardingTheRuleAndTheHeaderTheException() throws Exception {
+    void propertySetsDefaultRoutingAndTheHeaderOverridesIt() throws Exception {
         properties = properties(Mode.FORWARD, Duration.ofMillis(300), Duration.ofSeconds(5), 10);
         consensus.follow(n2.clusterNode());
         var redirecting = post();
@@ -200,7 +200,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void whereNobodyLeadsTheClientIsToldToComeBack() throws Exception {
+    void withoutALeaderTheClientIsAskedToRetry() throws Exception {
         consensus.follow(null);
 
         var answer = send(post());
@@ -211,7 +211,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void anElectionGoesUnnoticed() throws Exception {
+    void electionIsTransparentToTheClient() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
         consensus.follow(null);
         Thread.startVirtualThread(() -> after(100, consensus::lead));
@@ -220,7 +220,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aLeaderThatDoesNotKnowTheOutcomeIsFollowedByTheNext() throws Exception {
+    void unknownOutcomeIsRetriedOnTheNextLeader() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
         consensus.follow(n2.clusterNode());
         n2.then(exchange -> {
@@ -237,16 +237,16 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aLeaderThatCannotBeReachedIsFollowedByTheNext() throws Exception {
+    void requestToAnUnreachableLeaderIsRetriedOnTheNext() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
-        consensus.follow(ReplicaConsensus.clusterNode("n2", Ports.free()));
+        consensus.follow(InMemoryCoordinationGroup.clusterNode("n2", Ports.free()));
         Thread.startVirtualThread(() -> after(200, () -> consensus.follow(n3.clusterNode())));
 
         assertThat(send(forwarding()).getHeader(Api.LEADER)).isEqualTo("n3");
     }
 
     @Test
-    void aLeaderThatHangsIsLeftWhenAnotherLeads() throws Exception {
+    void hungLeaderIsAbandonedWhenAnotherIsElected() throws Exception {
         consensus.follow(n2.clusterNode());
         var released = new CountDownLatch(1);
         n2.then(exchange -> {
@@ -262,7 +262,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aForwarderThatBecomesTheLeaderAnswersItself() throws Exception {
+    void forwarderThatBecomesLeaderHandlesTheRequestLocally() throws Exception {
         consensus.follow(n2.clusterNode());
         n2.then(exchange -> {
             consensus.lead();
@@ -273,7 +273,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aBrokenConnectionIsTriedOnceMoreAtOnce() throws Exception {
+    void requestOnABrokenConnectionIsRetriedOnceImmediately() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
         consensus.follow(n2.clusterNode());
         n2.then(HttpExchange::close).then(200, "{\"state\":\"HELD\"}");
@@ -283,7 +283,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void whatMayHaveHappenedIsNotCalledUndone() throws Exception {
+    void possiblyAppliedRequestHasAnUnknownOutcome() throws Exception {
         consensus.follow(n2.clusterNode());
         for (int i = 0; i < 20; i++) {
             n2.then(504, "{\"code\":\"outcome-unknown\"}");
@@ -298,7 +298,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aNewLeaderThatIsNotReadyIsAskedAgain() throws Exception {
+    void requestIsRetriedIfTheNewLeaderIsNotReady() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
         consensus.follow(n2.clusterNode());
         for (int i = 0; i < 5; i++) {
@@ -349,8 +349,8 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void whatCannotHaveHappenedIsSaidToBeUndone() throws Exception {
-        consensus.follow(ReplicaConsensus.clusterNode("n2", Ports.free()));
+    void undeliveredRequestIsReportedAsNotApplied() throws Exception {
+        consensus.follow(InMemoryCoordinationGroup.clusterNode("n2", Ports.free()));
 
         var answer = send(forwarding());
 
@@ -359,9 +359,9 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void aPeerThatKeepsFailingIsLeftAlone() throws Exception {
+    void repeatedFailuresOpenTheCircuitBreaker() throws Exception {
         properties = properties(Mode.REDIRECT, Duration.ZERO, Duration.ofSeconds(5), 10);
-        consensus.follow(ReplicaConsensus.clusterNode("n2", Ports.free()));
+        consensus.follow(InMemoryCoordinationGroup.clusterNode("n2", Ports.free()));
         for (int i = 0; i < 5; i++) {
             send(forwarding());
         }
@@ -371,7 +371,7 @@ class LeaderRoutingTest {
     }
 
     @Test
-    void moreThanMayBeUnderWayIsRefused() throws Exception {
+    void forwardsBeyondTheInFlightLimitAreRefused() throws Exception {
         properties = properties(Mode.FORWARD, Duration.ofMillis(300), Duration.ofSeconds(20), 1);
         consensus.follow(n2.clusterNode());
         var arrived = new CountDownLatch(1);

@@ -1,10 +1,10 @@
 package io.holdfast.web.routing;
 
-import static io.holdfast.web.ReplicaConsensus.N1;
-import static io.holdfast.web.ReplicaConsensus.N2;
+import static io.holdfast.web.InMemoryCoordinationGroup.N1;
+import static io.holdfast.web.InMemoryCoordinationGroup.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -20,11 +20,11 @@ class LeaderWatchTest {
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(60);
 
-    private final ReplicaConsensus consensus = new ReplicaConsensus();
+    private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup();
     private final LeaderWatch watch = new LeaderWatch(consensus);
 
     @Test
-    void whoLeadsIsKnownAtOnce() {
+    void knownLeaderIsReturnedImmediately() {
         assertThat(watch.await(LONG)).isEqualTo(LeaderLocation.HERE);
 
         consensus.follow(N2);
@@ -33,14 +33,14 @@ class LeaderWatchTest {
     }
 
     @Test
-    void aLeaderThatIsNotReadyDoesNotCount() {
+    void leaderThatIsNotReadyIsIgnored() {
         consensus.follow(N1);
 
         assertThat(watch.now()).isEqualTo(LeaderLocation.UNKNOWN);
     }
 
     @Test
-    void anElectionIsWaitedFor() throws Exception {
+    void watchWaitsUntilALeaderIsElected() throws Exception {
         consensus.follow(null);
         var found = inBackground(() -> watch.await(LONG));
         assertNotDone(found);
@@ -51,7 +51,7 @@ class LeaderWatchTest {
     }
 
     @Test
-    void patienceRunsOut() {
+    void waitForALeaderTimesOut() {
         consensus.follow(null);
 
         assertThat(watch.await(SHORT)).isEqualTo(LeaderLocation.UNKNOWN);
@@ -59,7 +59,7 @@ class LeaderWatchTest {
     }
 
     @Test
-    void anotherLeaderIsWaitedFor() throws Exception {
+    void watchWaitsForADifferentLeader() throws Exception {
         consensus.follow(N2);
         var found = inBackground(() -> watch.awaitOther(N2, LONG));
         assertNotDone(found);
@@ -70,14 +70,14 @@ class LeaderWatchTest {
     }
 
     @Test
-    void whereNoOtherAppearsTheSameIsReturned() {
+    void sameLeaderIsReturnedIfNoOtherIsElected() {
         consensus.follow(N2);
 
         assertThat(watch.awaitOther(N2, SHORT)).isEqualTo(new LeaderLocation.There(N2));
     }
 
     @Test
-    void workThatIsTiedToALeaderEndsWithIt() throws Exception {
+    void taskBoundToALeaderIsCancelledOnALeaderChange() throws Exception {
         consensus.follow(N2);
         var work = new CompletableFuture<String>();
         watch.cancelUnlessLeads(N2, work);

@@ -86,7 +86,7 @@ class RequestRecordsTest {
     }
 
     @Test
-    void thereAreSome() {
+    void requestRecordsAreFound() {
         assertThat(requests).hasSizeGreaterThan(30);
         assertThat(members().map(member -> member.component().getType().getSimpleName()))
                 .as("other numbers have no reader that keeps their fraction")
@@ -94,7 +94,7 @@ class RequestRecordsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> noIntegerLosesItsFraction() {
+    Stream<DynamicTest> integerFieldsRejectFractions() {
         return members()
                 .filter(member ->
                         Number.class.isAssignableFrom(member.component().getType()))
@@ -113,7 +113,7 @@ class RequestRecordsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> enumerationsAreNames() {
+    Stream<DynamicTest> enumFieldsAcceptOnlyNames() {
         return members()
                 .filter(member -> member.component().getType().isEnum())
                 .map(member -> DynamicTest.dynamicTest(member.toString(), () -> {
@@ -129,7 +129,7 @@ class RequestRecordsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> noTextHasHalfACharacter() {
+    Stream<DynamicTest> textFieldsRejectUnpairedSurrogates() {
         return members()
                 .filter(member -> member.component().getType() == String.class)
                 .map(member -> DynamicTest.dynamicTest(member.toString(), () -> {

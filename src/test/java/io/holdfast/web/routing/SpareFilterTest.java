@@ -6,24 +6,24 @@ import io.holdfast.web.Api;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** A node without a place in the cluster, whose answers come from the leader. */
+/** Tests a spare, which is not a cluster member and forwards requests to the leader. */
 @EdgeTest
 class SpareFilterTest {
 
     private static final String BEARER = "Bearer hf_0a1b2c3d4e5f6071_secret";
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
     private final FakeLeader n2 = new FakeLeader("n2");
 
-    SpareFilterTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    SpareFilterTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -54,9 +54,9 @@ class SpareFilterTest {
         });
     }
 
-    /** Any other node would handle these itself. */
+    /** A node that is not a spare would handle these writes itself. */
     @Test
-    void changesOfDataAreMadeByTheLeader() {
+    void spareRoutesWritesToTheLeader() {
         var answer = http.post("/api/v1/queues/jobs/messages", "{\"a\":1}", Api.ROUTING, "forward");
 
         assertThat(answer.string("from")).isEqualTo("n2");
@@ -68,7 +68,7 @@ class SpareFilterTest {
     }
 
     @Test
-    void aStreamOfEventsHasToGoToAnotherNode() {
+    void spareRejectsEventStreams() {
         var answer = http.get("/api/v1/events", "Accept", "text/event-stream");
 
         assertThat(answer.status()).isEqualTo(503);
@@ -76,9 +76,9 @@ class SpareFilterTest {
         assertThat(n2.asked()).isEmpty();
     }
 
-    /** It may be larger than the heap, and a forwarded answer is held there. */
+    /** A backup may be larger than the heap, where forwarded responses are buffered. */
     @Test
-    void aBackupIsTakenFromTheLeaderItself() {
+    void spareRedirectsBackupRequestsToTheLeader() {
         var answer = http.get("/api/v1/backup");
 
         assertThat(answer.status()).isEqualTo(307);
@@ -87,13 +87,13 @@ class SpareFilterTest {
     }
 
     @Test
-    void whatTheNodeKnowsItselfItTellsItself() {
+    void spareServesNodeLocalEndpointsItself() {
         assertThat(http.get("/api/v1/cluster").string("node")).isEqualTo("n1");
         assertThat(n2.asked()).isEmpty();
     }
 
     @Test
-    void withoutALeaderNothingIsAnswered() {
+    void spareRejectsRequestsWithoutALeader() {
         consensus.standBy(null);
 
         assertThat(http.get("/api/v1/locks/printer").code()).isEqualTo("no-leader");

@@ -7,7 +7,7 @@ import io.holdfast.web.EdgeTest;
 import io.holdfast.web.FakeLeader;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,10 +19,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 class TicketWaitsTest {
 
     private final String semaphore = "/api/v1/semaphores/parking-" + UUID.randomUUID();
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
 
-    TicketWaitsTest(@Autowired ReplicaConsensus consensus, @LocalServerPort int port) {
+    TicketWaitsTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
         this.consensus = consensus;
         this.http = new Http(port);
     }
@@ -34,7 +34,7 @@ class TicketWaitsTest {
     }
 
     @Test
-    void aGrantThatHasToBeClaimedIsToldByTheLeader() {
+    void unclaimedGrantIsReportedByTheLeader() {
         var path = granted();
         try (var n2 = new FakeLeader("n2")) {
             consensus.follow(n2.clusterNode());
@@ -51,7 +51,7 @@ class TicketWaitsTest {
     }
 
     @Test
-    void itIsForwardedOnceAndNotTwice() {
+    void pollIsForwardedOnlyOnce() {
         var path = granted();
         try (var n2 = new FakeLeader("n2")) {
             consensus.follow(n2.clusterNode());
@@ -65,16 +65,16 @@ class TicketWaitsTest {
     }
 
     @Test
-    void aFollowerTellsOfWhatNeedsNoClaim() {
+    void followerReportsTicketsThatNeedNoClaim() {
         acquire("", "alice");
         var path = ticket(acquire("?poll=0s", "bob"));
-        consensus.follow(ReplicaConsensus.N2);
+        consensus.follow(InMemoryCoordinationGroup.N2);
 
         assertThat(http.get(path).status()).isEqualTo(202);
     }
 
     @Test
-    void aRequestThatIsHeldKeepsItsImplicitSessionAlive() {
+    void longPollKeepsItsImplicitSessionAlive() {
         acquire("", "alice");
         int before = consensus.keepAlives();
 
@@ -86,7 +86,7 @@ class TicketWaitsTest {
     }
 
     @Test
-    void aRequestThatIsRepeatedKeepsTheSessionAliveThatItOpenedTheFirstTime() {
+    void retriedRequestKeepsItsOriginalImplicitSessionAlive() {
         acquire("", "alice");
         var path = semaphore + "/acquire?poll=1500ms";
         var body = "{\"owner\":\"bob\",\"wait\":\"1m\",\"ttl\":\"2s\"}";

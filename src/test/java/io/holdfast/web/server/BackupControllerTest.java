@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ScriptedBackup;
 import java.io.IOException;
 import java.net.URI;
@@ -27,13 +27,15 @@ class BackupControllerTest {
     private final int port;
 
     BackupControllerTest(
-            @Autowired ReplicaConsensus consensus, @Autowired ScriptedBackup backup, @LocalServerPort int port) {
+            @Autowired InMemoryCoordinationGroup consensus,
+            @Autowired ScriptedBackup backup,
+            @LocalServerPort int port) {
         this.backup = backup;
         this.port = port;
         consensus.lead();
     }
 
-    /** Other tests read everything that can be read. */
+    /** Other tests call every read operation, including this one. */
     @AfterEach
     void giveWholeBackupsAgain() {
         backup.answer(0, false);
@@ -59,9 +61,9 @@ class BackupControllerTest {
         assertThat(backup.open()).isZero();
     }
 
-    /** A client that saw an ordinary end would keep half a backup for a whole one. */
+    /** If the response ended normally, a client would mistake a partial backup for a complete one. */
     @Test
-    void aBackupThatBreaksOffEndsTheConnection() {
+    void abortedBackupClosesTheConnection() {
         backup.answer(3_000_000, true);
 
         assertThatThrownBy(this::get).isInstanceOf(IOException.class);
@@ -69,14 +71,14 @@ class BackupControllerTest {
     }
 
     @Test
-    void aBackupThatFailsBeforeAnythingIsSentIsAProblem() throws Exception {
+    void backupFailureBeforeStreamingReturnsAProblemResponse() throws Exception {
         backup.answer(100, true);
 
         assertThat(get().statusCode()).isEqualTo(503);
     }
 
     @Test
-    void aGroupWithoutALeaderIsAProblem() {
+    void backupOfALeaderlessGroupReturnsAProblemResponse() {
         backup.refuse("data-1 has no leader");
 
         var refused = new Http(port).get(PATH);

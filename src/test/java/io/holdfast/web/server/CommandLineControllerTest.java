@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** A node has the command line of its own version. */
+/** A node serves the command-line client of its own version. */
 @EdgeTest
 class CommandLineControllerTest {
 
@@ -21,7 +21,7 @@ class CommandLineControllerTest {
     }
 
     @Test
-    void theProgramIsServedAsItIs() throws IOException {
+    void scriptIsServedUnchanged() throws IOException {
         var answer = http.get("/cli/holdfast");
 
         assertThat(answer.status()).isEqualTo(200);
@@ -30,7 +30,7 @@ class CommandLineControllerTest {
     }
 
     @Test
-    void itIsSentAgainOnlyIfItHasChanged() {
+    void scriptIsResentOnlyIfChanged() {
         var tag = http.get("/cli/holdfast").header("ETag");
 
         assertThat(http.get("/cli/holdfast", "If-None-Match", tag).status()).isEqualTo(304);

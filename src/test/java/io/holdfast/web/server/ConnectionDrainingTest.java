@@ -76,7 +76,7 @@ class ConnectionDrainingTest {
         });
     }
 
-    /** Connections are accepted in order, so this one is once a later one has been answered. */
+    /** Connections are accepted in order, so a response on a later one proves that this one was accepted. */
     private Socket acceptedConnection() throws IOException {
         var connection = new Socket(InetAddress.getLoopbackAddress(), port);
         try (var later = new Socket(InetAddress.getLoopbackAddress(), port)) {

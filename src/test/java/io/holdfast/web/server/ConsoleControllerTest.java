@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** How the files of the web console are served, and who is sent there. */
+/** Tests how the console's files are served, and which clients are redirected to it. */
 @EdgeTest
 class ConsoleControllerTest {
 
@@ -34,7 +34,7 @@ class ConsoleControllerTest {
         "/console/console.css, text/css;charset=UTF-8",
         "/console/icon.svg, image/svg+xml"
     })
-    void eachFileHasItsTypeAndThePolicy(String path, String type) {
+    void eachFileIsServedWithItsContentTypeAndSecurityPolicy(String path, String type) {
         var answer = http.get(path);
 
         assertThat(answer.status()).isEqualTo(200);
@@ -48,7 +48,7 @@ class ConsoleControllerTest {
     }
 
     @Test
-    void aFileIsAskedForAgainByItsTag() {
+    void fileIsRevalidatedByItsEtag() {
         var first = http.get("/console/main.js");
         var same = http.get("/console/main.js", "If-None-Match", "W/" + first.header("ETag"));
         var other = http.get("/console/main.js", "If-None-Match", "\"another\"");
@@ -71,7 +71,7 @@ class ConsoleControllerTest {
                 "/console/pages/..%2F..%2Fapplication.yaml",
                 "/console/a/b/c.js"
             })
-    void nothingElseIsServed(String path) {
+    void unknownFilesAreNotServed(String path) {
         var answer = http.get(path);
 
         assertThat(answer.status()).as(answer.text()).isIn(400, 404);
@@ -79,7 +79,7 @@ class ConsoleControllerTest {
     }
 
     @Test
-    void aBrowserIsSentToTheConsole() {
+    void browserIsRedirectedToTheConsole() {
         for (var path : List.of("/", "/console")) {
             var answer = http.get(path, "Accept", BROWSER);
 
@@ -98,7 +98,7 @@ class ConsoleControllerTest {
                 "text",
                 "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2"
             })
-    void everybodyElseGetsTheLinks(String accept) {
+    void nonBrowserClientsGetTheLinks(String accept) {
         var answer = http.get("/", "Accept", accept);
 
         assertThat(answer.status()).isEqualTo(200);

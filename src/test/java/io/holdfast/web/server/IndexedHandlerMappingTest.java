@@ -22,15 +22,15 @@ class IndexedHandlerMappingTest {
         this.http = new Http(port);
     }
 
-    /** Asking the framework took an eighth of the CPU time of a small request. */
+    /** The framework's handler lookup took an eighth of the CPU time of a small request. */
     @Test
-    void noOperationIsLookedForAmongTheEndpointsOfActuator() {
+    void apiRequestsSkipTheActuatorMapping() {
         assertThat(mappings.getFirst()).isInstanceOf(IndexedHandlerMapping.class);
         assertThat(mappings).hasAtLeastOneElementOfType(WebMvcEndpointHandlerMapping.class);
     }
 
     @Test
-    void theEndpointsOfActuatorAreFoundAllTheSame() {
+    void actuatorEndpointsAreStillFound() {
         assertThat(http.get("/actuator/health").status()).isEqualTo(200);
         assertThat(http.get("/actuator/none").status()).isEqualTo(404);
     }

@@ -25,7 +25,7 @@ class LoadLimitTest {
     private static final long MEGABYTE = 1 << 20;
 
     @Test
-    void aHeapHasRoomForSoManyRequests() {
+    void defaultRequestLimitDependsOnHeapSize() {
         var loadLimit = LoadLimit.of(32 * MEGABYTE, 0);
 
         for (int i = 0; i < 512; i++) {
@@ -38,7 +38,7 @@ class LoadLimitTest {
     }
 
     @Test
-    void whatIsSetIsWhatHolds() {
+    void configuredLimitOverridesTheDefault() {
         var loadLimit = LoadLimit.of(32 * MEGABYTE, 1);
 
         assertThat(loadLimit.enter()).isTrue();
@@ -46,7 +46,7 @@ class LoadLimitTest {
     }
 
     @Test
-    void anEighthOfTheHeapIsForBodiesWhoeverSendsThem() {
+    void bodiesAreLimitedToAnEighthOfTheHeap() {
         var loadLimit = LoadLimit.of(8 * MEGABYTE, 0);
         try (var first = loadLimit.share();
                 var second = loadLimit.share()) {
@@ -63,7 +63,7 @@ class LoadLimitTest {
     }
 
     @Test
-    void whatIsAnnouncedTakesRoomAsItComes() throws IOException {
+    void bodyBytesAreCountedAsTheyArrive() throws IOException {
         var loadLimit = new LoadLimit(1, 1_000_000);
         var calls = new BufferedRequestReader(500_000, new RandomIds(), List.of());
         var announced = new MockHttpServletRequest("POST", "/api/v1/locks") {
@@ -81,7 +81,7 @@ class LoadLimitTest {
     }
 
     @Test
-    void aBodyOfManyPiecesIsWhole() throws IOException {
+    void fragmentedBodyIsReassembled() throws IOException {
         var bytes = new byte[100_000];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) (i * 31);
@@ -102,7 +102,7 @@ class LoadLimitTest {
     }
 
     @Test
-    void whetherANodeIsWellIsAnsweredHoweverMuchItHasToDo() throws Exception {
+    void healthChecksAreExemptFromTheLimit() throws Exception {
         var filter = new EdgeFilter(
                 "n1",
                 new ProblemWriter(JsonMapper.shared()),

@@ -20,24 +20,28 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ProblemReportValveTest {
 
-    /** Pauses, as a server does that stops, between the first byte of a request and the check that follows its first line. */
+    /**
+     * Pauses the endpoint, as during shutdown, between the first byte of a request and the check after its first line.
+     */
     private static final class PausedInBetween extends Http11NioProtocol {
 
         private final AtomicBoolean asked = new AtomicBoolean();
+        private volatile boolean pauses = true;
 
         @Override
         public boolean isPaused() {
-            return asked.getAndSet(true);
+            return pauses && asked.getAndSet(true);
         }
     }
 
     private final Tomcat tomcat = new Tomcat();
+    private final PausedInBetween protocol = new PausedInBetween();
     private int port;
 
     @BeforeEach
     void start(@TempDir Path directory) throws LifecycleException {
         tomcat.setBaseDir(directory.toString());
-        var connector = new Connector(new PausedInBetween());
+        var connector = new Connector(protocol);
         connector.setPort(0);
         tomcat.setConnector(connector);
         ((StandardHost) tomcat.getHost()).setErrorReportValveClass(ProblemReportValve.class.getName());
@@ -54,7 +58,20 @@ class ProblemReportValveTest {
     }
 
     @Test
-    void aRequestThatReachesAStoppingServerMayBeRepeated() throws Exception {
+    void hostNameWithAnUnderscoreIsReportedInTheError() throws Exception {
+        protocol.pauses = false;
+        try (var client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            var request = "GET / HTTP/1.1\r\nHost: hold_fast.my_net\r\n\r\n";
+            client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith("HTTP/1.1 400")
+                    .contains("hold_fast.my_net", "without underscores");
+        }
+    }
+
+    @Test
+    void requestToAStoppingServerGetsARetryableError() throws Exception {
         try (var client = new Socket(InetAddress.getLoopbackAddress(), port)) {
             var request = "POST /api/v1/queues/jobs/receive HTTP/1.1\r\nHost: n1\r\nContent-Length: 2\r\n\r\n{}";
             client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

@@ -6,7 +6,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.ApiAnswers;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
-import io.holdfast.web.ReplicaConsensus;
+import io.holdfast.web.InMemoryCoordinationGroup;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,12 +27,12 @@ class QueryParameterCheckTest {
 
     private record Operation(String method, String path) {}
 
-    private final ReplicaConsensus consensus;
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
     private final List<Operation> operations;
 
     QueryParameterCheckTest(
-            @Autowired ReplicaConsensus consensus,
+            @Autowired InMemoryCoordinationGroup consensus,
             @Autowired @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mapping,
             @LocalServerPort int port) {
         this.consensus = consensus;
@@ -51,7 +51,7 @@ class QueryParameterCheckTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> everyOperationRefusesThem() {
+    Stream<DynamicTest> everyOperationRefusesUnknownParameters() {
         assertThat(operations).hasSizeGreaterThanOrEqualTo(99);
         return operations.stream()
                 .map(operation -> DynamicTest.dynamicTest(operation.method() + " " + operation.path(), () -> {
@@ -63,7 +63,7 @@ class QueryParameterCheckTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> noneThatIsDocumentedIsUnknown() {
+    Stream<DynamicTest> documentedParametersAreAccepted() {
         var document = http.get("/v3/api-docs").json();
         return document.path("paths")
                 .propertyStream()
@@ -100,7 +100,7 @@ class QueryParameterCheckTest {
                 "GET  | /me?verbose                           | this operation takes none",
                 "GET  | /locks?prefix=a&prefix=b              | the query has \"prefix\" more than once",
             })
-    void theRemedyIsNamed(String method, String path, String remedy) {
+    void refusalNamesTheRemedy(String method, String path, String remedy) {
         var answer = send(new Operation(method, Api.V1 + path), "");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
@@ -108,14 +108,14 @@ class QueryParameterCheckTest {
     }
 
     @Test
-    void whatSaysNothingIsTaken() {
+    void parametersWithoutEffectAreAccepted() {
         assertThat(http.get("/api/v1/locks?_=1766397600123&limit=5&limit=5").status())
                 .isEqualTo(200);
     }
 
     /** Local copies of cache entries are served before the framework looks up the operation. */
     @Test
-    void aCopyOfAnEntryIsNoWayAround() {
+    void cacheHitDoesNotBypassTheCheck() {
         assertThat(http.put("/api/v1/caches/strict", "{}").status()).isIn(200, 201);
         assertThat(http.put("/api/v1/caches/strict/entries/x", "1").status()).isIn(201, 204);
         for (int i = 0; i < 3; i++) {

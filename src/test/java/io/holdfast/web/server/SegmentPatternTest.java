@@ -25,7 +25,7 @@ class SegmentPatternTest {
     }
 
     @Test
-    void whatStandsWhereAVariableIsIsItsValue() {
+    void variablesCaptureTheirSegments() {
         assertThat(plain(ENTRY).match("/api/v1/caches/users/entries/alice"))
                 .isEqualTo(Map.of("cache", "users", "key", "alice"));
         assertThat(plain("/ping").match("/ping")).isEmpty();
@@ -48,18 +48,18 @@ class SegmentPatternTest {
                 "//api/v1/caches/users/entries/alice",
                 "api/v1/caches/users/entries/alice"
             })
-    void anotherPathIsNone(String path) {
+    void differentPathDoesNotMatch(String path) {
         assertThat(plain(ENTRY).match(path)).isNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/files/{*rest}", "/files/*", "/files/**", "/files/{id:\\d+}", "/files/v{id}", "files"})
-    void whatIsMoreThanLiteralsAndVariablesIsLeftToTheFramework(String pattern) {
+    void complexPatternsAreLeftToSpring(String pattern) {
         assertThat(SegmentPattern.of(mapping("/files").build(), pattern)).isNull();
     }
 
     @Test
-    void soIsWhatMoreThanThePathDecides() {
+    void mappingsWithNonPathConditionsAreLeftToSpring() {
         assertThat(SegmentPattern.of(mapping(ENTRY).consumes("text/plain").build(), ENTRY))
                 .isNull();
 

@@ -2,7 +2,7 @@ package io.holdfast.architecture.bad.core;
 
 import java.time.Duration;
 
-/** The core knows no time but its own. */
+/** Violation: pure code uses {@code java.time}. */
 public final class ImpureCore {
 
     public long millis(Duration duration) {

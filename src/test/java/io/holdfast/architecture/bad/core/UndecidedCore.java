@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Everything by which two replicas could come to differ. */
+/** Violation: uses every forbidden source of nondeterminism. */
 public final class UndecidedCore {
 
     private final Map<String, String> table = new HashMap<>();

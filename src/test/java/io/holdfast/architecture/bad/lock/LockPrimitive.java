@@ -2,7 +2,7 @@ package io.holdfast.architecture.bad.lock;
 
 import io.holdfast.architecture.bad.queue.QueuePrimitive;
 
-/** One primitive that knows another. */
+/** Violation: one primitive depends on another. */
 public final class LockPrimitive {
 
     public String other() {

@@ -2,7 +2,7 @@ package io.holdfast.architecture.bad.queue;
 
 import io.holdfast.architecture.bad.lock.LockPrimitive;
 
-/** Knows the lock that knows it: a cycle. */
+/** Violation: forms a cycle with the lock package. */
 public final class QueuePrimitive {
 
     public String name() {

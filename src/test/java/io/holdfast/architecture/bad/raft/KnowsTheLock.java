@@ -3,7 +3,7 @@ package io.holdfast.architecture.bad.raft;
 import io.holdfast.architecture.bad.lock.LockPrimitive;
 import io.holdfast.architecture.bad.session.SessionPrimitive;
 
-/** The engine may know sessions, but no lock; and it is nobody's business. */
+/** Violation: a public Raft class that depends on locks. Its dependency on sessions is allowed. */
 public final class KnowsTheLock {
 
     public String known() {

@@ -1,4 +1,4 @@
 package io.holdfast.architecture.bad.session;
 
-/** Is known to others, and may be. */
+/** A primitive that other packages may depend on. */
 public final class SessionPrimitive {}

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Libraries that others keep to themselves, and one that nobody uses. */
+/** Violation: uses libraries that are forbidden or reserved for other packages. */
 final class KnowsLibraries {
 
     RaftPeerId peer() {

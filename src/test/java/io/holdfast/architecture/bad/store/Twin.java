@@ -1,4 +1,4 @@
 package io.holdfast.architecture.bad.store;
 
-/** There is another one. */
+/** Violation: another class has the same simple name. */
 final class Twin {}

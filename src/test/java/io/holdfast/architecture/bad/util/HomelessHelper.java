@@ -1,4 +1,4 @@
 package io.holdfast.architecture.bad.util;
 
-/** A name that says nothing, in a package that has no place. */
+/** Violation: a generic suffix, in a package that is not in the import table. */
 public final class HomelessHelper {}

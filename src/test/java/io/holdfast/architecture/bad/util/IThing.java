@@ -1,4 +1,4 @@
 package io.holdfast.architecture.bad.util;
 
-/** A kind as a prefix. */
+/** Violation: a type prefix. */
 public interface IThing {}

@@ -1,4 +1,4 @@
 package io.holdfast.architecture.bad.util;
 
-/** Says that something is taken, and not what it is. */
+/** Violation: a participle as a class name. */
 final class Taking {}

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What is injected, remembered for all, printed, or asked for as perhaps. */
+/** Violation: field injection, mutable static state, printing and an Optional parameter. */
 class ForgetfulWeb {
 
     static int count;

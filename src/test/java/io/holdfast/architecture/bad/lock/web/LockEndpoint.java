@@ -4,7 +4,7 @@ import io.holdfast.architecture.bad.lock.LockPrimitive;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A controller by another name, for all to see, that holds what it should only ask through the port. */
+/** Violation: a public, misnamed controller with fields of forbidden types. */
 @RestController
 public class LockEndpoint {
 

@@ -1,0 +1,321 @@
+package io.holdfast.bench;
+
+import io.holdfast.testing.JvmTuning;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The command-line options of the benchmark. */
+final class BenchOptions {
+
+    /** The peer systems that a workload measures by default. */
+    private static final Map<String, List<String>> PEERS = Map.of(
+            "locks",
+            List.of("etcd", "zookeeper", "redis"),
+            "queue",
+            List.of("rabbitmq", "nats"),
+            "all",
+            List.of("etcd", "zookeeper", "rabbitmq", "nats"));
+
+    /** Workloads with many measurements default to shorter runs. */
+    private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
+            "all", Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
+            "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
+            "waiters", Map.of("--burn-in", "60s"));
+
+    private static final List<String> WORKLOADS =
+            List.of("locks", "queue", "all", "growth", "backlog", "waiters", "holds", "cache", "backup");
+
+    static final String USAGE = """
+            Usage: ./holdfast bench [options]
+
+            Acquires and releases locks, one per client, on fresh three-node clusters on loopback, and prints
+            cycles per second, latencies and the servers' CPU time. Needs nothing installed to measure Holdfast;
+            the peers are measured where they are installed.
+
+              --clients 1,16,64,256   numbers of concurrent clients
+              --warmup 8s             unmeasured time before each measurement
+              --measure 10s           duration of each measurement
+              --burn-in 5m            maximum JIT warm-up before each kind of load; ends early when the cost
+                                      of a cycle stops falling
+              --rounds 1              how often everything is measured, in alternating order
+              --peers LIST            any of etcd, zookeeper, redis (locks), rabbitmq, nats (queue); or all (the
+                                      default) or none
+              --no-holdfast           measure the peers only
+              --floor                 also measure a server that does nothing
+              --secured               also measure Holdfast with a restricted API key on every request,
+                                      with and without the audit log
+              --workload locks        or queue (producers and consumers), or all (locks, cache and queues against
+                                      all peers except redis, and the idle cluster, as one table; by default with
+                                      --warmup 2s --measure 4s --rounds 3). Or, Holdfast only:
+                                      growth (time and heap with 1, 10 and 100 times the baseline item count;
+                                      by default with --warmup 1s --measure 3s --burn-in 3m), waiters (growth of
+                                      waiters only), backlog (fill a long queue, restart the nodes, and
+                                      drain it), holds (100,000 locks of 10,000 sessions),
+                                      cache (hits, a mix of reads and writes, write latency),
+                                      backup (impact of a 1 GB backup on clients, and restore time)
+              --batch 1               messages per request, with --workload queue or backlog
+              --messages 5000000      the queue length, with --workload backlog
+              --implicit              Holdfast: a session per acquire instead of one per client
+              --ttl 30s               the TTL of sessions, leases and keys
+              --separately            only one cluster runs at a time (default: all run, one is measured)
+              --url URL[,URL...]      measure this running cluster (then no peers unless named)
+              --pids PID[,PID...]     its processes, to account for their CPU time
+              --jar FILE              default target/holdfast.jar
+              --java-options "..."    JVM options for the Holdfast nodes
+              --dir DIR               the servers' data directory, default target/bench
+              --keep                  keep the servers' data and logs
+              --out FILE              the results as JSON, default a new file below --dir
+            """;
+
+    /** The same collector as the image, and the same heap size as ZooKeeper. */
+    private static final String NODE_JAVA_OPTIONS =
+            "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "
+                    + String.join(" ", JvmTuning.G1)
+                    + " -Xmx1000m "
+                    + String.join(" ", JvmTuning.options());
+
+    private static final Set<String> FLAGS =
+            Set.of("--no-holdfast", "--floor", "--secured", "--implicit", "--separately", "--keep");
+
+    private static final Map<String, String> DEFAULTS = Map.ofEntries(
+            Map.entry("--clients", "1,16,64,256"),
+            Map.entry("--warmup", "8s"),
+            Map.entry("--measure", "10s"),
+            Map.entry("--burn-in", "5m"),
+            Map.entry("--rounds", "1"),
+            Map.entry("--peers", ""),
+            Map.entry("--workload", "locks"),
+            Map.entry("--batch", "1"),
+            Map.entry("--messages", "5000000"),
+            Map.entry("--ttl", "30s"),
+            Map.entry("--url", ""),
+            Map.entry("--pids", ""),
+            Map.entry("--jar", "target/holdfast.jar"),
+            Map.entry("--java-options", NODE_JAVA_OPTIONS),
+            Map.entry("--dir", "target/bench"),
+            Map.entry("--out", ""));
+
+    private final Map<String, String> given;
+
+    private BenchOptions(Map<String, String> given) {
+        this.given = given;
+    }
+
+    /**
+     * Parses {@code --name value} and {@code --name=value}. Invalid input causes an exception with a message for the
+     * user.
+     */
+    static BenchOptions parse(String... arguments) {
+        var given = new LinkedHashMap<String, String>();
+        for (int i = 0; i < arguments.length; i++) {
+            String name = arguments[i].replaceFirst("=.*", "");
+            if (FLAGS.contains(name)) {
+                given.put(name, "true");
+            } else if (!DEFAULTS.containsKey(name)) {
+                throw new IllegalArgumentException("unknown option " + name);
+            } else if (arguments[i].contains("=")) {
+                given.put(name, arguments[i].substring(name.length() + 1));
+            } else if (i + 1 < arguments.length) {
+                i++;
+                given.put(name, arguments[i]);
+            } else {
+                throw new IllegalArgumentException(name + " needs a value");
+            }
+        }
+        var options = new BenchOptions(given);
+        WORKLOAD_DEFAULTS.getOrDefault(options.workload(), Map.of()).forEach(given::putIfAbsent);
+        options.check();
+        return options;
+    }
+
+    private void check() {
+        for (int clients : clients()) {
+            require(clients > 0 && clients <= 10_000, "--clients are 1 to 10000");
+        }
+        require(rounds() > 0 && rounds() <= 100, "--rounds is 1 to 100");
+        require(measure().toSeconds() >= 1, "--measure must be at least 1s");
+        require(!warmup().isNegative() && !burnIn().isNegative(), "--warmup and --burn-in must not be negative");
+        require(ttlSeconds() >= 3, "--ttl must be at least 3s");
+        for (String peer : peers()) {
+            require(
+                    knownPeers().contains(peer),
+                    "this workload has no peer " + peer + ", only " + String.join(", ", knownPeers()));
+        }
+        require(WORKLOADS.contains(workload()), "--workload must be one of " + String.join(", ", WORKLOADS));
+        require(batch() >= 1 && batch() <= 100, "--batch is 1 to 100");
+        require(messages() >= 1_000 && messages() <= 10_000_000, "--messages is 1000 to 10000000");
+        require(!measuresAll() || !separately(), "--workload all keeps one cluster running: omit --separately");
+        pids();
+        urls().forEach(Endpoint::of);
+    }
+
+    List<Integer> clients() {
+        return list("--clients").stream().map(BenchOptions::number).toList();
+    }
+
+    /** The client counts from the command line, or the given defaults. */
+    List<Integer> clientsOr(Integer... usual) {
+        return has("--clients") ? clients() : List.of(usual);
+    }
+
+    Duration warmup() {
+        return duration(text("--warmup"));
+    }
+
+    Duration measure() {
+        return duration(text("--measure"));
+    }
+
+    Duration burnIn() {
+        return duration(text("--burn-in"));
+    }
+
+    int rounds() {
+        return number(text("--rounds"));
+    }
+
+    int ttlSeconds() {
+        return Math.toIntExact(duration(text("--ttl")).toSeconds());
+    }
+
+    /**
+     * The systems to compare with; none by default for a running cluster, because peers on this machine may not be
+     * comparable.
+     */
+    List<String> peers() {
+        String peers = text("--peers");
+        if (peers.equals("none") || (peers.isEmpty() && !urls().isEmpty())) {
+            return List.of();
+        }
+        return peers.isEmpty() || peers.equals("all") ? knownPeers() : list("--peers");
+    }
+
+    private List<String> knownPeers() {
+        return PEERS.getOrDefault(workload(), PEERS.get("locks"));
+    }
+
+    /** Whether Holdfast or a peer of this name is to be measured. */
+    boolean wants(String system) {
+        return system.equals("holdfast") ? measuresHoldfast() : peers().contains(system);
+    }
+
+    boolean measuresAll() {
+        return workload().equals("all");
+    }
+
+    List<String> urls() {
+        return list("--url");
+    }
+
+    List<Long> pids() {
+        return list("--pids").stream().map(pid -> (long) number(pid)).toList();
+    }
+
+    Path jar() {
+        return Path.of(text("--jar"));
+    }
+
+    List<String> javaOptions() {
+        return Arrays.stream(text("--java-options").split("\\s+"))
+                .filter(option -> !option.isEmpty())
+                .toList();
+    }
+
+    Path directory() {
+        return Path.of(text("--dir"));
+    }
+
+    Optional<Path> out() {
+        return Optional.of(text("--out")).filter(file -> !file.isEmpty()).map(Path::of);
+    }
+
+    boolean measuresHoldfast() {
+        return !has("--no-holdfast");
+    }
+
+    boolean measuresFloor() {
+        return has("--floor");
+    }
+
+    boolean implicit() {
+        return has("--implicit");
+    }
+
+    String workload() {
+        return text("--workload");
+    }
+
+    int messages() {
+        return number(text("--messages"));
+    }
+
+    int batch() {
+        return number(text("--batch"));
+    }
+
+    boolean measuresSecured() {
+        return has("--secured");
+    }
+
+    Holdfast holdfast() {
+        return new Holdfast(new Holdfast.Options(jar(), javaOptions(), urls(), pids(), ttlSeconds(), implicit()));
+    }
+
+    List<SecuredHoldfast> secured() {
+        var nodes = new Holdfast.Options(jar(), javaOptions(), List.of(), List.of(), ttlSeconds(), implicit());
+        return List.of(new SecuredHoldfast(nodes, false), new SecuredHoldfast(nodes, true));
+    }
+
+    boolean separately() {
+        return has("--separately");
+    }
+
+    boolean keepsFiles() {
+        return has("--keep");
+    }
+
+    private boolean has(String flag) {
+        return given.containsKey(flag);
+    }
+
+    private String text(String name) {
+        return given.getOrDefault(name, DEFAULTS.get(name));
+    }
+
+    private List<String> list(String name) {
+        return Arrays.stream(text(name).split(","))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
+    }
+
+    private static int number(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("not a number: " + text, e);
+        }
+    }
+
+    static Duration duration(String text) {
+        if (text.endsWith("ms")) {
+            return Duration.ofMillis(number(text.substring(0, text.length() - 2)));
+        }
+        if (text.endsWith("m")) {
+            return Duration.ofMinutes(number(text.substring(0, text.length() - 1)));
+        }
+        return Duration.ofSeconds(number(text.endsWith("s") ? text.substring(0, text.length() - 1) : text));
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.holdfast.bench;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** A system that can be measured on this machine: Holdfast, a peer, or the {@link Floor} server. */
+interface Contender {
+
+    /** The name on the command line and in the results. */
+    String name();
+
+    /** What one cycle does, and what its acknowledgements guarantee. */
+    String cycle();
+
+    /** False if an acknowledged lock can be lost although a majority of the nodes survives. */
+    boolean consensus();
+
+    /** Whether the system runs on a JVM, and therefore needs minutes of load for JIT compilation. */
+    default boolean runsOnJvm() {
+        return true;
+    }
+
+    /** Installation instructions if the system is not available on this machine; otherwise empty. */
+    Optional<String> missing();
+
+    /**
+     * Starts a new cluster on loopback and waits until it is ready. Its nodes write only to {@code nodes.directory()}.
+     */
+    Cluster start(Nodes nodes) throws IOException, InterruptedException;
+}

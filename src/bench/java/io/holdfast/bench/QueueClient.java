@@ -1,0 +1,39 @@
+package io.holdfast.bench;
+
+import java.io.IOException;
+import java.util.List;
+
+/** A producer or a consumer of a queue, with one connection to one node. Used by one thread at a time. */
+interface QueueClient extends AutoCloseable {
+
+    /** How long a consumer waits for a first message. */
+    int WAIT_MILLIS = 1_000;
+
+    /** Creates the clients of one system. */
+    interface Connector {
+
+        /** @param batch the producer's batch size, and the consumer's limit on unacknowledged messages */
+        QueueClient connect(Endpoint node, String queue, int batch) throws IOException;
+    }
+
+    void create() throws IOException;
+
+    /** The index in {@code nodes} of the leader of the queue that this client created. */
+    int leaderAmong(List<Endpoint> nodes) throws IOException;
+
+    void delete() throws IOException;
+
+    /** Sends a batch; returns when the system has confirmed all of it. */
+    void send(long stampNanos) throws IOException;
+
+    /**
+     * Acks the messages of the last call and receives more, in one round trip; returns the timestamps in the new
+     * messages.
+     *
+     * @param more false to ack only
+     */
+    List<Long> next(boolean more) throws IOException;
+
+    @Override
+    void close();
+}

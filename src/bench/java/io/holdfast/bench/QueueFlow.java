@@ -1,0 +1,138 @@
+package io.holdfast.bench;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Runs as many producers as consumers on one queue. A producer pauses while too many messages are in flight, so that
+ * the consumers keep up; the pause is not counted.
+ */
+final class QueueFlow {
+
+    private static final int BACKLOG = 1_000;
+
+    /** The size and duration of the load; the warm-up is not counted. */
+    record Load(int clients, int batch, Duration warmup, Duration measure) {}
+
+    private final QueueClient.Connector connector;
+    private final List<Endpoint> endpoints;
+    private final List<Long> pids;
+    private final Load load;
+    private final String queue = "bench-" + UUID.randomUUID().toString().substring(0, 8);
+    private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong received = new AtomicLong();
+    private final AtomicLong through = new AtomicLong();
+    private final List<Tally> sends = new ArrayList<>();
+    private final List<Tally> ways = new ArrayList<>();
+    private volatile boolean stopping;
+
+    QueueFlow(QueueClient.Connector connector, List<Endpoint> endpoints, List<Long> pids, Load load) {
+        this.connector = connector;
+        this.endpoints = endpoints;
+        this.pids = pids;
+        this.load = load;
+    }
+
+    /**
+     * Runs the load and counts acknowledged messages. Fails on any error, since messages may have been lost or
+     * duplicated.
+     */
+    ClosedLoop.Outcome run() throws IOException, InterruptedException {
+        var clients = new ArrayList<QueueClient>();
+        int leader;
+        try (var owner = client(0)) {
+            owner.create();
+            leader = owner.leaderAmong(endpoints);
+        }
+        try {
+            // the first pair connects to the leader, so that single-client results do not depend on chance
+            for (int i = 0; i < 2 * load.clients(); i++) {
+                clients.add(client(leader + i / 2));
+            }
+            return flow(clients);
+        } finally {
+            clients.forEach(QueueClient::close);
+            try (var owner = client(0)) {
+                owner.delete();
+            }
+        }
+    }
+
+    private ClosedLoop.Outcome flow(List<QueueClient> clients) throws IOException, InterruptedException {
+        var cpu = new CpuClock(pids);
+        long from = System.nanoTime() + load.warmup().toNanos();
+        long until = from + load.measure().toNanos();
+        var running = new ArrayList<Thread>();
+        for (int i = 0; i < load.clients(); i++) {
+            var consumer = clients.get(2 * i);
+            var consumed = new Tally(from, until);
+            ways.add(consumed);
+            running.add(Thread.ofPlatform().daemon().start(() -> consume(consumer, consumed)));
+            var producer = clients.get(2 * i + 1);
+            var produced = new Tally(from, until);
+            sends.add(produced);
+            running.add(Thread.ofPlatform().daemon().start(() -> produce(producer, produced)));
+        }
+        TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
+        long atStart = through.get();
+        var before = cpu.read();
+        TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
+        long atEnd = through.get();
+        var used = cpu.read().since(before);
+        stopping = true;
+        ClosedLoop.awaitEnd(running);
+        var trouble = Tally.trouble(Stream.concat(sends.stream(), ways.stream()).toList(), 0, clients.size());
+        if (!trouble.firstError().isEmpty()) {
+            throw new IOException(trouble.firstError());
+        }
+        var latencies = Map.of(
+                ClosedLoop.OperationKind.WRITE, Tally.sum(sends), ClosedLoop.OperationKind.DELIVERY, Tally.sum(ways));
+        return new ClosedLoop.Outcome(latencies, atEnd - atStart, load.measure().toNanos() / 1e9, trouble, used);
+    }
+
+    private QueueClient client(int number) throws IOException {
+        return connector.connect(endpoints.get(number % endpoints.size()), queue, load.batch());
+    }
+
+    private void produce(QueueClient client, Tally tally) {
+        try {
+            while (!stopping) {
+                if (sent.get() - received.get() > BACKLOG + 2L * load.batch() * load.clients()) {
+                    TimeUnit.MILLISECONDS.sleep(1);
+                    continue;
+                }
+                long began = System.nanoTime();
+                client.send(began);
+                sent.addAndGet(load.batch());
+                tally.cycle(began, System.nanoTime());
+            }
+        } catch (IOException | RuntimeException e) {
+            tally.error(System.nanoTime(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void consume(QueueClient client, Tally tally) {
+        try {
+            int held = 0;
+            while (!stopping || held > 0) {
+                var stamps = client.next(!stopping);
+                long now = System.nanoTime();
+                through.addAndGet(held);
+                held = stamps.size();
+                received.addAndGet(held);
+                stamps.forEach(stamp -> tally.cycle(stamp, now));
+            }
+        } catch (IOException | RuntimeException e) {
+            tally.error(System.nanoTime(), e);
+        }
+    }
+}

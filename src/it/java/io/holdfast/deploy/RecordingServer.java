@@ -1,0 +1,89 @@
+package io.holdfast.deploy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Executors;
+
+/** A stub node that returns scripted responses in order, and records the requests. */
+final class RecordingServer implements AutoCloseable {
+
+    private final HttpServer server;
+    private final Queue<Response> responses = new ArrayDeque<>();
+    private final List<Request> requests = new ArrayList<>();
+
+    /** A request; the target is not decoded. */
+    record Request(String method, String target, Map<String, List<String>> headers, String body) {
+
+        String line() {
+            return method + " " + target;
+        }
+
+        String header(String name) {
+            return String.join(", ", headers.getOrDefault(name, List.of()));
+        }
+    }
+
+    private record Response(int status, String type, String body, Map<String, String> headers) {}
+
+    RecordingServer() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+        server.createContext("/", this::handle);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.start();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Queues a response. When the queue is empty, the server returns an empty object. */
+    synchronized RecordingServer answers(int status, String json) {
+        return answers(status, json, Map.of());
+    }
+
+    synchronized RecordingServer answers(int status, String json, Map<String, String> headers) {
+        responses.add(new Response(status, "application/json", json, headers));
+        return this;
+    }
+
+    /** The requests received since the previous call. */
+    synchronized List<Request> requests() {
+        var taken = List.copyOf(requests);
+        requests.clear();
+        return taken;
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+        Response response;
+        synchronized (this) {
+            requests.add(new Request(
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI().toString(),
+                    Map.copyOf(exchange.getRequestHeaders()),
+                    body));
+            response = responses.isEmpty() ? new Response(200, "application/json", "{}", Map.of()) : responses.remove();
+        }
+        exchange.getResponseHeaders().add("Content-Type", response.type());
+        response.headers().forEach(exchange.getResponseHeaders()::add);
+        var bytes = response.body().getBytes(UTF_8);
+        exchange.sendResponseHeaders(response.status(), bytes.length == 0 ? -1 : bytes.length);
+        exchange.getResponseBody().write(bytes);
+        exchange.close();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,112 @@
+package io.holdfast.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * A node whose disk is full exits, and the others stay available. It resumes with a larger disk, and rejoins with an
+ * empty one.
+ */
+@Timeout(600)
+class DiskFullIT {
+
+    private static final String QUEUE = "/api/v1/queues/jobs";
+    private static final String SMALL = "100m";
+    private static final String LARGE = "1g";
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final int EXIT_DATA_REFUSED = 74;
+    private static final int BATCH = 20;
+    /** Random letters and digits, because repetitive data would be compressed. */
+    private static final String PADDING = new Random(1)
+            .ints(60_000, 0, 36)
+            .mapToObj(digit -> Character.toString(Character.forDigit(digit, 36)))
+            .collect(Collectors.joining());
+
+    /** At 1.2 MB per batch, this exceeds the small disk. */
+    private static final int BATCHES_MAX = 200;
+
+    @RegisterExtension
+    static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
+
+    private ProcessCluster cluster;
+    private HttpApi http;
+    private Path disk;
+
+    @BeforeEach
+    void open() throws IOException, InterruptedException {
+        cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("disk-full", 3)));
+        http = new HttpApi(cluster::url, Duration.ofSeconds(10));
+        cluster.stop("n3");
+        cluster.wipe("n3");
+        var data = cluster.dataDirectory("n3");
+        Files.createDirectories(data);
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + SMALL, "tmpfs", data.toString()), "cannot mount here");
+        disk = data;
+        cluster.start("n3");
+        cluster.awaitReady("n3");
+    }
+
+    @AfterEach
+    void close() throws IOException, InterruptedException {
+        http.close();
+        if (disk != null) {
+            takeDiskAway();
+        }
+    }
+
+    private boolean takeDiskAway() throws IOException, InterruptedException {
+        cluster.killIfRunning("n3");
+        var full = disk;
+        disk = null;
+        return run("umount", full.toString());
+    }
+
+    private static boolean run(String... command) throws IOException, InterruptedException {
+        return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+    }
+
+    @Test
+    void clusterStaysAvailableAndLosesNothingWhenOneDiskFills() throws IOException, InterruptedException {
+        var jobs = new QueueJobs(http, QUEUE);
+        jobs.define(Map.of("shards", 3));
+        var sent = new ArrayList<String>();
+        for (int batch = 0; batch < BATCHES_MAX && cluster.isRunning("n3"); batch++) {
+            sent.addAll(jobs.send(1, BATCH, PADDING));
+        }
+        Await.until(TIMEOUT, "n3 to exit", () -> cluster.isRunning("n3"), running -> !running);
+        assertThat(cluster.exitCode("n3")).hasValue(EXIT_DATA_REFUSED);
+        assertThat(cluster.logs("n3")).containsAnyOf(" is full: ", "No space left on device");
+        sent.addAll(jobs.send(2, BATCH, PADDING));
+
+        assertThat(run("mount", "-o", "remount,size=" + LARGE, disk.toString())).isTrue();
+        cluster.start("n3");
+        cluster.awaitReady("n3", TIMEOUT);
+        sent.addAll(jobs.send(2, BATCH, PADDING));
+
+        assertThat(takeDiskAway()).isTrue();
+        cluster.wipe("n3");
+        cluster.start("n3");
+        cluster.awaitReady("n3", TIMEOUT);
+        // Accepted only after every group has readmitted n3; without it there is no majority.
+        sent.addAll(jobs.send(10, BATCH, PADDING));
+        cluster.kill("n1");
+        cluster.awaitLeaderOtherThan("n1");
+
+        assertThat(jobs.receive(Integer.MAX_VALUE).stream().sorted().toList())
+                .isEqualTo(sent.stream().sorted().toList());
+    }
+}

@@ -1,0 +1,102 @@
+package io.holdfast.process;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Runs all primitives under load during faults; each workload checks its own guarantees. {@code -Dseed=...} repeats
+ * the clients' random choices, and {@code -Dholdfast.soak=true} runs longer. The build covers each fault and each
+ * workload; {@code -Dholdfast.thorough=true} runs all combinations, as {@code ./holdfast prove} does.
+ */
+@OnSharedCluster
+@Timeout(1_800)
+class FaultsIT {
+
+    private static ProcessCluster cluster;
+
+    @BeforeAll
+    static void open(ProcessCluster shared) {
+        cluster = shared;
+    }
+
+    @Test
+    void exclusionAndCachesHoldWhenTheLeaderIsKilled() {
+        SharedFault.inject(Fault.kill(cluster), exclusionAndCaches());
+    }
+
+    @Test
+    void exclusionAndCachesHoldWhenTheLeaderIsPausedPastAnElection() {
+        SharedFault.inject(Fault.pause(cluster), exclusionAndCaches());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    void exclusionAndCachesHoldWhenTheLeaderIsCutOff() {
+        assumeTrue(Links.supported(), "single links cannot be controlled here");
+        SharedFault.inject(Fault.isolate(cluster), exclusionAndCaches());
+    }
+
+    @Test
+    void exclusionAndCachesHoldWhenAFollowerCanReceiveButNotSend() {
+        assumeTrue(Links.supported(), "single links cannot be controlled here");
+        SharedFault.inject(Fault.mute(cluster), exclusionAndCaches());
+    }
+
+    @Test
+    void waitsElectionsAndQueuesHoldWhenTheLeaderIsKilled() {
+        SharedFault.inject(Fault.kill(cluster), waitsElectionsAndQueues());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    void waitsElectionsAndQueuesHoldWhenTheLeaderIsPausedPastAnElection() {
+        SharedFault.inject(Fault.pause(cluster), waitsElectionsAndQueues());
+    }
+
+    @Test
+    void waitsElectionsAndQueuesHoldWhenTheLeaderIsCutOff() {
+        assumeTrue(Links.supported(), "single links cannot be controlled here");
+        SharedFault.inject(Fault.isolate(cluster), waitsElectionsAndQueues());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    void waitsAndElectionsHoldWhenAFollowerCanReceiveButNotSend() {
+        assumeTrue(Links.supported(), "single links cannot be controlled here");
+        SharedFault.inject(Fault.mute(cluster), List.of(new DeadlockWorkload(cluster), new ElectionWorkload(cluster)));
+    }
+
+    @Test
+    void queuesAndCachesHoldWhenAllNodesAreKilled() {
+        SharedFault.inject(Fault.blackout(cluster), List.of(new QueueWorkload(cluster), new CacheWorkload(cluster)));
+    }
+
+    @Test
+    void cachesHoldWhenANodeIsPausedLongerThanItsLease() {
+        new CacheWorkload(cluster).under(Fault.pauseFollower(cluster));
+    }
+
+    @Test
+    void cachesHoldWhenANodeWithCopiesIsCutOff() {
+        assumeTrue(Links.supported(), "single links cannot be controlled here");
+        new CacheWorkload(cluster).under(Fault.isolateFollower(cluster));
+    }
+
+    /** Runs separately from the workloads that count deadlocks, because lock conversions can deadlock. */
+    private static List<Workload> exclusionAndCaches() {
+        return List.of(
+                new LockWorkload(cluster),
+                new MultiLockWorkload(cluster),
+                new SemaphoreWorkload(cluster),
+                new CacheWorkload(cluster));
+    }
+
+    private static List<Workload> waitsElectionsAndQueues() {
+        return List.of(new DeadlockWorkload(cluster), new ElectionWorkload(cluster), new QueueWorkload(cluster));
+    }
+}

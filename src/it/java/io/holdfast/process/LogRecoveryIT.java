@@ -1,0 +1,34 @@
+package io.holdfast.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.store.DurableIndex;
+import io.holdfast.store.GroupFiles;
+import io.holdfast.store.LogRepair;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node is killed before it has synced its last entries, restarts, and then loses power. */
+class LogRecoveryIT {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void entriesRecoveredAtStartupSurviveAPowerCut() throws IOException {
+        try (var disk = DiskImage.create(directory, "disk")) {
+            var group = disk.mountPoint().resolve("group");
+            new GroupFiles(group).open(0, 9, 0);
+            long found = LogRepair.examine(group, DurableIndex.NONE, directory).lastIndex();
+
+            disk.cut();
+            disk.restore();
+
+            assertThat(found).isEqualTo(9);
+            assertThat(LogRepair.examine(group, DurableIndex.NONE, directory).lastIndex())
+                    .isEqualTo(found);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.holdfast.process;
+
+import io.holdfast.process.Reply.Answered;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.NoSuchElementException;
+
+/** A node's resource use; the heap is measured right after a garbage collection. */
+record NodeFootprint(long heap, long direct, long resident, long threads, long files, long disk) {
+
+    static NodeFootprint of(ProcessCluster cluster, HttpApi http, String node)
+            throws IOException, InterruptedException {
+        long pid = pid(node);
+        var collect = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "" + pid, "GC.run")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        if (collect.waitFor() != 0) {
+            throw new IOException("cannot collect the garbage of " + node);
+        }
+        var process = Path.of("/proc", "" + pid);
+        return new NodeFootprint(
+                metric(http, node, "jvm.memory.used?tag=area:heap"),
+                metric(http, node, "jvm.buffer.memory.used?tag=id:direct"),
+                1_024 * status(process, "VmRSS"),
+                status(process, "Threads"),
+                count(process.resolve("fd")),
+                size(cluster.dataDirectory(node)));
+    }
+
+    private static long pid(String node) {
+        return ProcessHandle.current()
+                .descendants()
+                .filter(process -> process.info().commandLine().orElse("").contains("--holdfast.node.id=" + node + " "))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchElementException(node + " is not running"))
+                .pid();
+    }
+
+    private static long metric(HttpApi http, String node, String name) {
+        if (http.get(node, "/actuator/metrics/" + name) instanceof Answered answered && answered.status() == 200) {
+            return answered.body().path("measurements").path(0).path("value").asLong();
+        }
+        throw new NoSuchElementException(node + " does not report " + name);
+    }
+
+    private static long status(Path process, String field) throws IOException {
+        for (var line : Files.readAllLines(process.resolve("status"))) {
+            if (line.startsWith(field + ":")) {
+                return Long.parseLong(line.replaceAll("\\D", ""));
+            }
+        }
+        throw new NoSuchElementException(field + " of " + process);
+    }
+
+    private static long count(Path directory) throws IOException {
+        try (var entries = Files.list(directory)) {
+            return entries.count();
+        }
+    }
+
+    /** Files may be created and deleted during the count. */
+    private static long size(Path directory) throws IOException {
+        long bytes = 0;
+        try (var entries = Files.newDirectoryStream(directory)) {
+            for (var entry : entries) {
+                bytes += Files.isDirectory(entry) ? size(entry) : Files.size(entry);
+            }
+        } catch (NoSuchFileException _) {
+            return bytes;
+        }
+        return bytes;
+    }
+}

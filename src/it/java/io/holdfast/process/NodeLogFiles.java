@@ -1,0 +1,191 @@
+package io.holdfast.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+
+/**
+ * Reads and corrupts the coordination group's files of a stopped node, without using production code. A segment is a
+ * header followed by records, each with a length, a message and a checksum.
+ */
+final class NodeLogFiles {
+
+    private static final int HEADER_BYTES = 8;
+    private static final int CHECKSUM_BYTES = 4;
+
+    private final Path group;
+
+    /** A record's offset in its segment, and its size including the length field and checksum. */
+    record Span(int start, int bytes) {
+
+        int end() {
+            return start + bytes;
+        }
+
+        int middle() {
+            return start + bytes / 2;
+        }
+    }
+
+    private NodeLogFiles(Path group) {
+        this.group = group;
+    }
+
+    static NodeLogFiles of(ProcessCluster cluster, String node) {
+        return new NodeLogFiles(raftDirectory(cluster, node).resolve(coordination(cluster, node)));
+    }
+
+    /** The id of the coordination group, which is derived from the cluster id. */
+    private static String coordination(ProcessCluster cluster, String node) {
+        var identity = new String(read(cluster.dataDirectory(node).resolve("identity.json")), StandardCharsets.UTF_8);
+        var clusterId = identity.replaceFirst("(?s).*\"clusterId\" : \"([^\"]*)\".*", "$1");
+        var name = clusterId + "/coordination";
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    static Path raftDirectory(ProcessCluster cluster, String node) {
+        return cluster.dataDirectory(node).resolve("raft");
+    }
+
+    Path openSegment() {
+        return only(listed(group.resolve("current"), "log_inprogress_*"));
+    }
+
+    /** The closed log segments, sorted by log index. */
+    List<Path> closedSegments() {
+        return listed(group.resolve("current"), "log_[0-9]*-*").stream()
+                .sorted(Comparator.comparingLong(file -> numberIn(file, "log_(\\d+)-.*")))
+                .toList();
+    }
+
+    /** The snapshots, oldest first. */
+    List<Path> snapshots() {
+        return listed(group.resolve("sm"), "snapshot.*").stream()
+                .filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
+                .sorted(Comparator.comparingLong(file -> numberIn(file, "snapshot\\.\\d+_(\\d+)")))
+                .toList();
+    }
+
+    /** The first index that is still in the log. */
+    long logStart() {
+        var closed = closedSegments();
+        return closed.isEmpty()
+                ? numberIn(openSegment(), "log_inprogress_(\\d+)")
+                : numberIn(closed.getFirst(), "log_(\\d+)-.*");
+    }
+
+    static List<Span> records(Path segment) {
+        var bytes = ByteBuffer.wrap(read(segment)).position(HEADER_BYTES);
+        List<Span> records = new ArrayList<>();
+        while (bytes.hasRemaining() && bytes.get(bytes.position()) != 0) {
+            int start = bytes.position();
+            int end = (int) varint(bytes) + bytes.position() + CHECKSUM_BYTES;
+            records.add(new Span(start, end - start));
+            bytes.position(end);
+        }
+        return records;
+    }
+
+    /** Appends half a record, as a power cut during a write would. */
+    static void tear(Path openSegment) {
+        var last = records(openSegment).getLast();
+        var half = Arrays.copyOfRange(read(openSegment), last.start(), last.middle());
+        write(openSegment, last.end(), half);
+    }
+
+    /**
+     * Replaces a string with another of the same length in all logs of a stopped node, and recomputes the checksums.
+     * This simulates memory corruption before the write. Returns the number of changed records.
+     */
+    static int alter(ProcessCluster cluster, String node, String text, String replacement) {
+        int altered = 0;
+        for (var group : listed(raftDirectory(cluster, node), "*")) {
+            for (var segment : listed(group.resolve("current"), "log_*")) {
+                var content = new String(read(segment), StandardCharsets.ISO_8859_1);
+                for (var span : records(segment)) {
+                    var record = content.substring(span.start(), span.end() - CHECKSUM_BYTES);
+                    if (record.contains(text)) {
+                        var bytes = record.replace(text, replacement).getBytes(StandardCharsets.ISO_8859_1);
+                        var checksum = new CRC32C();
+                        checksum.update(bytes);
+                        write(
+                                segment,
+                                span.start(),
+                                ByteBuffer.allocate(span.bytes())
+                                        .put(bytes)
+                                        .putInt((int) checksum.getValue())
+                                        .array());
+                        altered++;
+                    }
+                }
+            }
+        }
+        return altered;
+    }
+
+    static void flipBit(Path file, int at) {
+        write(file, at, new byte[] {(byte) (read(file)[at] ^ 0x10)});
+    }
+
+    private static long varint(ByteBuffer bytes) {
+        long value = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = bytes.get();
+            value |= (long) (next & 0x7f) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+    }
+
+    private static long numberIn(Path file, String pattern) {
+        return Long.parseLong(file.getFileName().toString().replaceFirst(pattern, "$1"));
+    }
+
+    private static Path only(List<Path> files) {
+        if (files.size() != 1) {
+            throw new AssertionError("one file expected: " + files);
+        }
+        return files.getFirst();
+    }
+
+    private static List<Path> listed(Path directory, String glob) {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        List<Path> listed = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(directory, glob)) {
+            files.forEach(listed::add);
+            return listed;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void write(Path file, int at, byte[] bytes) {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(bytes), at);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.holdfast.process;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs tests sequentially on a shared three-node cluster with a short log. A {@link ProcessCluster} parameter receives
+ * that cluster, with all nodes ready and all links healed. Each test must use unique resource names.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(SharedProcessCluster.class)
+@Order(OnSharedCluster.FIRST)
+@interface OnSharedCluster {
+
+    /** Runs before the tests with their own clusters, so that two clusters never compete for CPU. */
+    int FIRST = 1;
+}

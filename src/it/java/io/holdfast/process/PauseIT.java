@@ -1,0 +1,203 @@
+package io.holdfast.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.process.Reply.Answered;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Pausing a node, as a long garbage collection does, never makes a lease or session expire early. */
+@OnSharedCluster
+@Timeout(300)
+class PauseIT {
+
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(65);
+    private static final int EXIT_ENGINE_DIED = 70;
+
+    private static final Duration TTL = Duration.ofSeconds(6);
+    private static final Duration LEASE = Duration.ofSeconds(10);
+
+    /** How late a lease may expire: the pause, an election, one more full lease, and a margin for slow machines. */
+    private static final Duration LATE_MAX = Duration.ofSeconds(30);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static ProcessCluster cluster;
+    private static HttpApi http;
+
+    @BeforeAll
+    static void open(ProcessCluster shared) {
+        cluster = shared;
+        http = new HttpApi(cluster::url, Duration.ofSeconds(1));
+    }
+
+    @AfterAll
+    static void close() {
+        http.close();
+    }
+
+    @Test
+    void pausedFollowerExpiresNothingEarly() {
+        var leader = cluster.awaitLeader();
+        assertNothingEndsEarly(cluster.namesWithout(leader).getFirst());
+
+        assertThat(cluster.awaitLeader()).isEqualTo(leader);
+    }
+
+    @Test
+    void pausedLeaderExpiresNothingEarly() {
+        assertNothingEndsEarly(cluster.awaitLeader());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "holdfast.soak", matches = "true")
+    void nodePausedForAMinuteExitsAndRecoversOnRestart() {
+        var node = cluster.awaitLeader();
+        cluster.pause(node);
+        LockSupport.parkNanos(LONG_PAUSE.toNanos());
+        cluster.resume(node);
+
+        assertThat(cluster.awaitExit(node, TIMEOUT)).isEqualTo(EXIT_ENGINE_DIED);
+        cluster.start(node);
+        cluster.awaitReady(node, TIMEOUT);
+    }
+
+    private static void assertNothingEndsEarly(String paused) {
+        var run = paused + "-" + System.nanoTime();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                var living = new RenewedSession(open(run + "-living"))) {
+            var token = acquire(run + "-kept", Map.of("session", living.session));
+            var silent = open(run + "-silent");
+            var lapsing = threads.submit(() -> timeHeld(run + "-lapsing", Map.of("session", silent)));
+            var leased = threads.submit(() ->
+                    timeHeld(run + "-leased", Map.of("session", living.session, "lease", LEASE.toSeconds() + "s")));
+            awaitHeld(run + "-lapsing");
+            awaitHeld(run + "-leased");
+
+            cluster.pause(paused);
+            LockSupport.parkNanos(PAUSE.toNanos());
+            cluster.resume(paused);
+            cluster.awaitReady(paused);
+
+            assertThat(timeOf(lapsing)).as("a silent session's hold").isBetween(TTL, TTL.plus(LATE_MAX));
+            assertThat(timeOf(leased)).as("a leased hold").isBetween(LEASE, LEASE.plus(LATE_MAX));
+            assertThat(living.refusals).isEmpty();
+            assertThat(living.renewals.get()).isGreaterThan(2);
+            assertThat(inspect(run + "-kept").body().path("token").asString()).isEqualTo(token);
+        }
+    }
+
+    /** The time from the acquire request to the first read that finds the lock free. */
+    private static Duration timeHeld(String lock, Map<String, String> request) {
+        long asked = System.nanoTime();
+        acquire(lock, request);
+        Await.until(
+                LEASE.plus(LATE_MAX).plus(TIMEOUT),
+                lock + " to be free",
+                () -> inspect(lock).body().path("state").asString(),
+                "FREE"::equals);
+        return Duration.ofNanos(System.nanoTime() - asked);
+    }
+
+    private static void awaitHeld(String lock) {
+        Await.until(
+                TIMEOUT,
+                lock + " to be held",
+                () -> inspect(lock).body().path("state").asString(),
+                "HELD"::equals);
+    }
+
+    private static String open(String name) {
+        var body = Map.of("name", name, "ttl", TTL.toSeconds() + "s");
+        return decided(node -> http.post(node, "/api/v1/sessions", body, name))
+                .body()
+                .path("session")
+                .asString();
+    }
+
+    private static String acquire(String lock, Map<String, String> request) {
+        var answered = decided(node -> http.post(node, "/api/v1/locks/" + lock + "/acquire", request, lock));
+        assertThat(answered.status()).as("%s", answered).isEqualTo(200);
+        return answered.body().path("token").asString();
+    }
+
+    private static Answered inspect(String lock) {
+        return decided(node -> http.get(node, "/api/v1/locks/" + lock));
+    }
+
+    /** Tries each node in turn until one gives a definite response. */
+    private static Answered decided(Function<String, Reply> attempt) {
+        var turn = new AtomicInteger();
+        var nodes = cluster.names();
+        return (Answered) Await.until(
+                TIMEOUT,
+                "an answer",
+                () -> attempt.apply(nodes.get(turn.getAndIncrement() % nodes.size())),
+                Answered.class::isInstance);
+    }
+
+    private static Duration timeOf(Future<Duration> measured) {
+        try {
+            return measured.get();
+        } catch (ExecutionException e) {
+            throw new AssertionError(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** A session that sends three keepalives per TTL. */
+    private static final class RenewedSession implements AutoCloseable {
+
+        private final String session;
+        private final Queue<Answered> refusals = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger renewals = new AtomicInteger();
+        private final Thread thread;
+        private volatile boolean stopping;
+
+        RenewedSession(String session) {
+            this.session = session;
+            this.thread = Thread.ofVirtual().start(this::live);
+        }
+
+        private void live() {
+            while (!stopping) {
+                var path = "/api/v1/sessions/" + session + "/keepalive";
+                var answered = decided(node -> http.post(node, path, Map.of(), session + renewals));
+                if (answered.status() == 200) {
+                    renewals.incrementAndGet();
+                } else {
+                    refusals.add(answered);
+                }
+                LockSupport.parkNanos(TTL.toNanos() / 3);
+            }
+        }
+
+        @Override
+        public void close() {
+            stopping = true;
+            LockSupport.unpark(thread);
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,497 @@
+package io.holdfast.process;
+
+import static java.util.stream.Collectors.joining;
+
+import io.holdfast.process.Reply.Answered;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A local cluster of real server processes, with fault injection. Nodes are named n1, n2 and so on. They connect
+ * through relays in this JVM, so that individual links can be cut.
+ */
+final class ProcessCluster implements AutoCloseable {
+
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TERMINATE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Path DIRECTORIES = Path.of("target", "processes");
+    private static final Path FAILURES = Path.of("target", "process-failures");
+
+    private static final Pattern ALARM = Pattern.compile("verdict=(DIVERGED|CONFLICTING|DISPUTED)");
+
+    private final ClusterPlan plan;
+    private final Path directory;
+    private final Map<String, Node> nodes = new ConcurrentSkipListMap<>();
+    private final Map<String, Relay> relays = new ConcurrentSkipListMap<>();
+    private final Set<String> joined = new ConcurrentSkipListSet<>();
+    private final Links links = new Links();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpApi looks;
+    private final Thread lastResort = new Thread(this::killAll, "kill the nodes of an abandoned cluster");
+    private final NameService nameService;
+    private boolean evidenceKept;
+    private boolean expectsAlarms;
+
+    private ProcessCluster(ClusterPlan plan) {
+        this.plan = plan;
+        this.looks = new HttpApi(this::url, PROBE_TIMEOUT, plan.access());
+        try {
+            Files.createDirectories(DIRECTORIES);
+            this.directory = Files.createTempDirectory(DIRECTORIES.toAbsolutePath(), plan.name() + "-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        IntStream.rangeClosed(1, plan.nodes()).mapToObj(number -> "n" + number).forEach(this::add);
+        this.nameService = new NameService(directory, names());
+        Runtime.getRuntime().addShutdownHook(lastResort);
+    }
+
+    /** Starts all nodes, and waits until they are ready and have a leader. */
+    static ProcessCluster open(ClusterPlan plan) {
+        SharedProcessCluster.close();
+        var cluster = new ProcessCluster(plan);
+        try {
+            cluster.names().forEach(cluster::start);
+            cluster.awaitReady();
+            cluster.awaitLeader();
+            return cluster;
+        } catch (RuntimeException | AssertionError e) {
+            cluster.keepArtifacts();
+            cluster.close();
+            throw e;
+        }
+    }
+
+    List<String> names() {
+        return List.copyOf(nodes.keySet());
+    }
+
+    List<String> namesWithout(String node) {
+        return names().stream().filter(name -> !name.equals(node)).toList();
+    }
+
+    URI url(String node) {
+        return plan.access().at(node(node).httpPort());
+    }
+
+    int peerPort(String node) {
+        return node(node).peerPort();
+    }
+
+    Path dataDirectory(String node) {
+        return node(node).dataDirectory();
+    }
+
+    /** A directory for a test's diagnostics; it is kept or deleted together with the logs and data. */
+    Path directory() {
+        return directory;
+    }
+
+    // Processes
+
+    void start(String node) {
+        start(node, new PackagedJar(plan.jar(), plan.jvmOptions()));
+    }
+
+    /** Starts the node with a different server version from the one in the plan. */
+    void start(String node, PackagedJar jar) {
+        var options = new ArrayList<>(jar.jvmOptions());
+        if (plan.usesNames()) {
+            options.add(nameService.jvmOption());
+        }
+        node(node).start(options, jar.path(), properties(node(node)), plan.environment());
+    }
+
+    /** Sends SIGTERM, and waits for the process to exit. */
+    void stop(String node) {
+        stop(node, TERMINATE_TIMEOUT);
+    }
+
+    void stop(String node, Duration limit) {
+        node(node).terminate(limit);
+    }
+
+    /** Sends SIGKILL. */
+    void kill(String node) {
+        node(node).kill();
+    }
+
+    void killIfRunning(String node) {
+        node(node).killIfRunning();
+    }
+
+    void pause(String node) {
+        node(node).pause();
+    }
+
+    void resume(String node) {
+        node(node).resume();
+    }
+
+    void restart(String node) {
+        stop(node);
+        start(node);
+    }
+
+    /** Deletes the data of a node that is down. */
+    void wipe(String node) {
+        node(node).wipe();
+    }
+
+    boolean isRunning(String node) {
+        return node(node).isAlive();
+    }
+
+    boolean isPaused(String node) {
+        return node(node).isPaused();
+    }
+
+    OptionalInt exitCode(String node) {
+        return node(node).exitCode();
+    }
+
+    int awaitExit(String node, Duration limit) {
+        return node(node).awaitExit(limit);
+    }
+
+    /** The node's log output since its last start. */
+    String logs(String node) {
+        return node(node).log();
+    }
+
+    /** Starts a new or wiped node that joins through the existing nodes. */
+    void join(String node) {
+        if (!nodes.containsKey(node)) {
+            add(node);
+        }
+        joined.add(node);
+        start(node);
+    }
+
+    private void add(String name) {
+        var node = new Node(name, directory.resolve(name));
+        nodes.put(name, node);
+        relays.put(name, new Relay(name, node.peerPort(), links, this::originOf));
+    }
+
+    // Links
+
+    Links links() {
+        return links;
+    }
+
+    NameService nameService() {
+        return nameService;
+    }
+
+    /** Blocks all existing and new connections from one node to the other, so that its calls hang. */
+    void cut(String from, String to) {
+        links.cut(link(from, to));
+    }
+
+    /** Blocks everything that one node sends to the other, both requests and responses. */
+    void mute(String from, String to) {
+        links.mute(link(from, to));
+    }
+
+    /** Resets all existing and new connections from one node to the other. */
+    void refuse(String from, String to) {
+        links.refuse(link(from, to));
+        relays.get(to).reset(from);
+    }
+
+    void heal(String from, String to) {
+        links.heal(link(from, to));
+    }
+
+    /** Delays all traffic from one node to the other. */
+    void delay(String from, String to, Duration time) {
+        links.delay(link(from, to), time);
+    }
+
+    /** Cuts a node off from all its peers, both ways. Clients still reach it. */
+    void isolate(String node) {
+        for (var peer : namesWithout(node)) {
+            cut(node, peer);
+            cut(peer, node);
+        }
+    }
+
+    void healAll() {
+        links.healAll();
+        nameService.heal();
+    }
+
+    /** Undoes all node and link faults, and waits for a leader. */
+    void repair() {
+        healAll();
+        for (var node : nodes.values()) {
+            if (node.isPaused()) {
+                node.resume();
+            }
+            if (!node.isAlive()) {
+                start(node.name());
+            }
+        }
+        awaitReady();
+        awaitLeader();
+    }
+
+    // Cluster status
+
+    /** Waits until every running node is ready. */
+    void awaitReady() {
+        for (var node : nodes.values()) {
+            if (node.isAlive()) {
+                awaitReady(node.name());
+            }
+        }
+    }
+
+    void awaitReady(String node) {
+        awaitReady(node, READY_TIMEOUT);
+    }
+
+    void awaitReady(String node, Duration limit) {
+        Await.until(limit, node + " to be ready", () -> readiness(node), "200"::equals);
+    }
+
+    /** The ready node that claims leadership in the highest term. */
+    String awaitLeader() {
+        return awaitLeader(LEADER_TIMEOUT);
+    }
+
+    String awaitLeader(Duration limit) {
+        return awaitLeader(limit, "a leader", _ -> true);
+    }
+
+    /** Waits for a leader other than this node, which may still consider itself the leader. */
+    String awaitLeaderOtherThan(String old) {
+        return awaitLeader(LEADER_TIMEOUT, "a leader other than " + old, leader -> !leader.equals(old));
+    }
+
+    /** Returns the leader that was observed, because a second query might find a different one. */
+    private String awaitLeader(Duration limit, String wanted, Predicate<String> isWanted) {
+        var found = new AtomicReference<String>();
+        Await.until(limit, wanted, this::views, seen -> {
+            leaderIn(seen).filter(isWanted).ifPresent(found::set);
+            return found.get() != null;
+        });
+        return found.get();
+    }
+
+    /** The response of {@code /actuator/raft}. */
+    JsonNode status(String node) {
+        return switch (looks.get(node, "/actuator/raft")) {
+            case Answered answered when answered.status() == 200 -> answered.body();
+            case Reply other -> throw new NoSuchElementException(node + " does not report its status: " + other);
+        };
+    }
+
+    RaftView view(String node) {
+        return RaftView.of(status(node));
+    }
+
+    /** The views of the nodes that respond. All are queried concurrently, because some may hang. */
+    List<RaftView> views() {
+        var asked = askAll(nodes.values().stream()
+                .filter(node -> node.isAlive() && !node.isPaused())
+                .<Callable<Optional<RaftView>>>map(node -> () -> viewIfAny(node.name()))
+                .toList());
+        return asked.stream().flatMap(Optional::stream).toList();
+    }
+
+    // Shutdown
+
+    /** Disables {@link #assertNoAlarm}, for tests that deliberately make replicas diverge. */
+    void expectAlarms() {
+        expectsAlarms = true;
+    }
+
+    /**
+     * Asserts that no node logged a replica divergence. Faults that Raft tolerates must not even cause a false alarm.
+     */
+    void assertNoAlarm() {
+        var alarms = expectsAlarms
+                ? List.of()
+                : nodes.values().stream()
+                        .flatMap(node -> node.logLines(ALARM).stream())
+                        .toList();
+        if (!alarms.isEmpty() && !evidenceKept) {
+            keepArtifacts();
+            throw new AssertionError("replicas differ: " + alarms);
+        }
+    }
+
+    /** Keeps the logs and data for failure analysis. */
+    void keepArtifacts() {
+        evidenceKept = true;
+    }
+
+    @Override
+    public void close() {
+        killAll();
+        relays.values().forEach(Relay::close);
+        looks.close();
+        threads.close();
+        Runtime.getRuntime().removeShutdownHook(lastResort);
+        try {
+            assertNoAlarm();
+        } finally {
+            if (evidenceKept) {
+                keep();
+            } else {
+                Node.delete(directory);
+            }
+        }
+    }
+
+    private void keep() {
+        try {
+            Files.createDirectories(FAILURES);
+            var kept = FAILURES.toAbsolutePath().resolve(directory.getFileName());
+            Files.move(directory, kept);
+            System.err.println("logs and data of the failed cluster are in " + kept);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void killAll() {
+        nodes.values().forEach(Node::killIfRunning);
+    }
+
+    private Map<String, String> properties(Node node) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        properties.put("server.address", "127.0.0.1");
+        properties.put("server.port", Integer.toString(node.httpPort()));
+        properties.put("holdfast.node.id", node.name());
+        properties.put("holdfast.node.data-dir", node.dataDirectory().toString());
+        properties.put("holdfast.node.peer-host", "127.0.0.1");
+        properties.put("holdfast.node.peer-port", Integer.toString(node.peerPort()));
+        if (joined.contains(node.name())) {
+            properties.put("holdfast.cluster.members", entry(node));
+            properties.put(
+                    "holdfast.cluster.join",
+                    namesWithout(node.name()).stream()
+                            .filter(this::isRunning)
+                            .map(this::relayed)
+                            .collect(joining(",")));
+        } else {
+            properties.put("holdfast.cluster.members", members());
+        }
+        plan.properties().forEach((name, value) -> properties.put(name, value.replace("{node}", node.name())));
+        return properties;
+    }
+
+    /** The member list of the founding nodes. */
+    private String members() {
+        return IntStream.rangeClosed(1, plan.nodes())
+                .mapToObj(number -> entry(node("n" + number)))
+                .collect(joining(","));
+    }
+
+    private String entry(Node node) {
+        var forward = plan.usesNames() ? "|http://" + NameService.hostOf(node.name()) + ":" + node.httpPort() : "";
+        return node.name() + "/" + relayed(node.name()) + "/" + url(node.name()) + forward;
+    }
+
+    private String relayed(String node) {
+        return (plan.usesNames() ? NameService.hostOf(node) : "127.0.0.1") + ":"
+                + relays.get(node).port();
+    }
+
+    private @Nullable String originOf(int clientPort, int relayPort) {
+        Map<String, Long> pids = new LinkedHashMap<>();
+        for (var node : nodes.values()) {
+            if (node.isAlive()) {
+                pids.put(node.name(), node.pid());
+            }
+        }
+        return Links.supported()
+                ? SocketOwners.ownerOf(clientPort, relayPort, pids).orElse(null)
+                : "unknown";
+    }
+
+    private Link link(String from, String to) {
+        if (!Links.supported()) {
+            throw new IllegalStateException("single links cannot be controlled on this platform");
+        }
+        return new Link(node(from).name(), node(to).name());
+    }
+
+    private Node node(String name) {
+        var node = nodes.get(name);
+        if (node == null) {
+            throw new NoSuchElementException("no node " + name + " in " + names());
+        }
+        return node;
+    }
+
+    private String readiness(String node) {
+        if (!isRunning(node)) {
+            throw new AssertionError("%s exited with code %s; its log ends with%n%s"
+                    .formatted(node, exitCode(node), node(node).logTail(40)));
+        }
+        return switch (looks.get(node, "/actuator/health/readiness")) {
+            case Answered answered when answered.status() == 200 -> "200";
+            case Reply other -> other.toString();
+        };
+    }
+
+    private Optional<RaftView> viewIfAny(String node) {
+        try {
+            return Optional.of(view(node));
+        } catch (NoSuchElementException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> leaderIn(Collection<RaftView> views) {
+        var highest =
+                views.stream().max(Comparator.comparingLong(RaftView::term).thenComparing(RaftView::leads));
+        return highest.filter(view -> view.leads() && readiness(view.node()).equals("200"))
+                .map(RaftView::node);
+    }
+
+    private <T> List<T> askAll(List<Callable<T>> questions) {
+        try {
+            List<T> answers = new ArrayList<>();
+            for (Future<T> answer : threads.invokeAll(questions)) {
+                answers.add(answer.resultNow());
+            }
+            return answers;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while asking the nodes", e);
+        }
+    }
+}

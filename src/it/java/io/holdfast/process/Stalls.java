@@ -1,0 +1,78 @@
+package io.holdfast.process;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Measures scheduling delay: a thread does one millisecond of work every {@value #REST_MILLIS} ms, and records how
+ * late it finishes. Any sequence of steps that runs at the same time suffers a similar delay.
+ */
+final class Stalls implements AutoCloseable {
+
+    private static final long REST_MILLIS = 10;
+    private static final long REST_NANOS = REST_MILLIS * 1_000_000;
+    private static final long WORK_NANOS = 1_000_000;
+
+    /** Shorter delays are within timer precision. */
+    private static final long LATE_NANOS_MIN = 1_000_000;
+
+    private record Stall(ServiceGap during, long lostNanos) {}
+
+    private final ThreadMXBean processors = ManagementFactory.getThreadMXBean();
+    private final Queue<Stall> stalls = new ConcurrentLinkedQueue<>();
+    private final Thread thread = Thread.ofPlatform().daemon().name("stalls").start(this::run);
+    private volatile boolean stopping;
+
+    private void run() {
+        while (!stopping) {
+            long begun = System.nanoTime();
+            LockSupport.parkNanos(REST_NANOS);
+            long worked = work();
+            long now = System.nanoTime();
+            long late = now - begun - REST_NANOS - worked;
+            if (late > LATE_NANOS_MIN) {
+                stalls.add(new Stall(new ServiceGap(begun, now), late));
+            }
+        }
+    }
+
+    private long work() {
+        long begun = processors.getCurrentThreadCpuTime();
+        long worked = 0;
+        while (worked < WORK_NANOS) {
+            Thread.onSpinWait();
+            worked = processors.getCurrentThreadCpuTime() - begun;
+        }
+        return worked;
+    }
+
+    /** The total stall time within this interval. */
+    Duration lost(ServiceGap time) {
+        return Duration.ofNanos(
+                stalls.stream().mapToLong(stall -> lostWithin(time, stall)).sum());
+    }
+
+    /** The longest single stall within this interval. */
+    Duration worst(ServiceGap time) {
+        return Duration.ofNanos(stalls.stream()
+                .mapToLong(stall -> lostWithin(time, stall))
+                .max()
+                .orElse(0));
+    }
+
+    private static long lostWithin(ServiceGap time, Stall stall) {
+        long from = Math.max(stall.during().fromNanos(), time.fromNanos());
+        long to = Math.min(stall.during().toNanos(), time.toNanos());
+        return Math.max(0, Math.min(stall.lostNanos(), to - from));
+    }
+
+    @Override
+    public void close() {
+        stopping = true;
+        LockSupport.unpark(thread);
+    }
+}

@@ -1,0 +1,311 @@
+package io.holdfast.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Tests disk corruption. A node repairs damage that affects no acknowledged data. Otherwise it refuses to start, with
+ * a message that names the file and a remedy that works.
+ */
+@Timeout(600)
+class StorageDamageIT {
+
+    private static final int REFUSED = 74;
+    private static final int SNAPSHOT_THRESHOLD = 100;
+    private static final int WRITES_PER_TURN = 20;
+    private static final int WRITES_MAX = 2_000;
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
+
+    /** An upper bound on how far the acknowledgement marker lags behind the log. */
+    private static final Duration MARKER_DISTANCE = Duration.ofSeconds(1);
+
+    private static final Duration LEADERLESS = Duration.ofSeconds(8);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** A long name fills the log sooner. */
+    private static final String KEEPER = "keeper-" + "k".repeat(180);
+
+    @RegisterExtension
+    static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
+
+    private static ProcessCluster cluster;
+    private static HttpApi http;
+    private static HeldLocks heldLocks;
+
+    private String follower;
+
+    @BeforeAll
+    static void open() {
+        var plan = ClusterPlan.of("storage-damage", 3)
+                .with("holdfast.data-groups", 1)
+                .with("holdfast.raft.snapshot-threshold", SNAPSHOT_THRESHOLD)
+                .with("holdfast.raft.purge-gap", 10)
+                .with("holdfast.raft.segment-size", "64KB");
+        cluster = ARTIFACTS.of(ProcessCluster.open(plan));
+        http = new HttpApi(cluster::url, Duration.ofSeconds(10));
+        heldLocks = new HeldLocks(cluster, new LocksApi(http), KEEPER);
+    }
+
+    @AfterAll
+    static void close() {
+        http.close();
+    }
+
+    @BeforeEach
+    void chooseAFollower() {
+        var leader = cluster.awaitLeader();
+        follower = cluster.namesWithout(leader).getFirst();
+        heldLocks.take(5);
+        awaitCaughtUp(cluster.view(leader).commitIndex());
+    }
+
+    /** Clean up after a failed test, so that it does not affect the next. */
+    @AfterEach
+    void restartAllNodes() {
+        for (var node : cluster.names()) {
+            if (!cluster.isRunning(node)) {
+                if (cluster.exitCode(node).orElse(0) == REFUSED) {
+                    cluster.wipe(node);
+                }
+                cluster.start(node);
+            }
+        }
+        cluster.awaitReady();
+    }
+
+    @Test
+    void unacknowledgedTornRecordIsTruncated() {
+        cluster.kill(follower);
+        NodeLogFiles.tear(files().openSegment());
+
+        cluster.start(follower);
+        cluster.awaitReady(follower, START_TIMEOUT);
+
+        assertThat(cluster.logs(follower)).contains("torn tail cut off");
+        assertFollowerIsIntact();
+    }
+
+    @Test
+    void aFlippedBitInAnAcknowledgedRecordIsRefused() {
+        writeUntil("entries after the snapshot", () -> {
+            var view = cluster.view(follower);
+            return view.appliedIndex() > view.snapshotIndex() + 3;
+        });
+        LockSupport.parkNanos(MARKER_DISTANCE.toNanos());
+        cluster.kill(follower);
+        var segment = files().openSegment();
+        NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getLast().middle());
+
+        assertRefused(segment);
+    }
+
+    /** Simulates a kill before the marker was updated; the other nodes know what this node acknowledged. */
+    @Test
+    void nodeWithADamagedRecordBeyondItsDurableIndexRejoins() throws IOException {
+        var marker = cluster.dataDirectory(follower).resolve("durable-coordination");
+        var before = Files.readAllBytes(marker);
+        heldLocks.take(5);
+        awaitCaughtUp(cluster.view(cluster.awaitLeader()).commitIndex());
+        cluster.kill(follower);
+        Files.write(marker, before);
+        var segment = files().openSegment();
+        NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getLast().middle());
+
+        cluster.start(follower);
+        cluster.awaitReady(follower, START_TIMEOUT);
+
+        assertThat(cluster.logs(follower)).contains("torn tail cut off").contains("this disk is outdated");
+        assertFollowerIsIntact();
+    }
+
+    @Test
+    void aFlippedBitInAClosedSegmentIsRefused() {
+        writeUntil("a closed segment", () -> !files().closedSegments().isEmpty());
+        cluster.kill(follower);
+        var segment = files().closedSegments().getLast();
+        NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getFirst().middle());
+
+        assertRefused(segment);
+    }
+
+    @Test
+    void missingLogPreventsStartup() {
+        cluster.kill(follower);
+        var raft = NodeLogFiles.raftDirectory(cluster, follower);
+        Node.delete(raft);
+
+        assertRefused(raft);
+    }
+
+    @Test
+    void damagedSnapshotFallsBackToThePreviousSnapshotAndTheLog() {
+        writeUntil("a second snapshot", () -> files().snapshots().size() > 1);
+        cluster.kill(follower);
+        damage(files().snapshots().getLast());
+
+        cluster.start(follower);
+        cluster.awaitReady(follower, START_TIMEOUT);
+
+        assertThat(cluster.logs(follower)).contains("damaged snapshot set aside");
+        assertFollowerIsIntact();
+    }
+
+    /** A joining node receives a snapshot, and has no earlier data. */
+    @Test
+    void damagedSnapshotWithoutAFallbackPreventsStartup() {
+        var leader = NodeLogFiles.of(cluster, cluster.awaitLeader());
+        writeUntil("a log that no longer goes back to the beginning", () -> leader.logStart() > 0);
+        cluster.kill(follower);
+        cluster.wipe(follower);
+        cluster.start(follower);
+        cluster.awaitReady(follower, START_TIMEOUT);
+        cluster.kill(follower);
+        var only = files().snapshots().getLast();
+        // While catching up, the node may have taken its own snapshot in addition to the one it received.
+        files().snapshots().stream().filter(older -> !older.equals(only)).forEach(Node::delete);
+        damage(only);
+
+        assertRefused(only);
+    }
+
+    @Test
+    void aFollowerFarBehindCatchesUpBySnapshot() {
+        var leader = cluster.awaitLeader();
+        cluster.stop(follower);
+        long end = cluster.view(leader).commitIndex();
+        writeUntil(
+                "the log to be purged past " + end,
+                () -> NodeLogFiles.of(cluster, leader).logStart() > end);
+
+        cluster.start(follower);
+        cluster.awaitReady(follower, START_TIMEOUT);
+
+        assertFollowerIsIntact();
+        assertThat(files().snapshots()).isNotEmpty();
+    }
+
+    @Test
+    void aNodeThatLostItsDiskJoinsAnIdleClusterUnderANewName() {
+        cluster.kill(follower);
+        long committed = cluster.view(cluster.awaitLeader()).commitIndex();
+        cluster.wipe(follower);
+
+        cluster.start(follower);
+        Await.until(
+                START_TIMEOUT,
+                follower + " to find out that it lost its disk",
+                () -> cluster.logs(follower),
+                log -> log.contains("this disk is empty: node=" + follower));
+        long begun = System.nanoTime();
+        var view = awaitCaughtUp(committed);
+        System.out.printf("a wiped node was back after %d ms%n", (System.nanoTime() - begun) / 1_000_000);
+
+        assertThat(view.peer()).startsWith(follower + ".");
+        // The node catches up fully before it becomes a voter.
+        var leader = Await.until(
+                START_TIMEOUT,
+                follower + " to be a member",
+                () -> cluster.view(cluster.awaitLeader()),
+                seen -> seen.peers().size() == 3);
+        assertThat(leader.peers()).extracting(RaftView.PeerView::peer).contains(view.peer());
+        assertThat(leader.peers()).extracting(RaftView.PeerView::peer).doesNotContain(follower);
+        Await.until(
+                START_TIMEOUT,
+                follower + " to know it",
+                () -> cluster.logs(follower),
+                log -> log.contains("joined node=" + follower + " peer=" + view.peer()));
+        assertFollowerIsIntact();
+    }
+
+    /**
+     * The leader and one follower have entries that the other follower lacks. The leader then fails, and the first
+     * follower restarts with an empty disk. If it voted, it would elect the outdated follower.
+     */
+    @Test
+    void wipedNodeDoesNotElectACandidateThatLacksCommittedEntries() {
+        var leader = cluster.awaitLeader();
+        var ignorant = cluster.namesWithout(leader).getLast();
+        cluster.kill(ignorant);
+        heldLocks.take(5);
+        cluster.kill(leader);
+        cluster.kill(follower);
+        cluster.wipe(follower);
+        cluster.start(follower);
+        cluster.start(ignorant);
+
+        assertNoLeaderFor(LEADERLESS);
+        cluster.start(leader);
+        cluster.awaitReady();
+
+        cluster.names().forEach(heldLocks::assertAllReportedBy);
+        assertThat(cluster.view(follower).peer()).startsWith(follower + ".");
+    }
+
+    private static void assertNoLeaderFor(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        while (System.nanoTime() < end) {
+            assertThat(cluster.views()).noneMatch(RaftView::leads);
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    private void assertRefused(Path culprit) {
+        cluster.start(follower);
+
+        assertThat(cluster.awaitExit(follower, START_TIMEOUT)).isEqualTo(REFUSED);
+        assertThat(cluster.logs(follower))
+                .contains(culprit.toString())
+                .contains("move the content of")
+                .doesNotContain("recovered node=");
+
+        cluster.wipe(follower);
+        cluster.start(follower);
+        cluster.awaitReady(follower, START_TIMEOUT);
+        assertFollowerIsIntact();
+    }
+
+    private static void damage(Path snapshot) {
+        NodeLogFiles.flipBit(snapshot, (int) (snapshot.toFile().length() / 2));
+    }
+
+    private void assertFollowerIsIntact() {
+        heldLocks.assertAllReportedBy(follower);
+    }
+
+    private static void writeUntil(String wanted, BooleanSupplier isThere) {
+        for (int writes = 0; !isThere.getAsBoolean(); writes += WRITES_PER_TURN) {
+            assertThat(writes).as("writes until there is " + wanted).isLessThan(WRITES_MAX);
+            heldLocks.take(WRITES_PER_TURN);
+        }
+    }
+
+    private RaftView awaitCaughtUp(long index) {
+        return Await.until(
+                        REJOIN_TIMEOUT,
+                        follower + " to have caught up",
+                        () -> cluster.views().stream()
+                                .filter(view -> view.node().equals(follower))
+                                .findFirst(),
+                        view -> view.filter(seen -> seen.role().equals("FOLLOWER") && seen.appliedIndex() >= index)
+                                .isPresent())
+                .orElseThrow();
+    }
+
+    private NodeLogFiles files() {
+        return NodeLogFiles.of(cluster, follower);
+    }
+}

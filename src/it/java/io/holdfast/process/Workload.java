@@ -1,0 +1,12 @@
+package io.holdfast.process;
+
+/** A client load that runs during a fault, and the checks on its results. Each instance runs once. */
+interface Workload {
+
+    /**
+     * Runs the load, injecting and healing the fault along the way, and then checks the results.
+     *
+     * @throws AssertionError if the cluster violated a guarantee
+     */
+    void under(Fault fault);
+}

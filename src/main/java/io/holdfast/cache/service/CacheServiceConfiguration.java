@@ -1,0 +1,113 @@
+package io.holdfast.cache.service;
+
+import io.holdfast.cache.access.BackingStore;
+import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.access.DirectEntryAccess;
+import io.holdfast.cache.access.EntryAccess;
+import io.holdfast.cache.access.EntryRouter;
+import io.holdfast.cache.access.FillLeases;
+import io.holdfast.cache.access.LookupLeases;
+import io.holdfast.cache.catalog.CacheCatalogMachine;
+import io.holdfast.cache.catalog.CacheCatalogPrimitive;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.web.ParallelCalls;
+import io.holdfast.web.StateMeters;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.function.ToDoubleFunction;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(CacheProperties.class)
+class CacheServiceConfiguration {
+
+    @Bean
+    EntryRouter entryRouter(DataGroups groups) {
+        return new EntryRouter(groups);
+    }
+
+    @Bean
+    EntryAccess directEntryAccess(EntryRouter entryRouter) {
+        return new DirectEntryAccess(entryRouter);
+    }
+
+    @Bean
+    FillLeases fillLeases() {
+        return new FillLeases();
+    }
+
+    @Bean
+    LookupLeases lookupLeases() {
+        return new LookupLeases();
+    }
+
+    @Bean
+    CacheRouter cacheRouter(
+            CoordinationGroup coordinationGroup,
+            EntryRouter entryRouter,
+            EntryAccess entryAccess,
+            ParallelCalls parallelCalls,
+            ObjectProvider<BackingStore> store,
+            FeatureLevel featureLevel) {
+        return new CacheRouter(
+                coordinationGroup,
+                entryRouter,
+                entryAccess,
+                parallelCalls,
+                store.getIfAvailable(() -> BackingStore.NONE),
+                featureLevel);
+    }
+
+    @Bean
+    EntryReader entryReader(
+            CoordinationGroup coordinationGroup,
+            CacheRouter cacheRouter,
+            EntryAccess entryAccess,
+            CacheProperties properties) {
+        return new EntryReader(coordinationGroup.node(), cacheRouter, entryAccess, properties);
+    }
+
+    @Bean
+    EntryInspection entryInspection(CoordinationGroup coordinationGroup, ObjectProvider<CoherenceInspector> views) {
+        return new EntryInspection(coordinationGroup, views.getIfAvailable(() -> CoherenceInspector.NONE));
+    }
+
+    @Bean
+    PeriodicTask cacheReconciler(CoordinationGroup coordinationGroup, CacheRouter cacheRouter) {
+        return new PeriodicTask(
+                "cache-reconciler", CacheReconciler.PAUSE, new CacheReconciler(coordinationGroup, cacheRouter)::tick);
+    }
+
+    @Bean
+    PeriodicTask cacheMeters(CoordinationGroup coordinationGroup, CacheRouter cacheRouter, MeterRegistry meters) {
+        return new PeriodicTask(
+                "cache-meters", CacheMeters.PAUSE, new CacheMeters(coordinationGroup, cacheRouter, meters)::measure);
+    }
+
+    @Bean
+    MeterBinder cachesMeters(CoordinationGroup coordinationGroup, EntryReader entryReader, FillLeases fillLeases) {
+        return meters -> {
+            new StateMeters(meters, coordinationGroup)
+                    .gauge("holdfast.caches", "Caches", CacheCatalogPrimitive.CACHES, CacheCatalogMachine::count);
+            meters.gauge("holdfast.cache.waiters", entryReader, EntryReader::waiting);
+            leases(meters, fillLeases, "granted", FillLeases.Count::granted);
+            leases(meters, fillLeases, "pending", FillLeases.Count::pending);
+            leases(meters, fillLeases, "void", FillLeases.Count::refused);
+        };
+    }
+
+    private static void leases(
+            MeterRegistry meters, FillLeases fillLeases, String kind, ToDoubleFunction<FillLeases.Count> count) {
+        FunctionCounter.builder("holdfast.cache.fill.leases", fillLeases, all -> count.applyAsDouble(all.count()))
+                .description("Requests for fill leases at this node as leader, by result")
+                .tag("result", kind)
+                .register(meters);
+    }
+}

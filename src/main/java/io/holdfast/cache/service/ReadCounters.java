@@ -1,0 +1,92 @@
+package io.holdfast.cache.service;
+
+import io.holdfast.cache.CacheName;
+import io.holdfast.cache.access.CountersByCache;
+import io.holdfast.cache.access.ReadResult;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import org.springframework.stereotype.Component;
+
+/** Counts the reads on this node by cache and result. */
+@Component
+public final class ReadCounters {
+
+    /** The result of a read. */
+    public enum Kind {
+        /** Answered from this node's copy. */
+        HIT_LOCAL,
+        /** Answered by the home. */
+        HIT_LEADER,
+        /** A negative entry. */
+        NEGATIVE,
+        STALE,
+        MISS,
+        /** The client waited until another one filled the entry. */
+        FILL_WAIT;
+
+        /** The result of a read without options. */
+        public static Kind of(ReadResult readResult) {
+            boolean isShown =
+                    readResult.state() == ReadResult.State.PRESENT || readResult.state() == ReadResult.State.NEGATIVE;
+            return isShown ? ofShown(readResult) : MISS;
+        }
+
+        public static Kind ofShown(ReadResult readResult) {
+            if (readResult.state() == ReadResult.State.NEGATIVE) {
+                return NEGATIVE;
+            }
+            if (readResult.isStale()) {
+                return STALE;
+            }
+            return readResult.source() == ReadResult.Source.LOCAL ? HIT_LOCAL : HIT_LEADER;
+        }
+    }
+
+    /** The counters of one cache, by kind. */
+    private record Row(List<LongAdder> counts, List<Counter> meters) {}
+
+    private final MeterRegistry registry;
+    private final CountersByCache<Row> rows = new CountersByCache<>(this::begin);
+
+    ReadCounters(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    public void count(CacheName cache, Kind kind) {
+        var row = rows.row(cache);
+        if (row != null) {
+            row.counts().get(kind.ordinal()).increment();
+            row.meters().get(kind.ordinal()).increment();
+        }
+    }
+
+    private Row begin(String name) {
+        var counts = new ArrayList<LongAdder>();
+        var meters = new ArrayList<Counter>();
+        for (var kind : Kind.values()) {
+            counts.add(new LongAdder());
+            meters.add(Counter.builder("holdfast.cache.gets")
+                    .description("Reads of entries on this node")
+                    .tag("cache", name)
+                    .tag("result", kind.name().toLowerCase(Locale.ROOT))
+                    .register(registry));
+        }
+        return new Row(counts, meters);
+    }
+
+    /** The counters of the cache since this node started. */
+    public Map<Kind, Long> of(CacheName cache) {
+        var row = rows.find(cache);
+        var counts = new EnumMap<Kind, Long>(Kind.class);
+        for (var kind : Kind.values()) {
+            counts.put(kind, row == null ? 0L : row.counts().get(kind.ordinal()).sum());
+        }
+        return counts;
+    }
+}

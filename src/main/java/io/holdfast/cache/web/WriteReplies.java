@@ -1,0 +1,101 @@
+package io.holdfast.cache.web;
+
+import io.holdfast.cache.CacheCommand.Delete;
+import io.holdfast.cache.CacheCommand.Increment;
+import io.holdfast.cache.CacheCommand.NewEntry;
+import io.holdfast.cache.CacheCommand.ReturnFill;
+import io.holdfast.cache.CacheCommand.Write;
+import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheResult;
+import io.holdfast.cache.CacheResult.Counted;
+import io.holdfast.cache.CacheResult.Deleted;
+import io.holdfast.cache.CacheResult.Reason;
+import io.holdfast.cache.CacheResult.Refused;
+import io.holdfast.cache.CacheResult.Written;
+import io.holdfast.cache.service.CacheProblems;
+import io.holdfast.cache.service.EntryWriter;
+import io.holdfast.cache.web.CacheResponses.CountView;
+import io.holdfast.cache.web.CacheResponses.WrittenView;
+import io.holdfast.web.ResourcePath;
+import io.holdfast.web.Results;
+import io.holdfast.web.routing.DataGroupMutation;
+import java.net.URI;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/** Submits changes to single entries and converts their results to HTTP responses. */
+@Component
+final class WriteReplies {
+
+    private final EntryWriter writer;
+
+    WriteReplies(EntryWriter writer) {
+        this.writer = writer;
+    }
+
+    ResponseEntity<Object> write(CacheKey key, NewEntry newEntry, DataGroupMutation mutation) {
+        var command = new Write(key, newEntry, WriteOptions.condition(mutation), WriteOptions.fill(mutation));
+        mutation.check();
+        return written(key, writer.change(key, "", command, mutation), mutation);
+    }
+
+    static ResponseEntity<Object> written(CacheKey key, CacheResult result, DataGroupMutation mutation) {
+        return switch (result) {
+            case Written written
+            when written.created() ->
+                ResponseEntity.created(location(key))
+                        .eTag(WriteOptions.etag(written.version()))
+                        .body(new WrittenView(key.key(), Long.toString(written.version())));
+            case Written written ->
+                ResponseEntity.noContent()
+                        .eTag(WriteOptions.etag(written.version()))
+                        .build();
+            case Refused refused -> refuse(key, refused, mutation);
+            default -> throw Results.unexpected(result);
+        };
+    }
+
+    private static URI location(CacheKey key) {
+        return ResourcePath.of("caches", key.cache(), "entries", key.key());
+    }
+
+    ResponseEntity<Object> delete(CacheKey key, long condition, DataGroupMutation mutation) {
+        mutation.check();
+        return switch (writer.change(key, "", new Delete(key, condition), mutation)) {
+            case Deleted _ -> ResponseEntity.noContent().build();
+            case Refused refused -> refuse(key, refused, mutation);
+            case CacheResult other -> throw Results.unexpected(other);
+        };
+    }
+
+    /** Succeeds even if the lease has already ended. */
+    ResponseEntity<Object> returnFill(ReturnFill command, DataGroupMutation mutation) {
+        mutation.check();
+        return switch (writer.change(command.key(), "", command, mutation)) {
+            case Refused refused when refused.reason() != Reason.FILL_VOID -> refuse(command.key(), refused, mutation);
+            default -> ResponseEntity.noContent().build();
+        };
+    }
+
+    ResponseEntity<Object> count(Increment command, DataGroupMutation mutation) {
+        mutation.check();
+        return switch (writer.change(command.key(), "", command, mutation)) {
+            case Counted counted ->
+                ResponseEntity.ok()
+                        .eTag(WriteOptions.etag(counted.version()))
+                        .body(new CountView(
+                                command.key().key(), Long.toString(counted.value()), Long.toString(counted.version())));
+            case Refused refused -> refuse(command.key(), refused, mutation);
+            case CacheResult other -> throw Results.unexpected(other);
+        };
+    }
+
+    private static ResponseEntity<Object> refuse(CacheKey key, Refused refused, DataGroupMutation mutation) {
+        var problem = CacheProblems.refused(key.key(), refused.reason(), refused.version());
+        if (refused.version() > 0) {
+            problem.header(HttpHeaders.ETAG, WriteOptions.etag(refused.version()));
+        }
+        return mutation.refuse(problem);
+    }
+}

@@ -1,0 +1,15 @@
+package io.holdfast.cluster;
+
+import java.util.List;
+
+/**
+ * The configuration errors of a node that started despite them because it already has data.
+ *
+ * @param messages one for each setting, with the remedy
+ */
+public record SettingErrors(List<String> messages) {
+
+    public SettingErrors {
+        messages = List.copyOf(messages);
+    }
+}

@@ -1,0 +1,292 @@
+package io.holdfast.queue.service;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.DataGroupReply;
+import io.holdfast.queue.MessageLease;
+import io.holdfast.queue.QueueCommand.Receive;
+import io.holdfast.queue.QueueCommand.Settle;
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueQueryResult;
+import io.holdfast.queue.QueueResult.Delivered;
+import io.holdfast.queue.QueueResult.Reason;
+import io.holdfast.queue.QueueResult.Refused;
+import io.holdfast.queue.Settlement;
+import io.holdfast.queue.Settlement.Verdict;
+import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
+import io.holdfast.web.routing.DataGroupMutation;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Receives messages for consumers, first from the shards that this node leads, then from others, in random order. If
+ * the local replica of a shard has no message, its leader is queried only as a last check before returning an empty
+ * response.
+ */
+@Component
+public final class MessageReceiver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MessageReceiver.class);
+
+    /** How often a waiting receive checks whether its client is still connected. */
+    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A shard, and how many messages can be received from it. */
+    private record Candidate(Shard shard, long claimable) {}
+
+    private final ShardRouter shardRouter;
+    private final ReceiveWaiters waiters;
+    private final SecureRandom random = new SecureRandom();
+
+    MessageReceiver(ShardRouter shardRouter, ReceiveWaiters waiters) {
+        this.shardRouter = shardRouter;
+        this.waiters = waiters;
+    }
+
+    /** The messages that one request has received so far, and its limits. */
+    private final class Collected {
+        private final QueueDefinition queue;
+        private final ReceiveOptions receiveOptions;
+        private final DataGroupMutation mutation;
+        private final List<ReceivedMessage> receivedMessages = new ArrayList<>();
+        private final Map<Shard, Integer> asked = new TreeMap<>();
+        private int bytes;
+        /** Why a shard returned nothing in the last round, although it may have messages. */
+        private @Nullable RuntimeException failure;
+
+        private Collected(QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+            this.queue = queue;
+            this.receiveOptions = receiveOptions;
+            this.mutation = mutation;
+        }
+
+        private boolean isFull() {
+            return receivedMessages.size() >= receiveOptions.max() || bytes >= QueueLimits.SEND_BYTES_MAX;
+        }
+
+        /** Receives from one shard after the other until the request is full. */
+        private void fill(List<Shard> from) {
+            failure = null;
+            for (var shard : from) {
+                if (isFull()) {
+                    return;
+                }
+                try {
+                    take(shard);
+                } catch (ClusterException e) {
+                    failure = e;
+                } catch (ProblemException e) {
+                    if (receivedMessages.isEmpty()) {
+                        throw e;
+                    }
+                    return;
+                }
+            }
+        }
+
+        /**
+         * Receives from one shard. Each attempt has its own idempotency key; an empty result that was replayed is not
+         * final, so the shard is asked again.
+         */
+        private void take(Shard shard) {
+            while (true) {
+                int time = asked.merge(shard, 1, Integer::sum);
+                var dataGroupReply = shardRouter.submit(mutation, "r" + shard.number() + "." + time, command(shard));
+                if (dataGroupReply.result() instanceof Refused(var reason)) {
+                    var refused = new ProblemException(QueueProblems.refused(queue.queue(), reason));
+                    if (reason != Reason.TOO_MANY_IN_FLIGHT) {
+                        throw refused;
+                    }
+                    failure = refused;
+                    return;
+                }
+                var leases = leases(dataGroupReply);
+                add(shard, leases, dataGroupReply);
+                if (!dataGroupReply.replayed() || !leases.isEmpty()) {
+                    return;
+                }
+            }
+        }
+
+        /**
+         * The messages received.
+         *
+         * @throws RuntimeException if there are none and a shard could not be asked
+         */
+        private List<ReceivedMessage> result() {
+            if (receivedMessages.isEmpty() && failure != null) {
+                throw failure;
+            }
+            return receivedMessages;
+        }
+
+        private Receive command(Shard shard) {
+            return MessageReceiver.this.command(
+                    shard,
+                    receiveOptions,
+                    receiveOptions.max() - receivedMessages.size(),
+                    QueueLimits.SEND_BYTES_MAX - bytes,
+                    mutation);
+        }
+
+        private void add(Shard shard, List<MessageLease> leases, DataGroupReply dataGroupReply) {
+            if (dataGroupReply.replayed() && !leases.isEmpty()) {
+                mutation.replayed();
+            }
+            for (var receivedMessage : grants(shard, leases, dataGroupReply.attachment())) {
+                receivedMessages.add(receivedMessage);
+                bytes += receivedMessage.envelope().body().length;
+            }
+        }
+    }
+
+    /**
+     * Receives messages; returns none if there are none within the wait.
+     *
+     * @throws ProblemException if receiving is paused, or too many messages are in flight or receives are waiting
+     */
+    public List<ReceivedMessage> receive(
+            QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+        mutation.check();
+        var received = new Collected(queue, receiveOptions, mutation);
+        var from = receiveOptions.shard() == null
+                ? ShardRouter.of(queue)
+                : List.of(ShardRouter.of(queue, receiveOptions.shard()));
+        boolean there = receiveOptions.waitMillis() == 0
+                || await(received, from, TimeUnit.MILLISECONDS.toNanos(receiveOptions.waitMillis()));
+        if (there && received.receivedMessages.isEmpty()) {
+            received.fill(order(from, false));
+        }
+        return received.result();
+    }
+
+    /** Waits until a message was received or the timeout expires. Returns whether the client is still connected. */
+    private boolean await(Collected received, List<Shard> from, long nanos) {
+        long end = System.nanoTime() + nanos;
+        received.fill(withMessages(from));
+        if (!received.receivedMessages.isEmpty()) {
+            return true;
+        }
+        try (var waiter = waiters.enter(received.queue.queue(), from)) {
+            received.fill(withMessages(from));
+            for (long left = nanos; received.receivedMessages.isEmpty() && left > 0; left = end - System.nanoTime()) {
+                waiter.await(Math.min(left, PROBE_NANOS));
+                if (!received.mutation.isClientThere()) {
+                    return false;
+                }
+                if (waiters.isClosed()) {
+                    return true;
+                }
+                received.fill(withMessages(from));
+            }
+        }
+        return true;
+    }
+
+    /** The shards that have messages according to the local replicas. */
+    private List<Shard> withMessages(List<Shard> from) {
+        return order(from, true);
+    }
+
+    /**
+     * Orders shards: those led by this node first, and each kind at random, so that no shard is always last. Of the
+     * first two, the one with more messages comes first.
+     */
+    private List<Shard> order(List<Shard> from, boolean onlyWithMessages) {
+        var local = new ArrayList<Candidate>();
+        var remote = new ArrayList<Candidate>();
+        var empty = new ArrayList<Candidate>();
+        for (var shard : from) {
+            long claimable = shardRouter.localAvailability(shard);
+            boolean leads = shardRouter.groupOf(shard).leads();
+            var candidate = new Candidate(shard, claimable);
+            if (claimable == 0) {
+                empty.add(candidate);
+            } else {
+                (leads ? local : remote).add(candidate);
+            }
+        }
+        var ordered = new ArrayList<Shard>();
+        shuffled(local).forEach(candidate -> ordered.add(candidate.shard()));
+        shuffled(remote).forEach(candidate -> ordered.add(candidate.shard()));
+        if (!onlyWithMessages) {
+            shuffled(empty).forEach(candidate -> ordered.add(candidate.shard()));
+        }
+        return ordered;
+    }
+
+    private static List<Candidate> shuffled(List<Candidate> candidates) {
+        if (candidates.size() > 1) {
+            Collections.shuffle(candidates, ThreadLocalRandom.current());
+            if (candidates.get(1).claimable() > candidates.get(0).claimable()) {
+                Collections.swap(candidates, 0, 1);
+            }
+        }
+        return candidates;
+    }
+
+    /** Builds the receive command for a shard. */
+    Receive command(Shard shard, ReceiveOptions receiveOptions, int max, int bytesMax, DataGroupMutation mutation) {
+        var principal = mutation.caller().principal();
+        long nonce = MessageReceipt.nonce(random.nextLong(), principal);
+        return RequestInput.valid(() ->
+                new Receive(shard, max, bytesMax, receiveOptions.visibilityMillis(), receiveOptions.consumer(), nonce));
+    }
+
+    private static List<MessageLease> leases(DataGroupReply dataGroupReply) {
+        return Results.expect(dataGroupReply.result(), Delivered.class).leases();
+    }
+
+    /** Combines leases with their payloads. Messages that are no longer in flight are left out. */
+    static List<ReceivedMessage> grants(Shard shard, List<MessageLease> leases, @Nullable Object attachment) {
+        if (leases.isEmpty()) {
+            return List.of();
+        }
+        if (!(attachment instanceof QueueQueryResult.Payloads(var bodies)) || bodies.size() != leases.size()) {
+            throw new IllegalStateException("the payloads of the received messages are missing");
+        }
+        var receivedMessages = new ArrayList<ReceivedMessage>(leases.size());
+        for (int i = 0; i < leases.size(); i++) {
+            var payload = bodies.get(i).payload();
+            if (payload != null) {
+                receivedMessages.add(new ReceivedMessage(shard, leases.get(i), Envelope.open(payload)));
+            }
+        }
+        return receivedMessages;
+    }
+
+    /** Requeues messages that could not be delivered because the client disconnected. */
+    public void release(List<ReceivedMessage> receivedMessages) {
+        var byShard = new TreeMap<Shard, List<Settlement>>();
+        for (var receivedMessage : receivedMessages) {
+            var lease = receivedMessage.lease();
+            byShard.computeIfAbsent(receivedMessage.shard(), _ -> new ArrayList<>())
+                    .add(new Settlement(
+                            lease.message(), lease.lease(), lease.nonce(), Verdict.UNSEEN, Settlement.BY_QUEUE, null));
+        }
+        byShard.forEach((shard, settlements) -> {
+            try {
+                shardRouter.propose(new Settle(shard, settlements));
+            } catch (ClusterException e) {
+                LOG.debug(
+                        "could not release undelivered messages shard={} messages={}: {}",
+                        shard,
+                        settlements.size(),
+                        e.getMessage());
+            }
+        });
+    }
+}

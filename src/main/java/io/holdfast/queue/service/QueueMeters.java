@@ -1,0 +1,68 @@
+package io.holdfast.queue.service;
+
+import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
+
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.web.LocalViews;
+import io.holdfast.web.NamedGauges;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Gauges of the shards that this node leads. */
+final class QueueMeters {
+
+    static final Duration PAUSE = Duration.ofSeconds(10);
+
+    private final CoordinationGroup coordinationGroup;
+    private final ShardRouter shardRouter;
+    private final NamedGauges<ShardView> gauges;
+
+    QueueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters) {
+        this.coordinationGroup = coordinationGroup;
+        this.shardRouter = shardRouter;
+        gauges = new NamedGauges<>(meters, "queue");
+        gauges.sums(
+                "holdfast.queue.messages",
+                "Messages in the shards that this node leads",
+                "state",
+                Map.of(
+                        "ready", ShardView::ready,
+                        "in-flight", ShardView::inFlight,
+                        "delayed", ShardView::delayed,
+                        "dead", ShardView::dead));
+        gauges.sum("holdfast.queue.size", "Payloads in the shards that this node leads", "bytes", ShardView::bytes);
+        gauges.longest(
+                "holdfast.queue.oldest.ready",
+                "How long the oldest receivable message has waited",
+                ShardView::oldestReadyMillis);
+        gauges.sums(
+                "holdfast.queue.operations",
+                "Operations by kind in the shards that this node leads, since the shards were created",
+                "kind",
+                Map.ofEntries(
+                        Map.entry("sent", shard -> shard.counts().sent()),
+                        Map.entry("duplicate", shard -> shard.counts().duplicates()),
+                        Map.entry("refused", shard -> shard.counts().refused()),
+                        Map.entry("delivered", shard -> shard.counts().delivered()),
+                        Map.entry("redelivered", shard -> shard.counts().redelivered()),
+                        Map.entry("acked", shard -> shard.counts().acked()),
+                        Map.entry("failed", shard -> shard.counts().failed()),
+                        Map.entry("lapsed", shard -> shard.counts().lapsed()),
+                        Map.entry("expired", shard -> shard.counts().expired()),
+                        Map.entry("dead-expired", shard -> shard.counts().deadExpired()),
+                        Map.entry("buried", shard -> shard.counts().buried())));
+    }
+
+    /** Updates all gauges. */
+    void measure() {
+        var shards = new LinkedHashMap<String, List<ShardView>>();
+        coordinationGroup
+                .readLocal(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))
+                .forEach(queue -> shards.put(queue.queue().value(), LocalViews.led(shardRouter.statsSources(queue))));
+        gauges.update(shards);
+    }
+}

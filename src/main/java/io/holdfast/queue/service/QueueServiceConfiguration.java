@@ -1,0 +1,51 @@
+package io.holdfast.queue.service;
+
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.queue.catalog.QueueCatalogMachine;
+import io.holdfast.queue.catalog.QueueCatalogPrimitive;
+import io.holdfast.web.StateMeters;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(QueueProperties.class)
+class QueueServiceConfiguration {
+
+    @Bean
+    ReceiveWaiters receiveWaiters(ShardRouter shardRouter, QueueProperties properties) {
+        return new ReceiveWaiters(shardRouter::groupOf, properties.waitersMax());
+    }
+
+    /** Waiting receives are answered before the server stops accepting requests. */
+    @Bean
+    ApplicationListener<ContextClosedEvent> closingReceiveWaiters(ReceiveWaiters waiters) {
+        return _ -> waiters.close();
+    }
+
+    @Bean
+    PeriodicTask shardReconciler(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
+        return new PeriodicTask(
+                "shard-reconciler", ShardReconciler.PAUSE, new ShardReconciler(coordinationGroup, shardRouter)::tick);
+    }
+
+    @Bean
+    PeriodicTask queueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters) {
+        return new PeriodicTask(
+                "queue-meters", QueueMeters.PAUSE, new QueueMeters(coordinationGroup, shardRouter, meters)::measure);
+    }
+
+    @Bean
+    MeterBinder queueCatalogMeters(CoordinationGroup coordinationGroup, ReceiveWaiters waiters) {
+        return meters -> {
+            new StateMeters(meters, coordinationGroup)
+                    .gauge("holdfast.queues", "Queues", QueueCatalogPrimitive.CATALOG, QueueCatalogMachine::count);
+            meters.gauge("holdfast.queue.waiters", waiters, ReceiveWaiters::count);
+        };
+    }
+}

@@ -1,0 +1,19 @@
+package io.holdfast.queue.service;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a receive.
+ *
+ * @param max maximum number of messages
+ * @param waitMillis how long to wait for the first message
+ * @param visibilityMillis visibility timeout; 0 for the queue's setting
+ * @param consumer the name supplied by the consumer; empty for none
+ * @param shard receive only from this shard; null for any
+ */
+public record ReceiveOptions(
+        int max,
+        long waitMillis,
+        long visibilityMillis,
+        String consumer,
+        @Nullable Integer shard) {}

@@ -1,0 +1,16 @@
+package io.holdfast.queue.service;
+
+import io.holdfast.queue.MessageLease;
+import io.holdfast.queue.Shard;
+
+/** A message that a request on this node has received. */
+public record ReceivedMessage(Shard shard, MessageLease lease, Envelope envelope) {
+
+    public MessageId id() {
+        return new MessageId(shard.number(), lease.message());
+    }
+
+    public MessageReceipt receipt() {
+        return MessageReceipt.of(shard.number(), lease);
+    }
+}

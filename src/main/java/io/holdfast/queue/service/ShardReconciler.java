@@ -1,0 +1,79 @@
+package io.holdfast.queue.service;
+
+import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
+
+import io.holdfast.cluster.CatalogReconciler;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.DataGroup;
+import io.holdfast.queue.QueueCommand.Drop;
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueName;
+import io.holdfast.queue.QueueQuery.ListShards;
+import io.holdfast.queue.QueueQueryResult.ShardMark;
+import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueCatalogEvent.QueueCatalogTopic;
+import io.holdfast.queue.catalog.QueueDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and configures the shards of each queue in the catalog, and drops those of deleted queues. */
+final class ShardReconciler extends CatalogReconciler {
+
+    private final CoordinationGroup coordinationGroup;
+    private final ShardRouter shardRouter;
+
+    ShardReconciler(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
+        super(coordinationGroup, CATALOG, new QueueCatalogTopic(), shardRouter::groups);
+        this.coordinationGroup = coordinationGroup;
+        this.shardRouter = shardRouter;
+    }
+
+    @Override
+    protected List<Runnable> corrections(List<DataGroup> led) {
+        var marks = new TreeMap<Shard, ShardMark>();
+        led.forEach(group -> note(group, marks));
+        var queues = new TreeMap<QueueName, QueueDefinition>();
+        coordinationGroup
+                .read(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))
+                .forEach(queue -> queues.put(queue.queue(), queue));
+        var corrections = new ArrayList<Runnable>();
+        for (var queue : queues.values()) {
+            ShardRouter.of(queue).stream()
+                    .filter(shard -> led.contains(shardRouter.groupOf(shard)) && isBehind(queue, marks.get(shard)))
+                    .forEach(shard -> corrections.add(() -> shardRouter.configure(queue, shard)));
+        }
+        for (var mark : marks.values()) {
+            if (isGone(mark, queues)) {
+                corrections.add(() -> shardRouter.propose(new Drop(mark.shard(), mark.birth())));
+            }
+        }
+        return corrections;
+    }
+
+    private static void note(DataGroup group, Map<Shard, ShardMark> marks) {
+        @Nullable Shard next = ListShards.FIRST;
+        while (next != null) {
+            var page = group.askLocal(new ListShards(next, QueueLimits.SHARD_PAGE_MAX));
+            if (page == null) {
+                return;
+            }
+            page.shards().forEach(mark -> marks.put(mark.shard(), mark));
+            next = page.next();
+        }
+    }
+
+    private boolean isBehind(QueueDefinition queue, @Nullable ShardMark mark) {
+        return mark == null
+                || mark.birth() < queue.birth()
+                || mark.version() < queue.version()
+                || (!mark.revised() && shardRouter.hasRevisedRules());
+    }
+
+    private static boolean isGone(ShardMark mark, Map<QueueName, QueueDefinition> queues) {
+        var queue = queues.get(mark.shard().queue());
+        return queue == null || mark.shard().number() >= queue.settings().shards();
+    }
+}

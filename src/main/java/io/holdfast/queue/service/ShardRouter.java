@@ -1,0 +1,240 @@
+package io.holdfast.queue.service;
+
+import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.DataGroupReply;
+import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.Request;
+import io.holdfast.placement.HashSlots;
+import io.holdfast.placement.SlotTable;
+import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueName;
+import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQuery.OfShard;
+import io.holdfast.queue.QueueQueryResult;
+import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.queue.QueueResult.Reason;
+import io.holdfast.queue.QueueResult.Refused;
+import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.web.LocalViews;
+import io.holdfast.web.ParallelCalls;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
+import io.holdfast.web.routing.DataGroupMutation;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Finds the data group of a queue shard, and sends it commands and queries. */
+@Component
+public final class ShardRouter {
+
+    private final CoordinationGroup coordinationGroup;
+    private final DataGroups groups;
+    private final @Nullable SlotTable table;
+    private final ParallelCalls parallelCalls;
+    private final FeatureLevel featureLevel;
+
+    ShardRouter(
+            CoordinationGroup coordinationGroup,
+            DataGroups groups,
+            ParallelCalls parallelCalls,
+            FeatureLevel featureLevel) {
+        this.featureLevel = featureLevel;
+        this.coordinationGroup = coordinationGroup;
+        this.groups = groups;
+        this.table = groups.count() == 0 ? null : SlotTable.striped(groups.count());
+        this.parallelCalls = parallelCalls;
+    }
+
+    /**
+     * The queue of this name, from the local copy of the catalog. An old version suffices, because the shards have the
+     * settings that matter. Only if the queue is unknown here, the catalog is read linearizably.
+     *
+     * @throws ProblemException if the queue does not exist
+     */
+    public QueueDefinition queue(String name) {
+        var queue = RequestInput.name(QueueName::new, name);
+        var known = known(queue);
+        return known != null ? known : current(queue);
+    }
+
+    /** The queue according to this node's replica of the catalog. */
+    @Nullable
+    public QueueDefinition known(QueueName queue) {
+        return coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.find(queue));
+    }
+
+    /**
+     * The queue of this name, read linearizably: for operations that show a queue, so that it is never shown after its
+     * deletion was acknowledged.
+     *
+     * @throws ProblemException if the queue does not exist
+     */
+    public QueueDefinition existing(String name) {
+        return current(RequestInput.name(QueueName::new, name));
+    }
+
+    /** The queue of this name, read linearizably. */
+    public QueueDefinition current(QueueName queue) {
+        var found = find(queue);
+        if (found == null) {
+            throw new ProblemException(QueueProblems.unknown(queue));
+        }
+        return found;
+    }
+
+    @Nullable
+    QueueDefinition find(QueueName queue) {
+        return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.find(queue));
+    }
+
+    /** Number of data groups over which a queue can be spread. */
+    public int groupCount() {
+        return groups.count();
+    }
+
+    public List<DataGroup> groups() {
+        return IntStream.range(0, groups.count()).mapToObj(groups::group).toList();
+    }
+
+    /**
+     * The data group of the shard.
+     *
+     * @throws ProblemException if the cluster was formed without data groups
+     */
+    public DataGroup groupOf(Shard shard) {
+        if (table == null) {
+            throw new ProblemException(QueueProblems.noGroups());
+        }
+        return groups.group(table.group(HashSlots.of(shard.queue().value(), shard.number())));
+    }
+
+    public static List<Shard> of(QueueDefinition queue) {
+        return of(queue.queue(), queue.settings().shards());
+    }
+
+    public static List<Shard> of(QueueName queue, int shards) {
+        return IntStream.range(0, shards)
+                .mapToObj(number -> new Shard(queue, number))
+                .toList();
+    }
+
+    public static Shard of(QueueDefinition queue, ShardKey key) {
+        return new Shard(queue.queue(), key.shard(queue.settings().shards()));
+    }
+
+    /**
+     * The shard with this number.
+     *
+     * @throws ProblemException if the queue has no such shard
+     */
+    public static Shard of(QueueDefinition queue, int number) {
+        if (number < 0 || number >= queue.settings().shards()) {
+            throw ProblemException.badRequest(queue.queue() + " has shards 0 to "
+                    + (queue.settings().shards() - 1) + "; there is no shard " + number);
+        }
+        return new Shard(queue.queue(), number);
+    }
+
+    /** Calls the function for all elements in parallel. */
+    public <T, R> List<R> each(List<T> all, Function<T, R> work) {
+        return parallelCalls.all(all, work);
+    }
+
+    /** Runs a linearizable query on a shard. */
+    public <A extends QueueQueryResult> A ask(QueueQuery<A> inquiry) {
+        return groupOf(inquiry.shard()).ask(inquiry);
+    }
+
+    /**
+     * Number of messages that can be received from the shard, according to the local replica; negative if this node
+     * has no replica.
+     */
+    long localAvailability(Shard shard) {
+        try {
+            var seen = groupOf(shard).askLocal(new QueueQuery.CheckAvailability(shard));
+            return seen == null ? -1 : seen.claimable();
+        } catch (ClusterException _) {
+            return -1;
+        }
+    }
+
+    /**
+     * Submits a command to its shard. If the shard does not exist yet, it is configured first.
+     *
+     * @param part the part of the request; see {@link DataGroupMutation#submit}
+     */
+    public DataGroupReply submit(DataGroupMutation mutation, String part, QueueCommand command) {
+        var shard = command.shard();
+        var group = groupOf(shard);
+        var dataGroupReply = mutation.submit(group, part, command);
+        if (!isUnknownShard(dataGroupReply)) {
+            return dataGroupReply;
+        }
+        var queue = current(shard.queue());
+        if (shard.number() < queue.settings().shards()) {
+            configure(queue, shard);
+            // The first result is stored under its idempotency key, so the retry needs another one.
+            dataGroupReply = mutation.submit(group, part + "~", command);
+        }
+        if (isUnknownShard(dataGroupReply)) {
+            throw new NoLeaderException(shard + " has just been deleted or created again");
+        }
+        return dataGroupReply;
+    }
+
+    private static boolean isUnknownShard(DataGroupReply dataGroupReply) {
+        return dataGroupReply.result() instanceof Refused(var reason) && reason == Reason.NO_SHARD;
+    }
+
+    /** Creates a shard or updates its settings. */
+    void configure(QueueDefinition queue, Shard shard) {
+        propose(configuration(queue, shard));
+    }
+
+    public QueueCommand.Configure configuration(QueueDefinition queue, Shard shard) {
+        return new QueueCommand.Configure(shard, queue.birth(), queue.version(), queue.settings(), hasRevisedRules());
+    }
+
+    /** Whether all nodes support the revised rules for shards (feature level 4). */
+    public boolean hasRevisedRules() {
+        return featureLevel.hasRevisedRules();
+    }
+
+    /** Submits an idempotent command. */
+    void propose(QueueCommand command) {
+        Objects.requireNonNull(groupOf(command.shard()).submit(new Request(null, 0, null, command)));
+    }
+
+    /** Submits an idempotent command to each shard; returns the numbers of the shards that could not be reached. */
+    public List<Integer> submitIdempotent(List<Shard> shards, Function<Shard, QueueCommand> command) {
+        return each(shards, shard -> {
+                    try {
+                        propose(command.apply(shard));
+                        return -1;
+                    } catch (ClusterException _) {
+                        return shard.number();
+                    }
+                })
+                .stream()
+                .filter(number -> number >= 0)
+                .toList();
+    }
+
+    /** The query for the statistics of each shard. */
+    public List<LocalViews.Source<ShardView>> statsSources(QueueDefinition queue) {
+        return of(queue).stream()
+                .map(shard -> new LocalViews.Source<>(groupOf(shard), new OfShard(shard)))
+                .toList();
+    }
+}

@@ -1,0 +1,27 @@
+package io.holdfast.raft.log;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The followers to which a leader is transferring a snapshot or a large append. Their match index does not move
+ * meanwhile, which on a slow link takes minutes, but they are not stuck.
+ */
+public final class FollowerTransfers {
+
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Map<String, Long> progressNanos = new ConcurrentHashMap<>();
+
+    /** Records that more bytes have reached this peer. */
+    public void progressed(String peer) {
+        progressNanos.put(peer, System.nanoTime());
+    }
+
+    public boolean isInProgress(String peer) {
+        long now = System.nanoTime();
+        progressNanos.values().removeIf(nanos -> now - nanos > RECENT_NANOS);
+        return progressNanos.containsKey(peer);
+    }
+}

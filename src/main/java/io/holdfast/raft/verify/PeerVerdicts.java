@@ -1,0 +1,53 @@
+package io.holdfast.raft.verify;
+
+import io.holdfast.cluster.ReplicaVerification.NodeReport;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** The reports that other nodes have sent recently, and how many divergences this node has heard of. */
+final class PeerVerdicts {
+
+    /** A report that has not been renewed for this long is dropped. */
+    private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private record ReceivedReport(NodeReport report, long nanos) {}
+
+    private record ReplicaId(String node, String group) {}
+
+    private final Map<String, ReceivedReport> reports = new HashMap<>();
+    private final Set<ReplicaId> contained = new HashSet<>();
+    private final Map<String, Long> divergences = new ConcurrentHashMap<>();
+
+    /** Records a report from any node, including this one. */
+    synchronized void heard(NodeReport report) {
+        reports.put(report.node(), new ReceivedReport(report, System.nanoTime()));
+        for (var replica : report.replicas()) {
+            var id = new ReplicaId(report.node(), replica.group());
+            if (!replica.verdict().isContained()) {
+                contained.remove(id);
+            } else if (contained.add(id)) {
+                divergences.merge(replica.group(), 1L, Long::sum);
+            }
+        }
+    }
+
+    /** The current reports, ordered by node. */
+    synchronized List<NodeReport> all() {
+        long now = System.nanoTime();
+        reports.values().removeIf(heard -> now - heard.nanos() > VALID_NANOS);
+        return reports.values().stream()
+                .map(ReceivedReport::report)
+                .sorted(Comparator.comparing(NodeReport::node))
+                .toList();
+    }
+
+    long divergences(String group) {
+        return divergences.getOrDefault(group, 0L);
+    }
+}

@@ -1,0 +1,172 @@
+package io.holdfast.raft.verify;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.ReplicaVerdict;
+import io.holdfast.cluster.ReplicaVerification.NodeReport;
+import io.holdfast.cluster.ReplicaVerification.QuarantineReport;
+import io.holdfast.raft.config.VerifyProperties;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.storage.RunningHash;
+import io.holdfast.store.Quarantine;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the comparisons of this node's replicas, acts on their verdicts, and answers the other nodes' requests. */
+public final class ReplicaVerifier {
+
+    private static final long EXCHANGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long EXCHANGE_MILLIS = 2_000;
+
+    /** How long a replica that is behind the requesting one waits for the index. */
+    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final LocalGroups groups;
+    private final PeerDirectory peerDirectory;
+    private final PeerClients peerClients;
+    private final Quarantine quarantine;
+    private final boolean rebuilds;
+    private final FullCheckRunner fullChecks;
+    private final Containment containment;
+    private final RebuildDecision rebuild;
+    private final PeerVerdicts verdicts = new PeerVerdicts();
+    private volatile List<ReplicaComparison> comparisons = List.of();
+    private volatile List<QuarantineReport> quarantined = List.of();
+    private long exchangedNanos = System.nanoTime() - EXCHANGE_NANOS;
+
+    public ReplicaVerifier(
+            NodeSetup setup,
+            DataDirectory data,
+            LocalGroups groups,
+            PeerClients peerClients,
+            ClusterMembership membership) {
+        this.groups = groups;
+        this.peerDirectory = setup.members();
+        this.peerClients = peerClients;
+        this.quarantine = data.quarantine();
+        this.rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
+        this.fullChecks = new FullCheckRunner(setup.verify().interval(), membership.features());
+        this.containment = new Containment(data, membership.leaderBalancer());
+        this.rebuild = new RebuildDecision(quarantine, peerDirectory, peerClients, groups::all);
+    }
+
+    /** Called several times a second by one thread. */
+    public void tick() {
+        comparisons = groups.all().stream().map(this::comparisonOf).toList();
+        comparisons.forEach(ReplicaComparison::tick);
+        // Runs before Containment, so that a verdict is on disk before it triggers a rebuild.
+        var own = own();
+        for (var comparison : comparisons) {
+            containment.tick(comparison.group());
+            fullChecks.tick(comparison);
+        }
+        verdicts.heard(own);
+        if (rebuilds) {
+            rebuild.tick(own);
+        }
+        if (System.nanoTime() - exchangedNanos >= EXCHANGE_NANOS) {
+            exchangedNanos = System.nanoTime();
+            peerDirectory.others().forEach(other -> exchangeWith(other, own));
+            quarantined =
+                    quarantine.entries().stream().map(ReplicaVerifier::describe).toList();
+        }
+    }
+
+    /** A replica that is deleted and created again is another object, and starts without a verdict. */
+    private ReplicaComparison comparisonOf(LocalGroup group) {
+        return comparisons.stream()
+                .filter(comparison -> comparison.group().equals(group))
+                .findFirst()
+                .orElseGet(
+                        () -> new ReplicaComparison(group, groups.machine(group).hashes(), peerClients));
+    }
+
+    private static QuarantineReport describe(Quarantine.Entry entry) {
+        boolean isConflict = entry.cause().equalsIgnoreCase(ReplicaVerdict.CONFLICTING.name());
+        return new QuarantineReport(entry.name(), isConflict ? ReplicaVerdict.CONFLICTING : ReplicaVerdict.DIVERGED);
+    }
+
+    private void exchangeWith(ClusterNode other, NodeReport own) {
+        var unused = peerClients
+                .ask(other.address(), new PeerRequest.ExchangeVerdicts(own), EXCHANGE_MILLIS)
+                .thenAccept(answer -> {
+                    if (answer instanceof PeerResponse.Verdicts theirs) {
+                        verdicts.heard(theirs.own());
+                    }
+                });
+    }
+
+    /** The verdicts on the replicas of the groups that this node is a member of. */
+    public NodeReport own() {
+        var replicas = comparisons.stream()
+                .filter(comparison -> comparison.group().isMember())
+                .map(ReplicaComparison::report)
+                .toList();
+        return new NodeReport(peerDirectory.self().node(), replicas, quarantined);
+    }
+
+    /** See {@link ReplicaVerification#all}. */
+    public List<NodeReport> all() {
+        verdicts.heard(own());
+        return verdicts.all();
+    }
+
+    /** See {@link DataGroup#divergences}. */
+    public long divergences(String group) {
+        return verdicts.divergences(group);
+    }
+
+    /**
+     * The directory to which this node's data moves at the next start; null unless the node has to restart for a
+     * rebuild.
+     */
+    public @Nullable Path scheduledQuarantine() {
+        return rebuild.scheduled();
+    }
+
+    /** Answers {@link PeerRequest.AskHash}; may block briefly. */
+    public PeerResponse hashOf(LocalGroup group, long index) {
+        var hashes = groups.machine(group).hashes();
+        long deadline = System.nanoTime() + CATCH_UP_NANOS;
+        while (hashes.running().newest().index() < index && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        var here = group.division();
+        var value = hashes.running().at(index);
+        var check = hashes.fullCheck();
+        return new PeerResponse.Hash(
+                here == null ? "" : here.getId().toString(),
+                RunningHash.VERSION,
+                value == null ? -1 : value.origin(),
+                value == null ? "" : value.hex(),
+                check == null ? -1 : check.index(),
+                check == null ? "" : check.hex());
+    }
+
+    /** Answers {@link PeerRequest.ExchangeVerdicts}. */
+    public PeerResponse exchange(NodeReport theirs) {
+        verdicts.heard(theirs);
+        return new PeerResponse.Verdicts(own());
+    }
+
+    /** Answers {@link PeerRequest.AskToRebuild}: with this node's verdicts if it agrees. */
+    public PeerResponse judgeRebuild(NodeReport theirs) {
+        verdicts.heard(theirs);
+        var own = own();
+        return rebuild.objectionToOther(own, theirs)
+                .<PeerResponse>map(PeerResponse.Declined::new)
+                .orElseGet(() -> new PeerResponse.Verdicts(own));
+    }
+}

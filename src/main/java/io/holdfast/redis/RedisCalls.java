@@ -1,0 +1,57 @@
+package io.holdfast.redis;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/**
+ * Runs commands on the shared connection to Redis, and replaces that connection when it is open but unusable. Lettuce
+ * reconnects only after the connection has been closed.
+ */
+public final class RedisCalls {
+
+    /** Part of the error with which a replica rejects writes, and scripts that write. */
+    private static final String READ_ONLY = "READONLY";
+
+    private final RedisConnectionFactory factory;
+
+    /** The number of replacements. Calls that fail together on one connection replace it once. */
+    private final AtomicLong generation = new AtomicLong();
+
+    public RedisCalls(RedisConnectionFactory factory) {
+        this.factory = factory;
+    }
+
+    /** Returns the result of the commands, or throws what they throw. */
+    public <T extends @Nullable Object> T run(Function<RedisConnection, T> commands) {
+        long used = generation.get();
+        try (var connection = factory.getConnection()) {
+            return commands.apply(connection);
+        } catch (DataAccessException e) {
+            if (needsNewConnection(e)
+                    && factory instanceof LettuceConnectionFactory connections
+                    && generation.compareAndSet(used, used + 1)) {
+                connections.resetConnection();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * The connection is replaced after a timeout, because the kernel retransmits to a dead machine for 15 minutes, and
+     * when the server has become a replica, which keeps its connections open. A new connection reaches the current
+     * primary.
+     */
+    private static boolean needsNewConnection(DataAccessException failure) {
+        return failure instanceof QueryTimeoutException
+                || String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure)
+                                .getMessage())
+                        .contains(READ_ONLY);
+    }
+}

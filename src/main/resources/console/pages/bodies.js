@@ -1,0 +1,67 @@
+// The bodies of messages: one line each, exactly as they were sent, and the rest on a click.
+
+import {call} from '../api.js';
+import {redraw} from '../state.js';
+import {html, muted} from '../parts.js';
+import {bytes} from '../text.js';
+
+/** A larger body is fetched only on a click. */
+const FETCHED_BYTES_MAX = 4096;
+const LINE_LENGTH = 80;
+
+/** The bodies on the page by the path of their message; a body never changes. @type {Map<string, {text: string, label: string}>} */
+let known = new Map();
+
+/** The path of the message that is expanded. */
+let opened = '';
+
+/** The source text of a member of a JSON object. JSON.parse would round its numbers. @param {string} json @param {string} name */
+function sourceOf(json, name) {
+  let depth = 0;
+  let start = -1;
+  for (const {0: token, index} of json.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*":?|[{}[\],]/g)) {
+    if (depth === 1 && start >= 0 && (token === ',' || token === '}')) {
+      return json.slice(start, index);
+    }
+    if (depth === 1 && token === `"${name}":`) {
+      start = index + token.length;
+    }
+    depth += Number('{['.includes(token)) - Number('}]'.includes(token));
+  }
+  return '';
+}
+
+/** @param {string} of */
+async function fetchBody(of) {
+  try {
+    const {text} = await call('GET', of, {raw: true});
+    const {body, bodyEncoding, contentType} = JSON.parse(text);
+    known.set(of, {text: bodyEncoding === 'json' ? sourceOf(text, 'body') : String(body), label: bodyEncoding === 'base64' ? `${contentType} in base64` : ''});
+  } catch {
+    // It was settled meanwhile, and the next refresh removes its row.
+  }
+}
+
+/** Fetches the small bodies that are not known yet, and returns the messages. @param {string} queue @param {any[]} messages */
+export async function readBodies(queue, messages) {
+  const sizes = new Map(messages.map(message => [`${queue}/messages/${message.id}`, message.bytes]));
+  known = new Map([...known].filter(([of]) => sizes.has(of)));
+  await Promise.all([...sizes].filter(([of, size]) => size <= FETCHED_BYTES_MAX && !known.has(of)).map(([of]) => fetchBody(of)));
+  return messages;
+}
+
+export function Body({queue, message}) {
+  const of = `${queue}/messages/${message.id}`;
+  const body = known.get(of);
+  const line = body?.text.split('\n', 1)[0].slice(0, LINE_LENGTH) ?? '';
+  const isOpen = opened === of;
+  const toggle = async () => {
+    opened = isOpen ? '' : of;
+    if (!body) {
+      await fetchBody(of);
+    }
+    redraw();
+  };
+  return html`${body?.label && muted(`${body.label}: `)}<code>${isOpen ? body?.text : line}</code>
+    ${line !== body?.text && html` <button onClick=${toggle}>${isOpen ? 'Hide' : `Show ${bytes(message.bytes)}`}</button>`}`;
+}

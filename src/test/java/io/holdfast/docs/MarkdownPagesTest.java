@@ -1,0 +1,111 @@
+package io.holdfast.docs;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class MarkdownPagesTest {
+
+    private static final int WORDS_MAX = 3_000;
+    private static final String PLACEHOLDER = "/NAME.md";
+    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)#?([^)\\s]*)\\)");
+    private static final Pattern DOCS_PATH = Pattern.compile("(?<!\\w[/-])\\b(docs/[\\w/-]+\\.\\w+)#?([\\w-]*)");
+
+    private static List<Path> files;
+    private static List<Path> pages;
+
+    @BeforeAll
+    static void findFiles() throws IOException {
+        files = ProjectFiles.under(
+                "README.md",
+                "CONTRIBUTING.md",
+                "Dockerfile",
+                "pom.xml",
+                "holdfast",
+                ".ci",
+                "bench",
+                "cli",
+                "clients",
+                "docker",
+                "docs",
+                "http-tests",
+                "k8s",
+                "packages",
+                "prove",
+                "src");
+        pages = files.stream().filter(file -> file.toString().endsWith(".md")).toList();
+        assertThat(pages).contains(Path.of("docs/start/tutorial.md"));
+    }
+
+    @Test
+    void relativeLinksAndAnchorsResolve() throws IOException {
+        var broken = new ArrayList<String>();
+        for (var page : pages) {
+            var link = RELATIVE_LINK.matcher(withoutCodeBlocks(page));
+            while (link.find()) {
+                var target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+                if (!resolves(target, link.group(2))) {
+                    broken.add(page + ": " + link.group());
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void documentationPathsInSourcesResolve() throws IOException {
+        var broken = new ArrayList<String>();
+        for (var file : files) {
+            // This charset can decode binary files too.
+            var path = DOCS_PATH.matcher(Files.readString(file, ISO_8859_1));
+            while (path.find()) {
+                if (!path.group().endsWith(PLACEHOLDER) && !resolves(Path.of(path.group(1)), path.group(2))) {
+                    broken.add(file + ": " + path.group());
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void noPageExceedsTheWordLimit() throws IOException {
+        var tooLong = new ArrayList<String>();
+        for (var page : pages) {
+            long words = WORD.matcher(Files.readString(page)).results().count();
+            if (words > WORDS_MAX) {
+                tooLong.add(page + ": " + words + " words");
+            }
+        }
+        assertThat(tooLong).isEmpty();
+    }
+
+    private static boolean resolves(Path target, String anchor) throws IOException {
+        return Files.exists(target) && (anchor.isEmpty() || anchors(target).contains(anchor));
+    }
+
+    /** Derives anchors from headings as GitHub does. */
+    private static List<String> anchors(Path page) throws IOException {
+        return HEADING.matcher(withoutCodeBlocks(page))
+                .results()
+                .map(heading -> heading.group(1)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("(?U)[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    private static String withoutCodeBlocks(Path page) throws IOException {
+        return Files.readString(page).replaceAll("(?ms)^ *```.*?^ *```", "");
+    }
+}

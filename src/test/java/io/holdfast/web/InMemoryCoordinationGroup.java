@@ -1,0 +1,334 @@
+package io.holdfast.web;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.ClusterView;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.EventFeed;
+import io.holdfast.cluster.MembershipState;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NodeStatus;
+import io.holdfast.cluster.NotLeaderException;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.cluster.PeerView;
+import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.cluster.RaftRole;
+import io.holdfast.cluster.RequestReply;
+import io.holdfast.cluster.SessionLeases;
+import io.holdfast.cluster.StateReader;
+import io.holdfast.cluster.TopicWaiters;
+import io.holdfast.core.Event;
+import io.holdfast.core.Machine;
+import io.holdfast.core.Primitive;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.core.Topic;
+import io.holdfast.lock.LockPrimitive;
+import io.holdfast.replica.LogEntry;
+import io.holdfast.replica.Replica;
+import io.holdfast.replica.RequestOutcome;
+import io.holdfast.testing.Replicas;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** An in-memory coordination group of one replica with the real state machines. It is the leader unless a test changes that. */
+public final class InMemoryCoordinationGroup implements CoordinationGroup, SessionLeases {
+
+    public static final ClusterNode N1 = clusterNode("n1", 8081);
+    public static final ClusterNode N2 = clusterNode("n2", 8082);
+    public static final long REMAINING_MILLIS = 28_000;
+
+    private final Replica replica;
+    private final TopicWaiters pending = new TopicWaiters();
+    private final EventFeed feed = new EventFeed();
+    private long index;
+    private final Deque<Supplier<? extends RuntimeException>> failures = new ArrayDeque<>();
+    private final List<Request> submitted = new ArrayList<>();
+    private final long startNanos = System.nanoTime();
+    private volatile ClusterNode leader = N1;
+    private volatile RaftRole role = RaftRole.LEADER;
+    private volatile boolean dataGroupsAreLed = true;
+    private volatile boolean leaderIsSilent;
+    private volatile boolean spare;
+    private volatile boolean dataLeaderIsSilent;
+    private volatile int keepAlives;
+    private volatile String clusterId = "0c1d2e3f";
+    private volatile long passedMillis;
+
+    /** A group that has only locks. */
+    public InMemoryCoordinationGroup() {
+        this(List.of(LockPrimitive.LOCKS));
+    }
+
+    public InMemoryCoordinationGroup(List<Primitive<?, ?>> primitives) {
+        replica = Replicas.of(primitives);
+    }
+
+    /** Sets the id of the cluster. */
+    public InMemoryCoordinationGroup named(String id) {
+        clusterId = id;
+        return this;
+    }
+
+    public static ClusterNode clusterNode(String node, int port) {
+        return new ClusterNode(node, node, "127.0.0.1:" + (port - 1_000), URI.create("http://127.0.0.1:" + port));
+    }
+
+    /** Makes this node the leader. */
+    public void lead() {
+        dataGroupsAreLed = true;
+        dataLeaderIsSilent = false;
+        spare = false;
+        role = RaftRole.LEADER;
+        leader = N1;
+    }
+
+    /** Makes another node the leader; null means that there is none. */
+    public void follow(ClusterNode other) {
+        leaderIsSilent = false;
+        role = other == null ? RaftRole.CANDIDATE : RaftRole.FOLLOWER;
+        leader = other;
+    }
+
+    /** Makes another node the leader, from which no heartbeats arrive. */
+    public void followSilent(ClusterNode other) {
+        follow(other);
+        leaderIsSilent = true;
+    }
+
+    /** Makes this node a spare and the given node the leader; null means that no leader is known. */
+    public void standBy(ClusterNode other) {
+        follow(other);
+        spare = true;
+    }
+
+    @Override
+    public boolean isSpare() {
+        return spare;
+    }
+
+    /** Makes the leader of the data group unknown to this node. */
+    public void muteDataLeader() {
+        dataLeaderIsSilent = true;
+    }
+
+    /** Leaves the data group without a leader; the coordination group is not affected. */
+    public void loseDataLeader() {
+        dataGroupsAreLed = false;
+    }
+
+    public void close() {
+        role = RaftRole.CLOSED;
+        leader = null;
+    }
+
+    /** Advances cluster time. */
+    public synchronized void pass(long millis) {
+        passedMillis += millis;
+    }
+
+    /** Makes the next client request fail before it changes anything. */
+    public synchronized void failNext(Supplier<ClusterException> failure) {
+        failures.add(failure);
+    }
+
+    /** Lets the next client request succeed, so that the next injected failure affects the request after it. */
+    public synchronized void succeedNext() {
+        failures.add(() -> null);
+    }
+
+    /** Makes the next client request throw an unexpected exception. */
+    synchronized void breakNext(RuntimeException defect) {
+        failures.add(() -> defect);
+    }
+
+    private void failWhereAsked() {
+        var next = isReconciler() ? null : failures.poll();
+        var failure = next == null ? null : next.get();
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /**
+     * Whether the request comes from a background reconciler. These run at any time, and would sometimes consume the failure
+     * that is meant for a client.
+     */
+    static boolean isReconciler() {
+        return Thread.currentThread().getName().endsWith("-reconciler");
+    }
+
+    /** Publishes the event several times. */
+    public synchronized void fillFeed(Event event, int times) {
+        for (int i = 0; i < times; i++) {
+            feed.append(++index, now(), List.of(event));
+        }
+    }
+
+    public synchronized List<Request> submitted() {
+        return List.copyOf(submitted);
+    }
+
+    /** The number of keepalives of existing sessions. */
+    public int keepAlives() {
+        return keepAlives;
+    }
+
+    @Override
+    public synchronized RequestReply submit(Request request) {
+        submitted.add(request);
+        failWhereAsked();
+        var elsewhere = leader;
+        if (role != RaftRole.LEADER) {
+            throw elsewhere == null ? new NoLeaderException("nobody leads") : new NotLeaderException(elsewhere);
+        }
+        var outcome = apply(List.of(request)).getFirst();
+        return new RequestReply(outcome.result(), outcome.sequence(), outcome.replayed());
+    }
+
+    private List<RequestOutcome> apply(List<Request> requests) {
+        var entryOutcome = replica.apply(new LogEntry(now(), requests));
+        feed.append(++index, now(), entryOutcome.events());
+        pending.wake(entryOutcome.events());
+        return entryOutcome.outcomes();
+    }
+
+    @Override
+    public long nowMillis() {
+        return now();
+    }
+
+    private long now() {
+        return passedMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    @Override
+    public synchronized <M extends Machine<?>, A> A read(Primitive<?, M> primitive, StateReader<M, A> stateReader) {
+        failWhereAsked();
+        return readLocal(primitive, stateReader);
+    }
+
+    @Override
+    public synchronized <M extends Machine<?>, A> A readLocal(
+            Primitive<?, M> primitive, StateReader<M, A> stateReader) {
+        if (replica.nextDeadline().orElse(Long.MAX_VALUE) <= now()) {
+            apply(List.of());
+        }
+        return stateReader.ask(replica.machine(primitive), now());
+    }
+
+    @Override
+    public <M extends Machine<?>, A> A await(
+            Primitive<?, M> primitive,
+            StateReader<M, A> stateReader,
+            Predicate<A> settled,
+            Topic topic,
+            Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            var waiter = pending.park(topic);
+            try {
+                var answer = readLocal(primitive, stateReader);
+                long left = end - System.nanoTime();
+                if (settled.test(answer) || left <= 0) {
+                    return answer;
+                }
+                waiter.await(Math.min(left, TimeUnit.MILLISECONDS.toNanos(20)));
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            } finally {
+                pending.leave(topic, waiter);
+            }
+        }
+    }
+
+    @Override
+    public EventFeed events() {
+        return feed;
+    }
+
+    @Override
+    public ClusterView view() {
+        var peers = List.of(
+                new PeerView(N1, PeerState.ALIVE, role == RaftRole.LEADER ? 7 : -1, role == RaftRole.LEADER ? 0 : -1),
+                new PeerView(N2, PeerState.ALIVE, role == RaftRole.LEADER ? 6 : -1, role == RaftRole.LEADER ? 12 : -1));
+        var group =
+                new RaftGroupView("coordination", "n1", role, leader != null, 3, leader, 7, 6, 0, 5, "cafe", 4, peers);
+        var dataPeers = List.of(
+                new PeerView(N1, PeerState.ALIVE, 9, 0),
+                new PeerView(N2, PeerState.UNKNOWN, -1, dataLeaderIsSilent ? 90_000 : 12));
+        var dataLeader = dataGroupsAreLed && leader != null ? N2 : null;
+        var data = new RaftGroupView(
+                "data-0",
+                "n1",
+                role == RaftRole.CLOSED ? role : RaftRole.FOLLOWER,
+                dataLeader != null,
+                2,
+                dataLeader,
+                9,
+                9,
+                0,
+                0,
+                "",
+                -1,
+                dataPeers);
+        var nodes = peers.stream()
+                .map(peer -> new NodeStatus(
+                        peer.member(),
+                        MembershipState.VOTER,
+                        peer.state(),
+                        peer.matchIndex(),
+                        peer.lastContactMillis()))
+                .toList();
+        return new ClusterView("n1", clusterId, List.of(group, data), nodes);
+    }
+
+    @Override
+    public String node() {
+        return "n1";
+    }
+
+    @Override
+    public boolean leads() {
+        return role == RaftRole.LEADER;
+    }
+
+    @Override
+    public boolean hearsLeader() {
+        return !leaderIsSilent;
+    }
+
+    @Override
+    public ClusterNode leader() {
+        return leader;
+    }
+
+    @Override
+    public long leaderChanges(String group) {
+        return 2;
+    }
+
+    @Override
+    public synchronized OptionalLong keepAlive(SessionId session) {
+        failWhereAsked();
+        var view = replica.sessions().find(session);
+        if (view == null) {
+            return OptionalLong.empty();
+        }
+        keepAlives++;
+        return OptionalLong.of(view.ttlMillis());
+    }
+
+    @Override
+    public OptionalLong remainingMillis(SessionId session) {
+        return role == RaftRole.LEADER ? OptionalLong.of(REMAINING_MILLIS) : OptionalLong.empty();
+    }
+}
