@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Holdfast clients</name>
-    <description>Clients of Holdfast for Java 17 and later</description>
+    <description>Holdfast clients for Java 17 and later</description>
 
     <licenses>
         <license>
@@ -21,6 +21,7 @@
         <module>holdfast-client</module>
         <module>holdfast-spring-boot-starter</module>
         <module>holdfast-testcontainers</module>
+        <module>spring-boot3-tests</module>
         <module>sample</module>
     </modules>
 
@@ -30,6 +31,8 @@
         <!-- The server that the tests start; built by ./mvnw package in the root of the repository. -->
         <holdfast.jar>${maven.multiModuleProjectDirectory}/target/holdfast.jar</holdfast.jar>
         <spring-boot.version>4.1.1</spring-boot.version>
+        <spring-boot3.version>3.5.16</spring-boot3.version>
+        <japicmp.version>0.27.0</japicmp.version>
         <shedlock.version>7.9.0</shedlock.version>
         <junit.version>6.0.3</junit.version>
         <spotless.version>3.11.0</spotless.version>
@@ -78,7 +81,7 @@
                     <version>3.5.6</version>
                     <configuration>
                         <properties>
-                            <!-- Test classes run at the same time, because they wait most of it. -->
+                            <!-- Test classes run concurrently, because they mostly wait. -->
                             <configurationParameters>
                                 junit.jupiter.execution.parallel.enabled = true
                                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -133,4 +136,54 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!--
+            Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
+            module's jar from release 0c8af37. To record a new release, run "package" on its commit and copy each
+            library's jar to src/api/baseline.jar.
+        -->
+        <profile>
+            <id>api-compatibility</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/api</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>com.github.siom79.japicmp</groupId>
+                        <artifactId>japicmp-maven-plugin</artifactId>
+                        <version>${japicmp.version}</version>
+                        <configuration>
+                            <oldVersion>
+                                <file>
+                                    <path>${project.basedir}/src/api/baseline.jar</path>
+                                </file>
+                            </oldVersion>
+                            <parameter>
+                                <onlyModified>true</onlyModified>
+                                <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+                                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                                <excludes>
+                                    <!-- japicmp mistakes a new annotation element with a default for an abstract method. -->
+                                    <exclude>io.holdfast.spring.QueueListener#id()</exclude>
+                                </excludes>
+                            </parameter>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <phase>verify</phase>
+                                <goals>
+                                    <goal>cmp</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

@@ -11,10 +11,10 @@
 
     <artifactId>holdfast-spring-boot-starter</artifactId>
     <name>Holdfast Spring Boot starter</name>
-    <description>The Holdfast client as a bean, and the locks of ShedLock and Spring Integration</description>
+    <description>Spring Boot auto-configuration for Holdfast locks, queues and caches</description>
 
     <properties>
-        <!-- The latest that is published; its tests run against the version above. -->
+        <!-- The last published version of the test kit. It runs against shedlock.version. -->
         <shedlock-tests.version>6.6.1</shedlock-tests.version>
     </properties>
 
@@ -40,8 +40,12 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter</artifactId>
         </dependency>
+        <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+        </dependency>
 
-        <!-- Each is used where the application has it. -->
+        <!-- Each enables an integration if the application has it. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-health</artifactId>
@@ -69,9 +73,26 @@
             <artifactId>micrometer-core</artifactId>
             <optional>true</optional>
         </dependency>
-
         <dependency>
-            <groupId>tools.jackson.core</groupId>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-tx</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.data</groupId>
+            <artifactId>spring-data-commons</artifactId>
+            <optional>true</optional>
+        </dependency>
+
+        <!-- The health API and the JSON mapper of Spring Boot 3. -->
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-actuator</artifactId>
+            <version>${spring-boot3.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
             <optional>true</optional>
         </dependency>
@@ -94,6 +115,11 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.projectreactor</groupId>
+            <artifactId>reactor-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>net.javacrumbs.shedlock</groupId>
             <artifactId>shedlock-spring</artifactId>
             <version>${shedlock.version}</version>
@@ -113,7 +139,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
-                    <!-- Describes the properties to editors. -->
+                    <!-- Generates property metadata for IDEs. -->
                     <annotationProcessorPaths>
                         <path>
                             <groupId>org.springframework.boot</groupId>
@@ -128,7 +154,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <systemPropertyVariables>
-                        <!-- Applications that start at the same time would set up logging together. -->
+                        <!-- Applications that start concurrently would race to initialize logging. -->
                         <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
                     </systemPropertyVariables>
                 </configuration>

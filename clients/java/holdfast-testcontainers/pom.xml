@@ -11,7 +11,7 @@
 
     <artifactId>holdfast-testcontainers</artifactId>
     <name>Holdfast Testcontainers module</name>
-    <description>A node of Holdfast in a container, for tests</description>
+    <description>Runs a Holdfast node in a container for tests</description>
 
     <dependencyManagement>
         <dependencies>
@@ -31,7 +31,7 @@
             <artifactId>testcontainers</artifactId>
         </dependency>
 
-        <!-- For @ServiceConnection, where the application has it. -->
+        <!-- For @ServiceConnection, if the application uses Spring Boot. -->
         <dependency>
             <groupId>io.holdfast</groupId>
             <artifactId>holdfast-spring-boot-starter</artifactId>
@@ -58,9 +58,9 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <environmentVariables>
-                        <!-- No container that cleans up after others: the tests end their own. -->
+                        <!-- The tests stop their own containers. -->
                         <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-                        <!-- The engine runs on this machine. To find that out may take a container of another image. -->
+                        <!-- The engine is local. Detecting its address could require another image. -->
                         <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
                     </environmentVariables>
                 </configuration>

@@ -1,7 +1,9 @@
 package io.holdfast.client;
 
 import java.lang.System.Logger.Level;
-import java.util.concurrent.Executor;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -10,13 +12,15 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** Runs tasks on daemon threads, now or later. None waits for another, so a slow listener delays nobody. */
-final class BackgroundTasks implements Executor, AutoCloseable {
+/** The daemon threads of one client. Tasks never queue behind each other, so a slow listener delays nothing else. */
+final class BackgroundTasks implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(BackgroundTasks.class.getName());
 
     private final ExecutorService workers = Executors.newCachedThreadPool(daemons("holdfast-worker"));
+    private final ExecutorService listeners = Executors.newCachedThreadPool(daemons("holdfast-listener"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("holdfast-timer"));
+    private final Set<BackgroundLoop> loops = ConcurrentHashMap.newKeySet();
 
     BackgroundTasks() {
         timer.setRemoveOnCancelPolicy(true);
@@ -30,41 +34,71 @@ final class BackgroundTasks implements Executor, AutoCloseable {
         };
     }
 
-    @Override
-    public void execute(Runnable task) {
+    /** Runs an internal task. Closing the client interrupts it; once the client is closed, the task is dropped. */
+    void execute(InterruptibleTask task) {
         try {
             workers.execute(() -> run(task));
         } catch (RejectedExecutionException e) {
-            run(task); // after the end, on the caller's thread
+            LOG.log(Level.DEBUG, "dropped a task because the client is closed");
         }
     }
 
-    private static void run(Runnable task) {
+    private static void run(InterruptibleTask task) {
         try {
             task.run();
+        } catch (InterruptedException | ClientClosedException e) {
+            LOG.log(Level.DEBUG, "a task ended because the client is closed");
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "a task or listener failed", e);
+            LOG.log(Level.ERROR, "a background task or listener failed", e);
         }
     }
 
-    Future<?> schedule(Runnable task, long delayNanos) {
-        return timer.schedule(() -> begin(task), delayNanos, TimeUnit.NANOSECONDS);
+    /** Calls a listener of the application; on the current thread if the client is closed. */
+    void callListener(Runnable listener) {
+        try {
+            listeners.execute(() -> run(listener::run));
+        } catch (RejectedExecutionException e) {
+            run(listener::run);
+        }
     }
 
-    /** Tries again while there is no thread for it. */
-    private void begin(Runnable task) {
+    /** Runs an internal task after a delay, unless the client is closed by then. */
+    Future<?> schedule(InterruptibleTask task, long delayNanos) {
+        try {
+            return timer.schedule(() -> begin(task), delayNanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void begin(InterruptibleTask task) {
         try {
             execute(task);
         } catch (OutOfMemoryError e) {
-            LOG.log(Level.WARNING, "a task is delayed", e);
-            timer.schedule(() -> begin(task), 1, TimeUnit.SECONDS);
+            LOG.log(Level.WARNING, "cannot create a thread; retrying the task in 1 s", e);
+            schedule(task, TimeUnit.SECONDS.toNanos(1));
         }
     }
 
-    /** Lets running tasks end, and drops what is scheduled. */
+    /** Starts a loop that runs until it is stopped or {@link #stopLoops()} is called. */
+    void start(BackgroundLoop loop) {
+        loops.add(loop);
+        if (workers.isShutdown()) {
+            throw new ClientClosedException();
+        }
+        loop.start(() -> loops.remove(loop));
+    }
+
+    void stopLoops() {
+        loops.forEach(BackgroundLoop::stop);
+    }
+
+    /** Interrupts internal tasks and lets running listeners finish. */
     @Override
     public void close() {
         timer.shutdownNow();
-        workers.shutdown();
+        workers.shutdownNow();
+        listeners.shutdown();
+        stopLoops();
     }
 }

@@ -1,25 +1,33 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The session that owns what this process holds. It is alive as long as a keepalive was <em>sent</em> and confirmed within
- * four fifths of its time to live: so it is given up here before it can end on the server, and before anybody else can have
- * its locks. What is given up is never taken back.
+ * The client's view of a session. The session is alive if a confirmed keepalive was <em>sent</em> within four fifths of
+ * its time to live, so the client abandons it before the server can expire it. An abandoned session is never resumed.
  */
 final class ClientSession {
 
+    private static final long KEEPALIVE_INTERVAL_MAX_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Why a session has ended. */
+    record End(GrantLoss.Reason reason, String detail) {}
+
+    static final End CLOSED = new End(GrantLoss.Reason.SESSION_ENDED, "the client was closed");
+
     final String id;
+    final CompletableFuture<End> ended = new CompletableFuture<>();
     private final long ttlNanos;
     private final long usableNanos;
-    private volatile long confirmedNanos;
     private final Set<Grant> grants = ConcurrentHashMap.newKeySet();
-    private GrantLoss.Reason end;
-    private String endDetail = "";
+    private volatile long confirmedNanos;
 
-    /** @param sentNanos when the request that opened it was sent */
+    /** @param sentNanos when the request that opened the session was sent */
     ClientSession(String id, Duration ttl, long sentNanos) {
         this.id = id;
         ttlNanos = ttl.toNanos();
@@ -27,31 +35,24 @@ final class ClientSession {
         confirmedNanos = sentNanos;
     }
 
-    Duration keepaliveInterval() {
-        return Duration.ofNanos(ttlNanos / 3);
+    long nanosUntilKeepalive() {
+        return Math.min(ttlNanos / 3, KEEPALIVE_INTERVAL_MAX_NANOS) - (System.nanoTime() - confirmedNanos);
     }
 
-    /** How long the session is still usable if no keepalive is confirmed. */
-    Duration usableFor() {
-        return Duration.ofNanos(Math.max(0, usableNanos - (System.nanoTime() - confirmedNanos)));
+    /** Returns how much longer the session is usable if no further keepalive is confirmed. */
+    long remainingNanos() {
+        return usableNanos - (System.nanoTime() - confirmedNanos);
     }
 
-    /** Asks the clock first: the process may have stood still. */
+    /** Checks the clock on every call, because the process may have been paused. */
     boolean isAlive() {
-        synchronized (this) {
-            if (end != null) {
-                return false;
-            }
+        if (!ended.isDone() && remainingNanos() <= 0) {
+            end(
+                    GrantLoss.Reason.UNCONFIRMED,
+                    "no node has confirmed the session for " + TimeUnit.NANOSECONDS.toMillis(usableNanos)
+                            + " ms, so the cluster may soon expire it");
         }
-        if (System.nanoTime() - confirmedNanos < usableNanos) {
-            return true;
-        }
-        end(
-                GrantLoss.Reason.UNCONFIRMED,
-                "no node has confirmed the session for "
-                        + Duration.ofNanos(usableNanos).toMillis()
-                        + " ms, so the cluster may soon give its locks to others");
-        return false;
+        return !ended.isDone();
     }
 
     /** @param sentNanos when the keepalive was sent */
@@ -61,40 +62,48 @@ final class ClientSession {
         }
     }
 
-    /** Ends the session on this side, and tells all that was held through it. Only the first reason counts. */
+    /** Ends the session locally and marks its grants as lost. Only the first reason is kept. */
     void end(GrantLoss.Reason reason, String detail) {
+        ended.complete(new End(reason, detail));
+        grants.forEach(Grant::isHeld);
+    }
+
+    /** Ends the session locally, and returns the names of the grants that other threads were still using. */
+    List<String> close() {
+        List<String> inUse;
         synchronized (this) {
-            if (end != null) {
-                return;
-            }
-            end = reason;
-            endDetail = detail;
+            inUse = namesInUse();
+            ended.complete(CLOSED);
         }
-        grants.forEach(grant -> grant.lose(reason, detail));
-        grants.clear();
+        grants.forEach(Grant::isHeld);
+        return inUse;
     }
 
-    void add(Grant grant) {
-        grants.add(grant);
-        grant.isHeld(); // if the session has ended meanwhile, nobody else would tell it
+    /** Returns the names of the grants that threads other than the current one may be using. */
+    List<String> namesInUse() {
+        return grants.stream()
+                .filter(Grant::isUsedByAnotherThread)
+                .flatMap(grant -> grant.names().stream())
+                .toList();
     }
 
-    /** Loses the grants that an event of the server is about. */
+    boolean hasGrantOfCurrentThread() {
+        return grants.stream().anyMatch(grant -> grant.acquirer == Thread.currentThread());
+    }
+
+    /** Adds a grant, and returns whether the session is still alive. Atomic with respect to {@link #close()}. */
+    boolean add(Grant grant) {
+        synchronized (this) {
+            grants.add(grant);
+        }
+        grant.ended.thenRun(() -> grants.remove(grant));
+        return isAlive();
+    }
+
+    /** Marks the grants that a server event refers to as lost. */
     void lose(JsonObject event, String detail) {
         grants.stream()
-                .filter(grant -> grant.isMeantBy(event))
+                .filter(grant -> grant.matches(event))
                 .forEach(grant -> grant.lose(GrantLoss.Reason.TAKEN, detail));
-    }
-
-    void remove(Grant grant) {
-        grants.remove(grant);
-    }
-
-    synchronized GrantLoss.Reason endReason() {
-        return end;
-    }
-
-    synchronized String endDetail() {
-        return endDetail;
     }
 }

@@ -2,183 +2,214 @@ package io.holdfast.client;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Sends requests to whichever node answers. A request is repeated under one idempotency key until it has a definite answer
- * or its time limit is over.
+ * Sends requests to the cluster. A request is retried on one node after another, with the same idempotency key, until it
+ * gets a definite response, its limit is reached or the caller's deadline passes.
  */
-final class ClusterClient {
+final class ClusterClient implements AutoCloseable {
 
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
-    private static final long PAUSE_MIN_MILLIS = 50;
-    private static final long PAUSE_MAX_MILLIS = 1_000;
+    /** How long a response is awaited after the caller's deadline. Without this, very short waits could never succeed. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final HttpClient http;
+    /** The grace period for a node that has failed and has not passed a probe since. */
+    private static final long SHORT_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final long BACKOFF_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long BACKOFF_MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long a request without a limit of its own is retried. */
+    final Duration limit;
+
+    private final HttpTransport transport;
     private final Nodes nodes;
     private final String key;
-    private final Duration limit;
+    private final BackgroundTasks probes = new BackgroundTasks();
+    private final AtomicBoolean isProbing = new AtomicBoolean();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /**
-     * @param key the API key, or null
-     * @param limit how long to repeat a request that has no limit of its own
-     */
+    /** @param key the API key, or null */
     ClusterClient(Nodes nodes, String key, SSLContext tls, Duration limit) {
         this.nodes = nodes;
         this.key = key;
         this.limit = limit;
-        // With HTTP/1.1 a held request has a connection of its own and delays no other.
-        var builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
-        http = (tls == null ? builder : builder.sslContext(tls)).build();
+        transport = new HttpTransport(tls);
     }
 
-    /** Sends a request and returns its answer. An interrupt does not end it, but is still set afterwards. */
+    /** Sends a request uninterruptibly. The thread's interrupt status is preserved. */
     Reply send(Request request) {
-        try {
-            return repeat(request, false);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("uninterruptible, and yet interrupted", e);
+        return Wait.uninterruptibly(() -> send(request, Wait.NONE));
+    }
+
+    Reply sendInterruptibly(Request request) throws InterruptedException {
+        return send(request, Wait.of(Duration.ZERO));
+    }
+
+    Reply send(Request request, Wait wait) throws InterruptedException {
+        return poll(() -> request, wait);
+    }
+
+    /** Sends a request that is built again for each attempt, so that a long poll can name the time that remains. */
+    Reply poll(Supplier<Request> requests, Wait wait) throws InterruptedException {
+        if (nodes.areProbed() && !isProbing.get() && isProbing.compareAndSet(false, true)) {
+            nodes.all.forEach(node -> probes.execute(new NodeProbe(transport, nodes, node)));
+        }
+        return new Call(requests, wait).run();
+    }
+
+    /**
+     * Waits for requests that another thread sends, for as long as the caller would wait for its own.
+     *
+     * @return whether the future has completed
+     */
+    boolean await(Future<?> requests, Wait wait) throws InterruptedException {
+        // The margin lets a request that began just now report its own, more specific failure.
+        var timeout = Wait.of(limit.plusNanos(SHORT_GRACE_NANOS));
+        while (!wait.await(requests, BACKOFF_MIN_NANOS)) {
+            requireOpen();
+            if (wait.cap(timeout.remainingNanos(), isDown() ? 0 : GRACE_NANOS) <= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether the latest contact with every node has failed. */
+    boolean isDown() {
+        return nodes.haveAllFailed();
+    }
+
+    /** Sleeps, but no longer than until the deadline or until the client is closed. */
+    void pause(long nanos, Wait wait) throws InterruptedException {
+        wait.await(closed, wait.cap(nanos, 0));
+        requireOpen();
+    }
+
+    void requireOpen() {
+        if (closed.isDone()) {
+            throw new ClientClosedException();
         }
     }
 
-    /** Sends a request that may be held for long. An interrupt ends it. */
-    Reply await(Request request) throws InterruptedException {
-        return repeat(request, true);
+    ClusterUnavailableException unavailable(String message, Throwable cause) {
+        return new ClusterUnavailableException(
+                message + "; check that the addresses " + nodes + " are correct and that a majority is running", cause);
     }
 
-    private Reply repeat(Request request, boolean interruptible) throws InterruptedException {
-        long begin = System.nanoTime();
-        var repeated = request.limit == null ? limit : request.limit;
-        long time = repeated.plus(request.hold).toNanos();
-        // A node that stands still keeps its port open, so leave time for others.
-        long attemptTime = repeated.toNanos() / 3 + request.hold.toNanos();
-        // A repetition that has hardly any time would only make the outcome uncertain.
-        long repetitionTime = time / 20;
-        var tried = new HashSet<Nodes.Node>();
-        boolean uncertain = false;
-        String why = "";
-        Exception cause = null;
-        for (long pause = PAUSE_MIN_MILLIS; ; ) {
-            long left = time - (System.nanoTime() - begin);
-            if (left <= (cause == null ? 0 : repetitionTime)) {
-                throw failure(request, uncertain, why, cause);
-            }
-            long retryAfter = 0;
-            var node = nodes.choose(request.isByLeader(), tried);
-            try {
-                var reply = attempt(node, request, Math.min(left, attemptTime), interruptible);
-                nodes.learn(node, reply);
-                if (isFinal(reply)) {
-                    if (reply.status() >= 400 && reply.status() != request.accepted) {
-                        throw reply.problem();
-                    }
+    @Override
+    public void close() {
+        closed.complete(null);
+        transport.close();
+        probes.close();
+    }
+
+    /** The attempts of one request. */
+    private final class Call {
+
+        private final Supplier<Request> requests;
+        private final Wait wait;
+        private final Set<Nodes.Node> tried = new HashSet<>();
+        private Request request;
+        private long backoffNanos = BACKOFF_MIN_NANOS;
+        private long retryAfterNanos;
+        private boolean isUncertain;
+        private String lastFailure = "there was no time to send it";
+        private Exception cause;
+
+        Call(Supplier<Request> requests, Wait wait) {
+            this.requests = requests;
+            this.wait = wait;
+            request = requests.get();
+        }
+
+        Reply run() throws InterruptedException {
+            var timeout = Wait.of(request.limit == null ? limit : request.limit);
+            for (boolean isFirst = true; ; isFirst = false) {
+                wait.checkInterrupt();
+                var node = nodes.choose(request.prefersLeader(), tried);
+                // A frozen node still accepts connections, so one attempt must leave time for the other nodes.
+                long share = Math.min(timeout.remainingNanos(), timeout.nanos() / 3);
+                long grace = node.hasFailed() && nodes.areProbed() ? SHORT_GRACE_NANOS : GRACE_NANOS;
+                long nanos = wait.cap(share + request.hold.toNanos(), grace);
+                // A retry with hardly any time would only make the outcome uncertain.
+                if (nanos <= 0 || share <= timeout.nanos() / 20) {
+                    throw failure();
+                }
+                request.mayHaveTakenEffect = true;
+                var reply = attempt(node, nanos);
+                if (reply != null) {
                     return reply;
                 }
-                cause = reply.problem();
-                why = node + " answered: " + cause.getMessage();
-                uncertain |= reply.status() != 503 && reply.status() != 429;
-                retryAfter = reply.status() == 429 ? reply.retryAfterSeconds() * 1_000 : 0;
-            } catch (ConnectException | SSLHandshakeException e) {
-                node.fail();
-                cause = e;
-                why = node + " cannot be reached";
-            } catch (IOException e) {
-                node.fail();
-                cause = e;
-                why = node + " did not answer";
-                uncertain = true;
-            }
-            tried.add(node);
-            if (retryAfter > 0 || nodes.choose(false, tried) == null) {
-                tried.clear();
-                long jittered = pause / 2 + ThreadLocalRandom.current().nextLong(pause);
-                sleep(Math.min(Math.max(retryAfter, jittered), TimeUnit.NANOSECONDS.toMillis(left) + 1), interruptible);
-                pause = Math.min(2 * pause, PAUSE_MAX_MILLIS);
-            }
-        }
-    }
-
-    /** An answer that a repetition would not change. A limit that somebody has to make room for has no Retry-After. */
-    private static boolean isFinal(Reply reply) {
-        return switch (reply.status()) {
-            case 500, 502, 503, 504 -> false;
-            case 429 -> reply.retryAfterSeconds() < 0;
-            default -> true;
-        };
-    }
-
-    private HoldfastException failure(Request request, boolean uncertain, String why, Exception cause) {
-        var message = request + " had no result in time; " + (why.isEmpty() ? "there was no time to send it" : why);
-        return uncertain && request.isChange()
-                ? new OutcomeUnknownException(message + "; it may have been carried out: read the state", cause)
-                : new ClusterUnavailableException(
-                        message + "; are these the nodes, and does a majority run? " + nodes, cause);
-    }
-
-    private Reply attempt(Nodes.Node node, Request request, long nanos, boolean interruptible)
-            throws IOException, InterruptedException {
-        var body = request.body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(request.body);
-        var builder =
-                HttpRequest.newBuilder(URI.create(node.base + request.target)).method(request.method, body);
-        request.headers.forEach(builder::header);
-        if (key != null) {
-            builder.header("Authorization", "Bearer " + key);
-        }
-        if (request.isChange()) {
-            builder.header("Holdfast-Routing", "forward");
-            if (request.isRepeatable()) {
-                builder.header("Idempotency-Key", request.idempotencyKey);
-            }
-        }
-        builder.timeout(Duration.ofNanos(nanos));
-        long end = System.nanoTime() + nanos;
-        // An interrupt ends the attempt. The next one is answered as this one would have been.
-        boolean interrupted = !interruptible && Thread.interrupted();
-        try {
-            while (true) {
-                try {
-                    // Not sendAsync: its results come through the common pool, whose threads may all be waiting for
-                    // them.
-                    return Reply.of(http.send(builder.build(), TimedBody.until(end)));
-                } catch (InterruptedException e) {
-                    if (interruptible) {
-                        throw e;
-                    }
-                    interrupted = true;
+                request.mayHaveTakenEffect = isUncertain;
+                if (isFirst && !request.hold.isZero()) {
+                    timeout = Wait.of(Duration.ofNanos(timeout.nanos())); // the time that it was held does not count
                 }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
+                tried.add(node);
+                if (retryAfterNanos > 0 || tried.size() == nodes.all.size()) {
+                    backOff(timeout);
+                }
+                request = requests.get();
             }
         }
-    }
 
-    private static void sleep(long millis, boolean interruptible) throws InterruptedException {
-        boolean interrupted = false;
-        long begin = System.nanoTime();
-        for (long left = millis; left > 0; left = millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin)) {
+        /** Returns the response, or null if the request should be retried. */
+        private Reply attempt(Nodes.Node node, long nanos) throws InterruptedException {
+            if (key != null) {
+                request.header("Authorization", "Bearer " + key);
+            }
             try {
-                Thread.sleep(left);
-            } catch (InterruptedException e) {
-                if (interruptible) {
-                    throw e;
+                var reply = transport.send(node.base, request, nanos, wait);
+                nodes.onReply(node, request, reply);
+                if (reply.status() < 400 || reply.status() == request.accepted) {
+                    return reply;
                 }
-                interrupted = true;
+                if (!reply.isRetryable()) {
+                    throw reply.problem();
+                }
+                cause = reply.problem();
+                lastFailure = node + " responded: " + cause.getMessage();
+                isUncertain |= reply.status() != 503 && reply.status() != 429;
+                retryAfterNanos = reply.status() == 429 ? TimeUnit.SECONDS.toNanos(reply.retryAfterSeconds()) : 0;
+            } catch (IOException e) {
+                boolean isUnsent = e instanceof ConnectException
+                        || e instanceof HttpConnectTimeoutException
+                        || e instanceof SSLHandshakeException;
+                node.health = Nodes.Health.UNREACHABLE;
+                cause = e;
+                lastFailure = node + (isUnsent ? " cannot be reached" : " did not respond");
+                isUncertain |= !isUnsent;
             }
+            return null;
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+
+        private void backOff(Wait timeout) throws InterruptedException {
+            long jittered = backoffNanos / 2 + ThreadLocalRandom.current().nextLong(backoffNanos);
+            pause(Math.min(Math.max(retryAfterNanos, jittered), timeout.remainingNanos()), wait);
+            if (!wait.isZero() && wait.isOver()) {
+                throw failure();
+            }
+            tried.clear();
+            retryAfterNanos = 0;
+            backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+        }
+
+        private HoldfastException failure() {
+            var message = request + " timed out: " + lastFailure;
+            return isUncertain && request.isChange()
+                    ? new OutcomeUnknownException(message + "; it may have taken effect, so check the state", cause)
+                    : unavailable(message, cause);
         }
     }
 }

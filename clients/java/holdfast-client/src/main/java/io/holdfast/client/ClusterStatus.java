@@ -1,10 +1,10 @@
 package io.holdfast.client;
 
 /**
- * The cluster as one node sees it.
+ * The state of the cluster as one node sees it.
  *
- * @param node the node that answered
- * @param leader the node that leads the locks; empty if there is none, and then nothing can be acquired
+ * @param node the node that responded
+ * @param leader the leader of the coordination group; empty if there is none, in which case nothing can be acquired
  */
 public record ClusterStatus(String node, String leader) {
 
@@ -12,7 +12,7 @@ public record ClusterStatus(String node, String leader) {
         return new ClusterStatus(cluster.text("node"), cluster.text("leader"));
     }
 
-    /** Whether the cluster can decide. */
+    /** Returns whether the cluster has a leader. */
     public boolean hasLeader() {
         return !leader.isEmpty();
     }

@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-/** No node could carry out the request within the time limit, and nothing was changed. */
+/** Thrown when no node could process a request in time. The request has had no effect. */
 public final class ClusterUnavailableException extends HoldfastException {
 
     private static final long serialVersionUID = 1;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A wait was ended because it was part of a deadlock. Release what this owner holds, and try again after {@link
+ * Thrown when a wait is aborted to resolve a deadlock. Release the locks that this owner holds, and retry after {@link
  * #retryAfter()}.
  */
 public final class DeadlockException extends HoldfastException {
@@ -15,12 +15,12 @@ public final class DeadlockException extends HoldfastException {
         super(problem);
     }
 
-    /** The owners that waited for one another, each with the lock that it waited for. */
+    /** Returns the owners in the cycle, each with the lock that it was waiting for. */
     public List<Object> cycle() {
         return new JsonObject(fields()).list("cycle");
     }
 
-    /** After what time the others have probably gone on. */
+    /** Returns the suggested delay before a retry. */
     public Duration retryAfter() {
         return Duration.ofMillis(new JsonObject(fields()).number("retryAfterMillis", 0));
     }

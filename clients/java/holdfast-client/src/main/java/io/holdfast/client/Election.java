@@ -2,100 +2,89 @@ package io.holdfast.client;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** An election: at most one process leads under its name. */
+/** A named election, in which at most one candidate is the leader at a time. */
 public final class Election {
 
     /**
-     * Who leads.
+     * The leader of an election.
      *
-     * @param value what the leader has proclaimed, such as its address
+     * @param candidate the leader's name
+     * @param value the value that the leader has published, such as its address
+     * @param term the leader's term, which increases with each new leader
      */
     public record Leader(String candidate, String value, long term) {}
 
-    private final ClusterClient cluster;
-    private final TicketRequests tickets;
-    private final BackgroundTasks background;
+    private final ClientContext context;
     private final Locks locks;
     private final String name;
 
-    Election(ClusterClient cluster, TicketRequests tickets, BackgroundTasks background, Locks locks, String name) {
-        this.cluster = cluster;
-        this.tickets = tickets;
-        this.background = background;
+    Election(ClientContext context, Locks locks, String name) {
+        this.context = context;
         this.locks = locks;
         this.name = name;
     }
 
-    /** The name of the election. */
+    /** Returns the name of the election. */
     public String name() {
         return name;
     }
 
     /**
-     * Waits until this process leads.
+     * Campaigns in the background, and again after each term, until the returned candidacy or the client is closed.
      *
-     * @param value what others see with the leader, such as its address; may be empty
+     * @param value the value to publish as the leader, such as an address; may be empty
+     */
+    public Candidacy participate(String value, LeadershipListener listener) {
+        return new Candidacy(context.background(), this, value, Objects.requireNonNull(listener, "listener"));
+    }
+
+    /**
+     * Campaigns for one term, waiting without a time limit until elected.
+     *
+     * @param value the value to publish as the leader, such as an address; may be empty
      */
     public Leadership campaign(String value) throws InterruptedException {
-        return campaign(value, null);
+        return tryCampaign(value, Wait.FOREVER).orElseThrow();
     }
 
-    /** The same, but for so long at most; empty if another one still leads. */
+    /**
+     * Campaigns for one term, waiting up to the given time.
+     *
+     * @return the leadership, or empty if another candidate is still the leader
+     */
     public Optional<Leadership> tryCampaign(String value, Duration wait) throws InterruptedException {
-        return Optional.ofNullable(campaign(value, wait));
-    }
-
-    private Leadership campaign(String value, Duration wait) throws InterruptedException {
-        var kind = new TicketRequests.Kind(
+        var endpoints = new Acquisition.Endpoints(
                 Request.path("elections", name, "campaign"),
                 Request.path("elections", name, "tickets"),
-                false,
-                "election-taken",
-                (session, answer) -> resignation(session, answer.token("term")));
+                "election-taken");
+        var owner = locks.newOwner();
         var options = new LinkedHashMap<String, Object>();
-        options.put("candidate", locks.newOwner().name());
+        options.put("candidate", owner.name());
         options.put("value", value);
-        var granted = tickets.acquire(kind, options, wait, null, true, obstacle -> {});
-        if (granted == null) {
-            return null;
-        }
-        var leadership = new Leadership(granted, background, this);
-        leadership.session.add(leadership);
-        return leadership;
+        return Optional.ofNullable(new Acquisition(context, endpoints, owner, Wait.of(wait))
+                .acquire(options, granted -> new Leadership(context, granted, name)));
     }
 
-    /** Who leads now; empty if nobody does. */
+    /** Returns the current leader, or empty if there is none. */
     public Optional<Leader> leader() {
-        var leader = cluster.send(Request.get(Request.path("elections", name)))
-                .json()
-                .object("leader");
+        return leaderOf(context.cluster()
+                .send(Request.get(Request.path("elections", name)))
+                .json());
+    }
+
+    /** Calls the listener with the current leader, and again whenever the leader or its value changes. */
+    public Watch watch(Consumer<Optional<Leader>> listener) {
+        return Watch.start(context, "election " + name, Request.path("elections", name), Election::leaderOf, listener);
+    }
+
+    private static Optional<Leader> leaderOf(JsonObject election) {
+        var leader = election.object("leader");
         return leader.members().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Leader(leader.text("candidate"), leader.text("value"), leader.token("term")));
-    }
-
-    void proclaim(Leadership leadership, String value) {
-        var body = new LinkedHashMap<String, Object>(held(leadership.session, leadership.term()));
-        body.put("value", value);
-        try {
-            cluster.send(Request.post(Request.path("elections", name, "proclaim"), body));
-        } catch (HoldfastException e) {
-            throw leadership.lossOr(e);
-        }
-    }
-
-    void resign(Leadership leadership) {
-        cluster.send(resignation(leadership.session, leadership.term()));
-    }
-
-    private Request resignation(ClientSession session, long term) {
-        return Request.post(Request.path("elections", name, "resign"), held(session, term));
-    }
-
-    private static Map<String, Object> held(ClientSession session, long term) {
-        return Map.of("session", session.id, "term", Long.toUnsignedString(term));
     }
 }

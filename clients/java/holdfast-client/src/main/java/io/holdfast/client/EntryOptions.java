@@ -1,53 +1,68 @@
 package io.holdfast.client;
 
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How to write a cache entry. Each method returns a changed copy. */
+/** Options for writing a cache entry. Instances are immutable; each method returns a modified copy. */
 public final class EntryOptions {
 
-    private static final EntryOptions DEFAULTS = new EntryOptions(null, "");
+    private static final EntryOptions DEFAULTS = new EntryOptions(null, List.of());
 
     private final Duration ttl;
-    private final String tags;
+    private final List<String> tags;
 
-    private EntryOptions(Duration ttl, String tags) {
+    private EntryOptions(Duration ttl, List<String> tags) {
         this.ttl = ttl;
         this.tags = tags;
     }
 
-    /** As the cache is set up, without tags. */
+    /** Returns options with the cache's default time to live and no tags. */
     public static EntryOptions defaults() {
         return DEFAULTS;
     }
 
-    /** How long it is fresh; zero for ever. */
+    /** Sets how long the entry is fresh. Zero means that it never expires. */
     public EntryOptions ttl(Duration time) {
         return new EntryOptions(time, tags);
     }
 
-    /**
-     * By what to find it when {@link SharedCache#purge} is called: up to 32 tags of printable ASCII characters.
-     */
+    /** Sets the tags by which {@link SharedCache#purge} finds the entry: up to 32, of printable ASCII characters. */
     public EntryOptions tags(String... tags) {
-        return new EntryOptions(
-                ttl, Arrays.stream(tags).map(EntryOptions::quoted).collect(Collectors.joining(" ")));
+        for (var tag : tags) {
+            // Tags are sent in a header, in which the JDK's client replaces all other characters.
+            if (tag.isEmpty() || !tag.chars().allMatch(c -> c >= ' ' && c < 0x7f)) {
+                throw new IllegalArgumentException(
+                        "the tag \"" + tag + "\" must consist of printable ASCII characters");
+            }
+        }
+        return new EntryOptions(ttl, List.of(tags));
     }
 
-    /** Tags travel in a header, where the JDK's client replaces all other characters. */
     private static String quoted(String tag) {
-        if (tag.isEmpty() || !tag.chars().allMatch(c -> c >= ' ' && c < 0x7f)) {
-            throw new IllegalArgumentException("the tag \"" + tag + "\" has to consist of printable ASCII characters");
-        }
-        return '"' + tag.replaceAll("[\"\\\\]", "\\\\$0") + '"';
+        return '"' + tag.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     String query() {
-        return ttl == null ? "" : "?ttl=" + LockOptions.text(ttl);
+        return ttl == null ? "" : "?ttl=" + Request.duration(ttl);
     }
 
     Request tag(Request request) {
-        return tags.isEmpty() ? request : request.header("Cache-Tag", tags);
+        return tags.isEmpty()
+                ? request
+                : request.header(
+                        "Cache-Tag", tags.stream().map(EntryOptions::quoted).collect(Collectors.joining(" ")));
+    }
+
+    /** Returns the options as the members of a batch item. */
+    Map<String, Object> members() {
+        var members = new LinkedHashMap<String, Object>();
+        members.put("tags", tags);
+        if (ttl != null) {
+            members.put("ttl", Request.duration(ttl));
+        }
+        return members;
     }
 }

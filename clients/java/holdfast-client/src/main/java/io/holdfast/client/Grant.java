@@ -4,65 +4,99 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
- * Something that this process has until it gives it back: locks, permits, or the leadership of an election. It belongs to no
- * thread: any may use and close it.
+ * Locks, permits or leadership that this client holds until {@link #close()} is called. A grant is not bound to a thread:
+ * any thread may use and close it.
  *
- * <p>It can be lost before that: if no node can be reached for most of the session's time to live, if the process stands
- * still for longer than that, if its lease ends, or if an operator takes it away. {@link #isHeld()} is false from then on,
- * each listener is told once, and {@link #close()} throws {@link GrantLostException}.
+ * <p>A grant is <em>lost</em> if the cluster is unreachable or the process is paused for most of the session's time to
+ * live, if its lease expires, or if an operator force-releases it. From then on {@link #isHeld()} returns {@code false},
+ * each {@link #onLost} listener is called once, and {@link #close()} throws {@link GrantLostException}.
  */
 public abstract sealed class Grant implements AutoCloseable permits Hold, Permits, Leadership {
 
     private static final System.Logger LOG = System.getLogger(Grant.class.getName());
 
+    final ClientContext context;
     final ClientSession session;
-    private final BackgroundTasks background;
+    final LockOwner owner;
+    final Thread acquirer = Thread.currentThread();
+
+    /** Completes with true when the grant is lost, or with false when it is released. */
+    final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    /** Whether only the acquiring thread can use the grant. */
+    volatile boolean isThreadBound;
+
     private final List<Consumer<? super GrantLoss>> listeners = new ArrayList<>();
     private long leaseEndNanos;
-    private Future<?> leaseEnd;
+    private Future<?> leaseTimer;
+    private Request release;
     private boolean closed;
     private GrantLoss loss;
 
-    Grant(TicketRequests.Granted granted, BackgroundTasks background) {
+    Grant(ClientContext context, Acquisition.Granted granted) {
+        this.context = context;
         session = granted.session();
-        this.background = background;
+        owner = granted.owner();
     }
 
-    /** The names for a report of its loss. */
+    /** Returns the names of the locks, the semaphore or the election. */
     abstract Set<String> names();
 
-    /** Whether an event of the server is about this grant, and not about another one under the same name. */
-    abstract boolean isMeantBy(JsonObject event);
+    /** Returns whether a server event refers to this grant rather than to another with the same name. */
+    abstract boolean matches(JsonObject event);
 
-    /** Gives it back to the server. */
-    abstract void release();
+    abstract Request releaseRequest();
 
-    /** Whether it is certainly held. Asks the clock, and no node. Once false, it stays false. */
+    /** Releases the grant on the server. Each call sends the same request, so the release takes effect only once. */
+    void release(Consumer<Request> sender) {
+        if (release == null) {
+            release = releaseRequest();
+        }
+        sender.accept(release);
+    }
+
+    final void releaseWithRetries() {
+        release(request -> context.cleanups().send(session, request));
+    }
+
+    /**
+     * Returns whether this grant is still held. The check uses the local clock and sends no request. Once it has returned
+     * {@code false}, it always does.
+     */
     public final boolean isHeld() {
         if (!session.isAlive()) {
-            lose(session.endReason(), session.endDetail());
+            var end = session.ended.join();
+            lose(end.reason(), end.detail());
         }
-        expireLease();
+        if (isLeaseExpired()) {
+            lose(GrantLoss.Reason.LEASE_ENDED, "the lease has expired");
+        }
         synchronized (this) {
             return !closed && loss == null;
         }
     }
 
-    private void expireLease() {
-        boolean over;
-        synchronized (this) {
-            over = leaseEnd != null && System.nanoTime() - leaseEndNanos >= 0;
-        }
-        if (over) {
-            lose(GrantLoss.Reason.LEASE_ENDED, "the lease is over");
-        }
+    final synchronized boolean hasLease() {
+        return leaseTimer != null;
     }
 
-    /** Calls the listener once if it is lost before it is given back; at once if it has been lost already. */
+    final synchronized boolean isLeaseExpired() {
+        return hasLease() && System.nanoTime() - leaseEndNanos >= 0;
+    }
+
+    final boolean isUsedByAnotherThread() {
+        return acquirer != Thread.currentThread() && (!isThreadBound || acquirer.isAlive());
+    }
+
+    /**
+     * Registers a listener that is called once, on a thread of the client, if this grant is lost before it is closed. If
+     * it is already lost, the listener is called immediately.
+     */
     public final void onLost(Consumer<? super GrantLoss> listener) {
         GrantLoss known;
         synchronized (this) {
@@ -72,12 +106,12 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
             }
         }
         if (known != null) {
-            background.execute(() -> listener.accept(known));
+            context.background().callListener(() -> listener.accept(known));
         }
     }
 
     final void lose(GrantLoss.Reason reason, String detail) {
-        List<Consumer<? super GrantLoss>> told;
+        List<Consumer<? super GrantLoss>> notified;
         GrantLoss lost;
         synchronized (this) {
             if (closed || loss != null) {
@@ -85,17 +119,16 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
             }
             lost = new GrantLoss(names(), reason, detail);
             loss = lost;
-            told = List.copyOf(listeners);
+            notified = List.copyOf(listeners);
             listeners.clear();
             stopTimer();
         }
-        session.remove(this);
-        for (var listener : told) {
-            background.execute(() -> listener.accept(lost));
+        ended.complete(true);
+        for (var listener : notified) {
+            context.background().callListener(() -> listener.accept(lost));
         }
     }
 
-    /** Throws unless it is held. */
     final void requireHeld() {
         if (!isHeld()) {
             synchronized (this) {
@@ -103,26 +136,26 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
                     throw new GrantLostException(loss);
                 }
             }
-            throw new IllegalStateException("it was given back already: " + names());
+            throw new IllegalStateException("already released: " + names());
         }
     }
 
-    /** @param endNanos until when the lease lasts at least, on the clock of {@link System#nanoTime()} */
+    /** @param endNanos the earliest {@link System#nanoTime()} at which the lease can expire on the server */
     final synchronized void lease(long endNanos) {
-        if (leaseEnd == null || endNanos - leaseEndNanos > 0) {
+        if (!hasLease() || endNanos - leaseEndNanos > 0) {
             stopTimer();
             leaseEndNanos = endNanos;
-            leaseEnd = background.schedule(this::expireLease, endNanos - System.nanoTime());
+            leaseTimer = context.background().schedule(this::isHeld, endNanos - System.nanoTime());
         }
     }
 
     private void stopTimer() {
-        if (leaseEnd != null) {
-            leaseEnd.cancel(false);
+        if (leaseTimer != null) {
+            leaseTimer.cancel(false);
         }
     }
 
-    /** If a refusal means that it is lost, records that and returns the loss to throw. */
+    /** If the problem means that the grant is lost, records and returns the loss. Otherwise returns the problem. */
     final HoldfastException lossOr(HoldfastException problem) {
         var reason = switch (problem.code()) {
             case "lock-lost", "not-owner", "permits-lost", "leadership-lost" -> GrantLoss.Reason.TAKEN;
@@ -136,68 +169,71 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
             session.end(reason, problem.getMessage());
         }
         lose(reason, problem.getMessage());
+        ended.complete(true);
         return new GrantLostException(new GrantLoss(names(), reason, problem.getMessage()));
     }
 
     /**
-     * Gives it back. Does nothing the second time. Where no node answers, the client goes on trying in the background for as
-     * long as the session lives.
+     * Releases this grant. Further calls have no effect. If no node responds within the request limit, this method
+     * returns, and the client retries in the background for as long as the session is alive.
      *
-     * @throws GrantLostException if it was lost before
+     * @throws GrantLostException if the grant was lost before this call
      */
     @Override
     public final void close() {
-        isHeld(); // looks at the clock
-        GrantLoss lost;
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            lost = loss;
-            stopTimer();
-        }
-        session.remove(this);
-        if (lost == null) {
-            releaseOrGoOn();
+        isHeld(); // records a loss that has not been noticed yet
+        if (!markClosed()) {
             return;
         }
-        if (lost.reason() == GrantLoss.Reason.LEASE_ENDED) {
-            releaseRest(); // the server may count a little longer
-        }
-        throw new GrantLostException(lost);
-    }
-
-    private void releaseOrGoOn() {
         try {
-            release();
-        } catch (ClusterUnavailableException | OutcomeUnknownException e) {
-            LOG.log(Level.WARNING, "will go on trying to give back " + names() + ": " + e.getMessage());
-            background.execute(this::releaseLater);
-        } catch (HoldfastException e) {
-            throw lossOr(e);
-        }
-    }
-
-    private void releaseLater() {
-        while (session.isAlive()) {
-            try {
-                release();
-                return;
-            } catch (ClusterUnavailableException | OutcomeUnknownException e) {
-                LOG.log(Level.DEBUG, e.getMessage());
-            } catch (HoldfastException e) {
-                LOG.log(Level.DEBUG, "{0} is free for others: {1}", names(), e.getMessage());
-                return;
+            if (loss == null || mayRemainOnServer()) {
+                releaseNowOrLater();
             }
+        } catch (HoldfastException e) {
+            if (loss == null) {
+                throw lossOr(e);
+            }
+        } finally {
+            ended.complete(loss != null); // only now, so that closing the client does not overtake the release
+        }
+        if (loss != null) {
+            throw new GrantLostException(loss);
         }
     }
 
-    private void releaseRest() {
+    /** Closes a lost grant without blocking, and returns the exception that reports the loss. */
+    final GrantLostException discard() {
+        if (markClosed() && mayRemainOnServer()) {
+            context.cleanups().submit(session, owner.name(), this::releaseWithRetries);
+        }
+        return new GrantLostException(loss);
+    }
+
+    /** Returns false if the grant was already closed. Afterwards {@code loss} no longer changes. */
+    private synchronized boolean markClosed() {
+        boolean wasOpen = !closed;
+        closed = true;
+        stopTimer();
+        return wasOpen;
+    }
+
+    /** A lease expires slightly later on the server, and a force-release takes only one of several locks. */
+    private boolean mayRemainOnServer() {
+        return session.isAlive() && (loss.reason() == GrantLoss.Reason.LEASE_ENDED || names().size() > 1);
+    }
+
+    private void releaseNowOrLater() {
         try {
-            release();
-        } catch (HoldfastException e) {
-            LOG.log(Level.DEBUG, "{0} was not given back: {1}", names(), e.getMessage());
+            Wait.uninterruptibly(() -> {
+                context.cleanups().await(session, owner.name(), Wait.NONE); // a conversion may change the token
+                return null;
+            });
+            release(context.cluster()::send);
+        } catch (ClusterUnavailableException | OutcomeUnknownException e) {
+            LOG.log(Level.WARNING, "retrying the release of " + names() + " in the background: " + e.getMessage());
+            context.cleanups().submit(session, owner.name(), this::releaseWithRetries);
+        } catch (ClientClosedException e) {
+            LOG.log(Level.DEBUG, "{0} will be released with the session", names());
         }
     }
 }

@@ -3,22 +3,23 @@ package io.holdfast.client;
 import java.util.Set;
 
 /**
- * Something that was lost before it was given back.
+ * Describes the loss of a {@link Grant}.
  *
  * @param names the names of the locks, the semaphore or the election
- * @param detail what happened, for people
+ * @param reason the cause of the loss
+ * @param detail a human-readable explanation
  */
 public record GrantLoss(Set<String> names, Reason reason, String detail) {
 
-    /** Why it was lost. */
+    /** The cause of a loss. */
     public enum Reason {
-        /** No node has confirmed the session for so long that it may soon end, so the client has given it up in time. */
+        /** Keepalives were not confirmed, so the client abandoned the session before it could expire. */
         UNCONFIRMED,
-        /** The session has ended on the server. */
+        /** The session has ended on the server, or the client was closed. */
         SESSION_ENDED,
-        /** The lease that was asked for is over. */
+        /** The lease has expired. */
         LEASE_ENDED,
-        /** It was taken away by an operator. */
+        /** The server revoked the grant, for example because an operator force-released it. */
         TAKEN
     }
 
@@ -28,6 +29,6 @@ public record GrantLoss(Set<String> names, Reason reason, String detail) {
 
     @Override
     public String toString() {
-        return String.join(", ", names) + " lost: " + detail + "; acquire it again before you touch what it protects";
+        return String.join(", ", names) + " lost: " + detail + "; acquire it again before using the protected resource";
     }
 }

@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
 /**
- * A lock, permits or the leadership were lost before they were given back, so somebody else may have changed what they protect.
- * Thrown once for each loss, by the first use after it.
+ * Thrown when a lock, permits or leadership were lost before being released. Another client may have changed the
+ * protected resource in the meantime.
  */
 public final class GrantLostException extends HoldfastException {
 
@@ -15,7 +15,7 @@ public final class GrantLostException extends HoldfastException {
         this.loss = loss;
     }
 
-    /** What was lost, and why. */
+    /** Returns the details of the loss. */
     public GrantLoss loss() {
         return loss;
     }

@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
 /**
- * A condition on a request: it is refused with the code {@code guard-failed} unless this is the current fencing token of
- * the lock.
+ * A precondition for a request, which fails with the code {@code guard-failed} unless the token is the lock's current
+ * fencing token.
  */
 public record Guard(String lock, long token) {
 

@@ -1,32 +1,42 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** One or several locks that were acquired together. */
+/** One or more locks that were acquired together. Closing the hold releases them. */
 public final class Hold extends Grant {
 
-    final LockOwner owner;
     private final LockRequests requests;
     private Map<String, Long> tokens;
     private LockMode mode;
 
-    Hold(
-            TicketRequests.Granted granted,
-            BackgroundTasks background,
-            LockRequests requests,
-            LockOwner owner,
-            LockMode mode,
-            Map<String, Long> tokens) {
-        super(granted, background);
+    Hold(ClientContext context, Acquisition.Granted granted, LockRequests requests, LockMode mode) {
+        super(context, granted);
         this.requests = requests;
-        this.owner = owner;
-        this.mode = mode;
-        this.tokens = tokens;
+        update(granted, mode);
     }
 
-    /** The names of the locks. */
+    /** Adopts the tokens of an acquisition or a conversion. */
+    synchronized void update(Acquisition.Granted granted, LockMode mode) {
+        var several = granted.response().objects("locks");
+        var byName = new LinkedHashMap<String, Long>();
+        for (var lock : several.isEmpty() ? List.of(granted.response()) : several) {
+            byName.put(lock.text("lock"), lock.token("token"));
+        }
+        tokens = Collections.unmodifiableMap(byName);
+        this.mode = mode;
+    }
+
+    synchronized Map<String, Long> tokens() {
+        return tokens;
+    }
+
+    /** Returns the names of the locks. */
     public synchronized Set<String> locks() {
         return tokens.keySet();
     }
@@ -36,17 +46,21 @@ public final class Hold extends Grant {
         return locks();
     }
 
-    /** How the locks are held. */
+    /** Returns the mode in which the locks are held. */
     public synchronized LockMode mode() {
         return mode;
     }
 
-    /** The fencing token of the only lock; greater than that of every earlier grant. */
+    /**
+     * Returns the fencing token, which is greater than that of every earlier exclusive holder.
+     *
+     * @throws IllegalStateException if this hold has more than one lock
+     */
     public long token() {
         return token(onlyLock());
     }
 
-    /** The fencing token of one of the locks. */
+    /** Returns the fencing token of the given lock, which must be part of this hold. */
     public synchronized long token(String lock) {
         var token = tokens.get(Locks.normalized(lock));
         if (token == null) {
@@ -55,12 +69,16 @@ public final class Hold extends Grant {
         return token;
     }
 
-    /** A condition for other requests: they are refused once the only lock is held under another token. */
+    /**
+     * Returns a guard that makes other requests fail once the lock is no longer held with this token.
+     *
+     * @throws IllegalStateException if this hold has more than one lock
+     */
     public Guard guard() {
         return guard(onlyLock());
     }
 
-    /** The same for one of several locks. */
+    /** Returns a guard for the given lock, which must be part of this hold. */
     public Guard guard(String lock) {
         return new Guard(Locks.normalized(lock), token(lock));
     }
@@ -68,53 +86,57 @@ public final class Hold extends Grant {
     String onlyLock() {
         var names = locks();
         if (names.size() > 1) {
-            throw new IllegalStateException("there are several locks, so name one of them: " + names);
+            throw new IllegalStateException("this method requires a hold of one lock, but this hold has " + names);
         }
         return names.iterator().next();
     }
 
     /**
-     * Holds the locks for so long from now on, and not shorter than before; even a hold without a lease then has one.
+     * Extends the lease to the given time from now. A lease is never shortened. A hold without a lease gets one.
      *
-     * @throws GrantLostException if they have been lost
+     * @throws GrantLostException if the locks have been lost
      */
     public void extend(Duration lease) {
-        requireHeld();
-        requests.extend(this, lease, Duration.ZERO);
+        extendUninterruptibly(lease, Duration.ZERO);
     }
 
     /**
-     * The same for the only lock, which also stays closed to others for at least {@code minHold} from now on, even if it is
-     * released earlier.
+     * Extends the lease, and keeps the lock unavailable to others for {@code minHold} from now, even if it is released
+     * earlier.
      *
-     * @throws GrantLostException if it has been lost
+     * @throws GrantLostException if the lock has been lost
+     * @throws IllegalStateException if this hold has more than one lock
      */
     public void extend(Duration lease, Duration minHold) {
         onlyLock();
-        requireHeld();
-        requests.extend(this, lease, minHold);
+        extendUninterruptibly(lease, minHold);
+    }
+
+    private void extendUninterruptibly(Duration lease, Duration minHold) {
+        Wait.uninterruptibly(() -> {
+            requests.extend(this, lease, minHold, Wait.NONE);
+            return null;
+        });
     }
 
     /**
-     * Changes the mode of the only lock. A weaker one is granted at once, a stronger one when no other holder is in the way.
+     * Changes the mode of the lock. A weaker mode is granted immediately, a stronger one when no other holder conflicts
+     * with it. If the call is interrupted or the cluster does not respond, the conversion may still take effect; {@link
+     * #mode()} and {@link #token()} then change as soon as the outcome is known.
      *
-     * @return false if the time was not enough; the hold is as it was
-     * @throws DeadlockException if another holder waits for the same, and this wait was ended
-     * @throws GrantLostException if it has been lost
+     * @param wait the maximum time to wait
+     * @return {@code false} if the wait timed out
+     * @throws DeadlockException if another holder is also waiting to convert, and this wait was chosen as the victim
+     * @throws GrantLostException if the lock has been lost
+     * @throws IllegalStateException if this hold has more than one lock
      */
     public boolean convert(LockMode mode, Duration wait) throws InterruptedException {
-        requireHeld();
-        return requests.convert(this, mode, wait);
+        return requests.convert(this, mode, wait.isZero() ? Wait.NONE : Wait.of(wait));
     }
 
-    synchronized void regrant(LockMode mode, Map<String, Long> tokens) {
-        this.mode = mode;
-        this.tokens = tokens;
-    }
-
-    /** Owners that share a lock have the same token. */
+    /** Compares the owner too, because owners that share a lock have the same token. */
     @Override
-    synchronized boolean isMeantBy(JsonObject event) {
+    synchronized boolean matches(JsonObject event) {
         var token = tokens.get(event.text("name"));
         return token != null
                 && event.text("token").equals(Long.toUnsignedString(token))
@@ -122,8 +144,20 @@ public final class Hold extends Grant {
     }
 
     @Override
-    void release() {
-        requests.release(this);
+    Request releaseRequest() {
+        return LockRequests.release(this, tokens());
+    }
+
+    @Override
+    void release(Consumer<Request> sender) {
+        try {
+            super.release(sender);
+        } catch (HoldfastException e) {
+            if (e.code().equals("lock-lost") && locks().size() > 1) {
+                requests.releaseEach(this);
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.holdfast.client;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A client of a Holdfast cluster. One for each process is enough: all threads share it, and its session.
+ * A client of a Holdfast cluster. It is thread-safe; one instance per process is enough.
  *
  * <pre>{@code
  * try (Holdfast holdfast = Holdfast.connect("http://127.0.0.1:8081", "http://127.0.0.1:8082")) {
@@ -21,61 +23,75 @@ import java.util.Map;
 public final class Holdfast implements AutoCloseable {
 
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final BackgroundTasks background = new BackgroundTasks();
-    private final Sessions sessions;
+    private final ClientCounters counters = new ClientCounters();
+    private final AtomicBoolean closed = new AtomicBoolean();
     private final ClusterClient cluster;
-    private final TicketRequests tickets;
+    private final ClientContext context;
     private final Locks locks;
+    private final CacheCircuitBreaker cacheBreaker;
     private final SendInterceptor sendInterceptor;
 
-    Holdfast(ClusterClient cluster, Map<String, ?> session, String host, SendInterceptor sendInterceptor) {
+    Holdfast(
+            ClusterClient cluster,
+            Map<String, ?> session,
+            String host,
+            SendInterceptor sendInterceptor,
+            Duration cacheLimit) {
         this.cluster = cluster;
         this.sendInterceptor = sendInterceptor;
-        sessions = new Sessions(cluster, session);
-        tickets = new TicketRequests(cluster, sessions, background);
-        locks = new Locks(new LockRequests(cluster, tickets, background), host);
+        var sessions = new Sessions(cluster, background, counters, session);
+        context = new ClientContext(cluster, background, sessions, new Cleanups(cluster, background));
+        locks = new Locks(new LockRequests(context, counters), host);
+        cacheBreaker = new CacheCircuitBreaker(cluster, background, cacheLimit);
     }
 
-    /** Connects to a cluster that asks for no key. */
+    /** Creates a client with default settings and no API key. It connects when it is first used. */
     public static Holdfast connect(String... nodes) {
         return builder().nodes(nodes).build();
     }
 
-    /** For everything that has to be said beyond the nodes. */
+    /** Returns a builder for a client with custom settings. */
     public static HoldfastBuilder builder() {
         return new HoldfastBuilder();
     }
 
-    /** Locks by name. */
+    /** Returns the entry point for locks. */
     public Locks locks() {
         return locks;
     }
 
-    /** A semaphore, whether it exists yet or not. */
+    /** Returns a handle to the named semaphore, without creating it. */
     public SharedSemaphore semaphore(String name) {
-        return new SharedSemaphore(cluster, tickets, background, locks, name);
+        return new SharedSemaphore(context, locks, name);
     }
 
-    /** An election; it need not be created. */
+    /** Returns the named election. Elections need not be created. */
     public Election election(String name) {
-        return new Election(cluster, tickets, background, locks, name);
+        return new Election(context, locks, name);
     }
 
-    /** A queue, whether it exists yet or not. */
+    /** Returns the named member group. Groups need not be created. */
+    public MemberGroup group(String name) {
+        return new MemberGroup(context, name);
+    }
+
+    /** Returns a handle to the named queue, without creating it. */
     public MessageQueue queue(String name) {
         return new MessageQueue(cluster, background, sendInterceptor, name, null);
     }
 
-    /** A cache, whether it exists yet or not. */
+    /** Returns a handle to the named cache, without creating it. */
     public SharedCache cache(String name) {
-        return new SharedCache(cluster, background, name);
+        return new SharedCache(cacheBreaker, background, name);
     }
 
     /**
-     * Asks a node how the cluster is. Takes three seconds at most.
+     * Returns the state of the cluster as one node sees it.
      *
-     * @throws ClusterUnavailableException if no node answers
+     * @throws ClusterUnavailableException if no node responds within three seconds
      */
     public ClusterStatus status() {
         return ClusterStatus.of(
@@ -83,10 +99,38 @@ public final class Holdfast implements AutoCloseable {
                         .json());
     }
 
-    /** Ends the session, which releases everything that this client holds. */
+    /** Returns this client's lock and session statistics. No request is sent. */
+    public ClientStatistics statistics() {
+        return counters.snapshot(context.sessions().isAlive());
+    }
+
+    /** Closes this client, waiting up to ten seconds for other threads; see {@link #close(Duration)}. */
     @Override
     public void close() {
-        sessions.close();
-        background.close();
+        close(CLOSE_TIMEOUT);
+    }
+
+    /**
+     * Closes this client and frees its threads and connections. Further calls have no effect, and further requests throw
+     * {@link IllegalStateException}.
+     *
+     * <p>This method stops candidacies and watches, and waits until the locks, permits and leaderships that <em>other
+     * threads</em> acquired have been released. Meanwhile only those threads can acquire more. It then ends the session,
+     * which releases what the calling thread acquired and takes at most four more seconds.
+     *
+     * <p>If the wait times out or is interrupted, all grants are reported as lost and the session is left to expire. The
+     * holders thus have the rest of its time to live to stop before another client gets their locks.
+     *
+     * @param timeout the maximum time to wait for other threads
+     */
+    public void close(Duration timeout) {
+        Objects.requireNonNull(timeout, "timeout");
+        if (closed.compareAndSet(false, true)) {
+            try (background;
+                    cluster) {
+                background.stopLoops();
+                context.sessions().close(timeout);
+            }
+        }
     }
 }

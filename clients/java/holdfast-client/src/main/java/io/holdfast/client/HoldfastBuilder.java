@@ -10,10 +10,11 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 
-/** Says how to connect. Only the nodes are needed. */
+/** Configures and creates a {@link Holdfast} client. Only the nodes are required. */
 public final class HoldfastBuilder {
 
     private static final System.Logger LOG = System.getLogger(HoldfastBuilder.class.getName());
@@ -25,98 +26,131 @@ public final class HoldfastBuilder {
     private Duration sessionTtl = Duration.ofSeconds(15);
     private Duration lockDelay = Duration.ZERO;
     private Duration requestLimit = Duration.ofSeconds(15);
+    private Duration cacheRequestLimit;
     private SendInterceptor sendInterceptor = (queue, message, send) -> send.apply(message);
 
     HoldfastBuilder() {}
 
-    /** The addresses of the nodes, such as {@code http://10.0.0.1:8081}. The first that answers is asked. */
+    /**
+     * Sets the addresses of the nodes, such as {@code http://10.0.0.1:8081}. List all nodes, in any order: the client
+     * contacts no other address.
+     */
     public HoldfastBuilder nodes(String... addresses) {
         nodes = Arrays.stream(addresses).map(HoldfastBuilder::node).toList();
         return this;
     }
 
     private static URI node(String address) {
+        var invalid = "the node address \"" + address + "\" must have the form http://HOST:PORT or https://HOST:PORT";
         URI uri;
         try {
             uri = URI.create(address.strip());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the node \"" + address + "\" is no address; write http://HOST:PORT or https://HOST:PORT", e);
+            throw new IllegalArgumentException(invalid, e);
         }
-        boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-        boolean plain = uri.getRawPath().length() <= 1 && uri.getRawQuery() == null && uri.getRawUserInfo() == null;
-        if (!web || uri.getHost() == null || !plain) {
+        if (uri.getHost() == null && address.contains("_")) {
             throw new IllegalArgumentException(
-                    "the node \"" + address + "\" needs the form http://HOST:PORT or https://HOST:PORT");
+                    invalid + "; Java does not allow an underscore in a host name, so use an alias or the IP address");
+        }
+        boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+        if (!isHttp
+                || uri.getHost() == null
+                || uri.getPort() > 65_535
+                || uri.getRawPath().length() > 1
+                || uri.getRawQuery() != null
+                || uri.getRawUserInfo() != null) {
+            throw new IllegalArgumentException(invalid);
         }
         return URI.create(uri.getScheme() + "://" + uri.getRawAuthority());
     }
 
-    /** The API key, if the cluster asks for one. It is sent to the configured nodes only. */
+    /** Sets the API key. It is sent only to the configured nodes. */
     public HoldfastBuilder key(String key) {
         this.key = key == null || key.isBlank() ? null : key.strip();
         return this;
     }
 
-    /** Whom to trust, and which certificate to show; by default those of the JVM. */
+    /** Sets the TLS context for trust and client certificates. The default is the JVM's context. */
     public HoldfastBuilder tls(SSLContext context) {
         tls = context;
         return this;
     }
 
-    /** What others see as the name of this process: best that of the application. */
+    /** Sets the session name that other clients and operators see, typically the name of the application. */
     public HoldfastBuilder sessionName(String name) {
         sessionName = name;
         return this;
     }
 
     /**
-     * How soon the cluster gives the locks of this process to others after it has died: 2 s to 1 h, by default 15 s. With
-     * little time, short disturbances cost locks; pauses for garbage collection count, too.
+     * Sets the session's time to live, after which the cluster releases the locks of a dead process: 2 seconds to 1
+     * hour, by default 15 seconds. Locks are lost in an outage or a garbage collection pause that takes more than about
+     * half of it.
      */
     public HoldfastBuilder sessionTtl(Duration ttl) {
-        sessionTtl = ttl;
+        sessionTtl = requireSeconds("sessionTtl", ttl, 2, 3_600);
         return this;
     }
 
-    /** How long a lock that was lost, and not released, stays closed to others: by default not at all. */
+    /** Sets how long a lost lock stays unavailable to other clients: up to 1 minute, by default zero. */
     public HoldfastBuilder lockDelay(Duration delay) {
-        lockDelay = delay;
+        lockDelay = requireSeconds("lockDelay", delay, 0, 60);
         return this;
     }
 
-    /** How long to repeat a request that gets no answer, at one node after the other: by default 15 s. */
-    public HoldfastBuilder requestLimit(Duration limit) {
-        if (limit.isZero() || limit.isNegative()) {
-            throw new IllegalArgumentException("the limit of a request has to be more than nothing: " + limit);
+    private static Duration requireSeconds(String option, Duration time, int min, int max) {
+        if (time.compareTo(Duration.ofSeconds(min)) < 0 || time.compareTo(Duration.ofSeconds(max)) > 0) {
+            throw new IllegalArgumentException(
+                    option + " must be between " + min + " and " + max + " seconds, but is " + time);
         }
-        requestLimit = limit;
+        return time;
+    }
+
+    /** Sets how long a request is retried if it gets no definite response. The default is 15 seconds. */
+    public HoldfastBuilder requestLimit(Duration limit) {
+        requestLimit = requirePositive("requestLimit", limit);
         return this;
     }
 
-    /** What surrounds the sending of each message to a queue. */
+    /**
+     * Sets how long a request to a {@link SharedCache} is retried before the cache starts to fail fast. The default is the
+     * {@linkplain #requestLimit request limit}.
+     */
+    public HoldfastBuilder cacheRequestLimit(Duration limit) {
+        cacheRequestLimit = requirePositive("cacheRequestLimit", limit);
+        return this;
+    }
+
+    private static Duration requirePositive(String option, Duration time) {
+        if (time.isZero() || time.isNegative()) {
+            throw new IllegalArgumentException(option + " must be positive, but is " + time);
+        }
+        return time;
+    }
+
+    /** Sets an interceptor for all messages that are sent to queues. */
     public HoldfastBuilder sendInterceptor(SendInterceptor interceptor) {
         sendInterceptor = interceptor;
         return this;
     }
 
-    /** Makes the client. It connects when it is first used. */
+    /** Creates the client. It connects when it is first used. */
     public Holdfast build() {
         if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("name at least one node, such as http://127.0.0.1:8081");
+            throw new IllegalArgumentException("at least one node address is required, such as http://127.0.0.1:8081");
         }
         if (key != null) {
             nodes.stream()
                     .filter(HoldfastBuilder::isExposed)
                     .findFirst()
                     .ifPresent(node ->
-                            LOG.log(Level.WARNING, "the API key travels to " + node + " in plain text; use https"));
+                            LOG.log(Level.WARNING, "the API key is sent to " + node + " in plain text; use https"));
         }
         var host = host();
         var session = new LinkedHashMap<String, Object>();
         session.put("name", sessionName);
-        session.put("ttl", LockOptions.text(sessionTtl));
-        session.put("lockDelay", LockOptions.text(lockDelay));
+        session.put("ttl", Request.duration(sessionTtl));
+        session.put("lockDelay", Request.duration(lockDelay));
         session.put(
                 "metadata",
                 Map.of(
@@ -125,7 +159,8 @@ public final class HoldfastBuilder {
                         "pid",
                         Long.toString(ProcessHandle.current().pid())));
         var cluster = new ClusterClient(new Nodes(nodes), key, tls, requestLimit);
-        return new Holdfast(cluster, session, host, sendInterceptor);
+        return new Holdfast(
+                cluster, session, host, sendInterceptor, Objects.requireNonNullElse(cacheRequestLimit, requestLimit));
     }
 
     private static boolean isExposed(URI node) {
@@ -136,7 +171,7 @@ public final class HoldfastBuilder {
                 && !host.equals("[::1]");
     }
 
-    /** Without a look-up of the network, which can take seconds. */
+    /** Returns the host name without a DNS lookup, which can take seconds. */
     private static String host() {
         for (var variable : new String[] {"HOSTNAME", "COMPUTERNAME"}) {
             var name = System.getenv(variable);

@@ -3,8 +3,8 @@ package io.holdfast.client;
 import java.util.Map;
 
 /**
- * A request was refused or could not be carried out. The message is the server's: it names the cause and the remedy. Decide
- * by {@link #code()}, which never changes its meaning.
+ * Thrown when a request is rejected or cannot be completed. The message explains the cause and the remedy. Programs
+ * should check {@link #code()}, whose values are stable.
  */
 public class HoldfastException extends RuntimeException {
 
@@ -29,17 +29,17 @@ public class HoldfastException extends RuntimeException {
         this(code, 0, message, Map.of(), cause);
     }
 
-    /** The problem's code, such as {@code queue-full}. */
+    /** Returns the problem code, such as {@code queue-full}. */
     public String code() {
         return code;
     }
 
-    /** The HTTP status, or 0 if there was no answer. */
+    /** Returns the HTTP status, or 0 if there was no response. */
     public int status() {
         return status;
     }
 
-    /** What the server's answer says beyond its message, such as {@code holders}; empty if there was no answer. */
+    /** Returns the members of the problem response, such as {@code holders}; empty if there was no response. */
     public Map<String, Object> fields() {
         return fields == null ? Map.of() : fields;
     }

@@ -1,22 +1,26 @@
 package io.holdfast.client;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
 /**
- * A lock of the cluster for the threads of this and other processes. It belongs to the thread that acquires it, which may
- * acquire it again.
+ * A reentrant distributed lock that is owned by the thread that acquired it.
  *
- * <p><b>When it is lost</b> while a thread holds it, {@link #isHeld()} is false and the listeners of {@link #onLost} are
- * called. The next use of the lock by that thread reports it once: {@link #unlock()} and {@link #lock()} throw {@link
- * GrantLostException}, {@code tryLock} returns false. After that, the thread can acquire it anew.
+ * <p><b>Loss.</b> If the lock is {@linkplain Grant lost} while a thread holds it, {@link #isHeld()} returns {@code false}
+ * and the {@link #onLost} listeners are called. The thread's next use of the lock reports the loss once: {@link #unlock()}
+ * and {@link #lock()} throw {@link GrantLostException}, and {@code tryLock} returns {@code false}. An expired lease is
+ * reported only by {@code unlock}, so a thread may let a lease expire and acquire the lock again later.
  *
- * <p>Every thread waits in the queue of the server, under a name of its own. So a deadlock is found among all threads of all
- * processes, and ends one of the waits with a {@link DeadlockException}.
+ * <p><b>Outages.</b> A wait continues while the cluster is unavailable. If it is still unavailable at the deadline, {@code
+ * tryLock} throws {@link ClusterUnavailableException} or {@link OutcomeUnknownException}. In both cases the thread has not
+ * acquired the lock, and the client withdraws the request in the background.
+ *
+ * <p><b>Deadlocks.</b> Each thread is a separate owner on the server, which detects deadlocks among the threads of all
+ * processes and fails one of the waits with a {@link DeadlockException}.
  */
 public final class HoldfastLock implements Lock {
 
@@ -31,232 +35,212 @@ public final class HoldfastLock implements Lock {
         this.mode = mode;
     }
 
-    /** The name of the lock. */
+    /** Returns the name of the lock. */
     public String name() {
         return name;
     }
 
     /**
-     * Waits for as long as it takes, also while the cluster elects a leader. After ten minutes the wait begins anew, at the
-     * end of the queue.
+     * Acquires the lock, waiting without a time limit. After ten minutes the thread moves to the end of the queue. If the
+     * thread already holds the lock with a lease, the lease is renewed until the matching {@link #unlock()}.
      *
-     * @throws GrantLostException if this thread had the lock and has lost it
-     * @throws DeadlockException if the wait would never have ended
-     * @throws NotAllowedException if the key does not permit it
+     * @throws GrantLostException if the current thread held the lock and has lost it
+     * @throws DeadlockException if the wait is part of a deadlock
+     * @throws NotAllowedException if the API key lacks the permission
      */
     @Override
     public void lock() {
         lock((Duration) null);
     }
 
-    /** The same, but the lock is lost after this time, even if the process lives on. */
+    /** Acquires the lock like {@link #lock()}, with a lease after which it expires even if this process is alive. */
     public void lock(Duration lease) {
-        try {
-            acquire(null, lease, false, true);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("uninterruptible, and yet interrupted", e);
-        }
+        Wait.uninterruptibly(() -> acquire(Wait.uninterruptible(Wait.FOREVER), lease, true));
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        acquire(null, null, true, true);
+        acquire(Wait.of(Wait.FOREVER), null, true);
     }
 
+    /** Acquires the lock if it is free. Like any request, this is retried up to the request limit if no node responds. */
     @Override
     public boolean tryLock() {
-        try {
-            return acquire(Duration.ZERO, null, false, false);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("uninterruptible, and yet interrupted", e);
-        }
+        return Wait.uninterruptibly(() -> acquire(Wait.uninterruptible(Duration.ZERO), null, false));
     }
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-        return tryLock(Duration.ofNanos(unit.toNanos(Math.max(0, time))), null);
+        return tryLock(Duration.ofNanos(unit.toNanos(time)), null);
     }
 
     /**
-     * Waits for so long at most.
+     * Acquires the lock if it becomes free within the given time.
      *
-     * @param lease after what time the lock is lost, even if the process lives on; null for no such time
+     * @param wait the maximum time to wait; zero behaves like {@link #tryLock()}
+     * @param lease the time after which the lock expires even if this process is alive, or {@code null} for no lease
+     * @return whether the lock was acquired
      */
     public boolean tryLock(Duration wait, Duration lease) throws InterruptedException {
-        return acquire(wait, lease, true, false);
+        return acquire(Wait.of(wait), lease, false);
     }
 
-    private boolean acquire(Duration wait, Duration lease, boolean interruptible, boolean throwLoss)
-            throws InterruptedException {
-        var key = key();
-        var mine = locks.threadHolds.get(key);
-        if (mine != null && lasts(mine, lease)) {
-            if (mode != LockMode.S && mine.count(LockMode.X) == 0) {
-                throw new IllegalMonitorStateException("this thread reads under " + name
-                        + ", so its own write lock would wait for ever; release the read lock first");
+    private boolean acquire(Wait wait, Duration lease, boolean throwsOnLoss) throws InterruptedException {
+        wait.checkInterrupt();
+        var options =
+                (lease == null ? LockOptions.atOnce() : LockOptions.atOnce().lease(lease)).mode(mode);
+        var holds = locks.threadHolds();
+        var current = holds.get(name);
+        if (current != null) {
+            if (reenter(current, lease, wait)) {
+                return true;
             }
-            mine.add(mode, 1);
-            return true;
-        }
-        if (mine != null && !mine.lossReported) {
-            mine.lossReported = true;
-            if (throwLoss) {
-                mine.hold.close(); // throws
+            var loss = current.hold.discard();
+            if (!current.isLossReported && !current.hold.isLeaseExpired()) {
+                current.isLossReported = true;
+                if (throwsOnLoss) {
+                    current.isLossThrown = true;
+                    throw loss;
+                }
+                return false;
             }
-            return false;
         }
-        if (mine != null) {
-            locks.threadHolds.remove(key);
-            closeLost(mine.hold);
-        }
-        var options = LockOptions.atOnce().mode(mode);
-        Hold hold;
-        try {
-            hold = locks.requests.acquire(
-                    List.of(name),
-                    lease == null ? options : options.lease(lease),
-                    wait,
-                    locks.threadOwner(),
-                    interruptible,
-                    found -> obstacle = found);
-        } catch (OutcomeUnknownException e) {
-            locks.forgetThreadOwner();
-            throw e;
-        }
+        var hold = locks.requests.acquire(Set.of(name), options, holds.owner, wait, found -> obstacle = found);
         if (hold == null) {
             return false;
         }
         var acquired = new ThreadHold(hold, lease);
         acquired.add(mode, 1);
-        locks.threadHolds.put(key, acquired);
-        return locks.released >= 0;
+        holds.add(name, acquired);
+        locks.unlocks.get(); // makes the writes of the previous holder visible
+        return true;
     }
 
-    /** Whether the lock is held; if it has a lease, that is made to last for the new one, too. */
-    private static boolean lasts(ThreadHold mine, Duration lease) {
-        if (lease != null && mine.lease != null && mine.hold.isHeld()) {
+    /** Returns false if the hold has been lost. */
+    private boolean reenter(ThreadHold current, Duration lease, Wait wait) throws InterruptedException {
+        while (current.hold.isHeld()) {
+            if (mode != LockMode.S && current.count(LockMode.X) == 0) {
+                throw new IllegalMonitorStateException(
+                        "cannot upgrade the read lock " + name + " to a write lock; release the read lock first");
+            }
             try {
-                mine.extend(lease);
+                current.coverReentry(locks.requests, lease, wait);
             } catch (GrantLostException e) {
-                return false; // the caller reports it
+                return false;
+            } catch (ClusterUnavailableException | OutcomeUnknownException e) {
+                if (wait.isOver()) {
+                    throw e;
+                }
+                continue;
+            }
+            if (current.hold.isHeld()) {
+                current.add(mode, 1);
+                return true;
             }
         }
-        return mine.hold.isHeld();
-    }
-
-    private static void closeLost(Hold lost) {
-        try {
-            lost.close();
-        } catch (GrantLostException e) {
-            // It was reported before.
-        }
+        return false;
     }
 
     /**
-     * Releases the lock, once this thread has unlocked it as often as it has locked it.
+     * Decrements the current thread's hold count, and releases the lock when it reaches zero.
      *
-     * @throws GrantLostException if it was lost meanwhile, so that others may have changed what it protects
-     * @throws IllegalMonitorStateException if this thread does not hold it
+     * @throws GrantLostException if the lock was lost, so that others may have changed the protected resource
+     * @throws IllegalMonitorStateException if the current thread does not hold the lock
      */
     @Override
     public void unlock() {
-        var mine = own();
-        mine.add(mode, -1);
-        if (mine.isFree()) {
-            locks.threadHolds.remove(key());
-        }
-        if (mine.isFree() || !mine.hold.isHeld()) {
-            locks.released = 1;
-            mine.lossReported = true; // if it was lost; the next lock() then acquires it anew
-            mine.hold.close(); // throws if the lock was lost, but only once, so that no outer unlock hides it
-        } else if (mode != LockMode.S && mine.count(mode) == 0) {
-            share(mine);
-        }
-    }
-
-    /** Lets other readers in, now that this thread only reads. */
-    private static void share(ThreadHold mine) {
+        var current = own();
+        current.add(mode, -1);
+        locks.unlocks.incrementAndGet();
         try {
-            mine.hold.convert(LockMode.S, Duration.ZERO);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            if (current.isFree()) {
+                locks.threadHolds().remove(name);
+            }
+            if (!current.hold.isHeld()) {
+                current.hold.close();
+                throw current.hold.discard(); // a failed reentry has closed it already
+            } else if (current.isFree()) {
+                current.hold.close();
+            } else if (mode != LockMode.S && current.count(mode) == 0) {
+                Wait.uninterruptibly(() -> locks.requests.convert(current.hold, LockMode.S, Wait.NONE));
+            }
         } catch (GrantLostException e) {
-            mine.lossReported = true;
-            mine.hold.close(); // throws
+            current.isLossReported = true;
+            if (!current.isLossThrown) {
+                current.isLossThrown = true;
+                throw e;
+            }
         }
     }
 
     private ThreadHold own() {
-        var mine = locks.threadHolds.get(key());
-        if (mine == null || mine.count(mode) == 0) {
+        var current = locks.threadHolds().get(name);
+        if (current == null || current.count(mode) == 0) {
             throw new IllegalMonitorStateException(
                     "the thread " + Thread.currentThread().getName() + " does not own the lock " + name);
         }
-        return mine;
-    }
-
-    private Locks.ThreadLock key() {
-        return new Locks.ThreadLock(Thread.currentThread(), name);
+        return current;
     }
 
     /**
-     * The fencing token of this thread's hold. Pass it to what the lock protects, and let that refuse lower ones.
+     * Returns the fencing token of the current thread's hold. Pass it to the protected resource, which should reject tokens
+     * lower than the highest it has seen.
      *
-     * @throws IllegalMonitorStateException if this thread does not hold the lock
+     * @throws IllegalMonitorStateException if the current thread does not hold the lock
      */
     public long token() {
         return own().hold.token();
     }
 
-    /** A condition for other requests: they are refused once somebody else has had the lock. */
+    /** Returns a guard that makes other requests fail once the current thread no longer holds the lock. */
     public Guard guard() {
         return own().hold.guard();
     }
 
-    /** Whether this thread certainly holds the lock. Asks the clock, and no node. */
+    /** Returns whether the current thread holds the lock. The check uses the local clock and sends no request. */
     public boolean isHeld() {
-        var mine = locks.threadHolds.get(key());
-        return mine != null && mine.count(mode) > 0 && mine.hold.isHeld();
+        var current = locks.threadHolds().get(name);
+        return current != null && current.count(mode) > 0 && current.hold.isHeld();
     }
 
     /**
-     * Calls the listener once, on a thread of the client, if this thread's hold is lost before it is released.
+     * Registers a listener that is called once, on a thread of the client, if the current thread's hold is lost.
      *
-     * @throws IllegalMonitorStateException if this thread does not hold the lock
+     * @throws IllegalMonitorStateException if the current thread does not hold the lock
      */
     public void onLost(Consumer<? super GrantLoss> listener) {
         own().hold.onLost(listener);
     }
 
-    /** Makes the lease of this thread's hold last for so long from now on; see {@link Hold#extend}. */
+    /** Extends the lease of the current thread's hold to the given time from now; see {@link Hold#extend(Duration)}. */
     public void extend(Duration lease) {
         own().extend(lease);
     }
 
     /**
-     * Makes the lease begin anew. Without one, the lock lasts as long as the session, and this only checks that it is held.
+     * Restarts the lease. If the lock has no lease, this only checks that it is still held.
      *
-     * @throws GrantLostException if it has been lost
-     * @throws IllegalMonitorStateException if this thread does not hold the lock
+     * @throws GrantLostException if the lock has been lost
+     * @throws IllegalMonitorStateException if the current thread does not hold the lock
      */
     public void renew() {
-        var mine = own();
-        if (mine.lease == null) {
-            mine.hold.requireHeld();
+        var current = own();
+        if (current.lease == null) {
+            current.hold.requireHeld();
         } else {
-            mine.extend(mine.lease);
+            current.extend(current.lease);
         }
     }
 
-    /** Who was in the way when this lock was last waited for or refused; null if nobody ever was. */
+    /** Returns the holders that most recently blocked an acquisition through this object, or {@code null} if none has. */
     public LockObstacle obstacle() {
         return obstacle;
     }
 
-    /** Not supported: only threads of one process could signal each other. Use a queue. */
+    /** Throws {@link UnsupportedOperationException}: a condition could not signal other processes. Use a queue instead. */
     @Override
     public Condition newCondition() {
-        throw new UnsupportedOperationException("a distributed lock has no conditions; send a message to a queue");
+        throw new UnsupportedOperationException("a distributed lock does not support conditions; use a queue instead");
     }
 
     @Override

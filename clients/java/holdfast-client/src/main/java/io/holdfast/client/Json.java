@@ -3,30 +3,30 @@ package io.holdfast.client;
 import java.util.Map;
 
 /**
- * Reads and writes JSON (RFC 8259). Objects are {@link Map}s in the order of their members, arrays are {@link
- * java.util.List}s, whole numbers {@link Long}s if they fit, and all other numbers {@link java.math.BigDecimal}s or {@link
- * java.math.BigInteger}s, so none loses digits.
+ * Reads and writes JSON (RFC 8259). Objects are read as ordered {@link Map}s and arrays as {@link java.util.List}s.
+ * Integers are read as {@link Long} if they fit, and other numbers as {@link java.math.BigInteger} or {@link
+ * java.math.BigDecimal}, so no precision is lost.
  */
 public final class Json {
 
     private Json() {}
 
     /**
-     * Reads one JSON value.
+     * Parses one JSON value.
      *
-     * @return null for the value {@code null}
-     * @throws IllegalArgumentException if the text is not JSON; the message says where and why
+     * @return the value, which is {@code null} for the JSON literal {@code null}
+     * @throws IllegalArgumentException if the text is not valid JSON
      */
     public static Object read(String text) {
         return new JsonReader(text).document();
     }
 
     /**
-     * Writes a value without white space.
+     * Serializes a value without white space.
      *
-     * @param value a map with text as keys, an iterable or array of objects, text, a number, a boolean, an enum constant or
-     *     null
-     * @throws IllegalArgumentException if JSON has no such value
+     * @param value a map with string keys, an iterable, an object array, a string, a number, a boolean, an enum
+     *     constant or {@code null}
+     * @throws IllegalArgumentException if the value cannot be represented in JSON
      */
     public static String write(Object value) {
         var text = new StringBuilder();

@@ -3,7 +3,7 @@ package io.holdfast.client;
 import java.util.List;
 import java.util.Map;
 
-/** Typed access to the members of a JSON object. Members that are missing, null or of another type have the default. */
+/** Typed access to a JSON object. A member that is missing, null or of another type yields a default value. */
 record JsonObject(Map<?, ?> members) {
 
     static JsonObject of(Object value) {
@@ -18,13 +18,17 @@ record JsonObject(Map<?, ?> members) {
         return members.get(name) instanceof Number number ? number.longValue() : otherwise;
     }
 
-    /** A number that is written as text, such as a fencing token. */
+    /** Returns an unsigned number that is encoded as a string, such as a fencing token. */
     long token(String name) {
         return Long.parseUnsignedLong(text(name));
     }
 
     List<Object> list(String name) {
         return members.get(name) instanceof List<?> items ? List.copyOf(items) : List.of();
+    }
+
+    List<JsonObject> objects(String name) {
+        return list(name).stream().map(JsonObject::of).toList();
     }
 
     JsonObject object(String name) {

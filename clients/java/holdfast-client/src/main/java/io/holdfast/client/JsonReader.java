@@ -27,7 +27,7 @@ final class JsonReader {
         var value = value();
         skipSpace();
         if (at < text.length()) {
-            throw error("there is more after the value");
+            throw error("unexpected text after the value");
         }
         return value;
     }
@@ -46,7 +46,7 @@ final class JsonReader {
                 if (first == '-' || isDigit(first)) {
                     yield number();
                 }
-                throw error("there is no value that begins with '" + first + "'");
+                throw error("unexpected character '" + first + "'");
             }
         };
     }
@@ -68,7 +68,7 @@ final class JsonReader {
                 throw error("a colon is missing after \"" + name + "\"");
             }
             if (members.containsKey(name)) {
-                throw error("the member \"" + name + "\" is there twice");
+                throw error("the member \"" + name + "\" occurs twice");
             }
             members.put(name, value());
         } while (nextIs(','));
@@ -94,7 +94,7 @@ final class JsonReader {
         at++;
         depth++;
         if (depth > DEPTH_MAX) {
-            throw error("it is nested more than " + DEPTH_MAX + " levels deep");
+            throw error("the value is nested more than " + DEPTH_MAX + " levels deep");
         }
     }
 
@@ -124,7 +124,7 @@ final class JsonReader {
     private char plain() {
         char next = text.charAt(at);
         if (next < ' ') {
-            throw error("a control character in text has to be escaped");
+            throw error("a control character in a string must be escaped");
         }
         at++;
         return next;
@@ -142,7 +142,7 @@ final class JsonReader {
             case 'r' -> '\r';
             case 't' -> '\t';
             case 'u' -> hexadecimal();
-            default -> throw error("there is no escape \\" + kind);
+            default -> throw error("invalid escape \\" + kind);
         };
     }
 
@@ -168,7 +168,7 @@ final class JsonReader {
         int first = at;
         digits();
         if (text.charAt(first) == '0' && at > first + 1) {
-            throw error("a number has no zeros in front");
+            throw error("leading zeros are not allowed");
         }
         int whole = at;
         if (at < text.length() && text.charAt(at) == '.') {
@@ -187,7 +187,7 @@ final class JsonReader {
             try {
                 return new BigDecimal(number);
             } catch (ArithmeticException | NumberFormatException e) {
-                throw new IllegalArgumentException("not JSON: the exponent of " + number + " is too large", e);
+                throw new IllegalArgumentException("invalid JSON: the exponent of " + number + " is too large", e);
             }
         }
         if (whole - first <= LONG_DIGITS) {
@@ -213,7 +213,7 @@ final class JsonReader {
 
     private Object word(String word, Object value) {
         if (!text.startsWith(word, at)) {
-            throw error("a value is misspelt: did you mean " + word + "?");
+            throw error("invalid literal; did you mean " + word + "?");
         }
         at += word.length();
         return value;
@@ -236,12 +236,12 @@ final class JsonReader {
 
     private char peek() {
         if (at >= text.length()) {
-            throw error("it ends too early");
+            throw error("unexpected end of input");
         }
         return text.charAt(at);
     }
 
     private IllegalArgumentException error(String why) {
-        return new IllegalArgumentException("not JSON at character " + (at + 1) + ": " + why);
+        return new IllegalArgumentException("invalid JSON at character " + (at + 1) + ": " + why);
     }
 }

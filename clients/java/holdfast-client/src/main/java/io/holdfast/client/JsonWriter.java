@@ -3,7 +3,7 @@ package io.holdfast.client;
 import java.util.Arrays;
 import java.util.Map;
 
-/** Appends JSON to a text. */
+/** Appends JSON to a string builder. */
 final class JsonWriter {
 
     private final StringBuilder text;
@@ -29,15 +29,15 @@ final class JsonWriter {
             string(constant.name());
         } else {
             throw new IllegalArgumentException(
-                    "JSON has no value for " + value.getClass().getName()
-                            + ": pass a map, a list, text, a number or a boolean, or text that you have made with a library");
+                    "cannot serialize " + value.getClass().getName()
+                            + " as JSON; pass a map, list, string, number or boolean, or use a JSON library and Content.jsonText");
         }
     }
 
     private void number(Number number) {
         var written = number.toString();
         if (written.endsWith("NaN") || written.endsWith("Infinity")) {
-            throw new IllegalArgumentException("JSON has no number " + written);
+            throw new IllegalArgumentException("JSON cannot represent the number " + written);
         }
         text.append(written);
     }
@@ -47,7 +47,8 @@ final class JsonWriter {
         var separator = "";
         for (var member : members.entrySet()) {
             if (!(member.getKey() instanceof CharSequence name)) {
-                throw new IllegalArgumentException("the name of a JSON member is text, not " + member.getKey());
+                throw new IllegalArgumentException(
+                        "the name of a JSON member must be a string, but is " + member.getKey());
             }
             text.append(separator);
             string(name.toString());

@@ -1,46 +1,58 @@
 package io.holdfast.client;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 
 /** One term as the leader of an election. Closing it resigns. */
 public final class Leadership extends Grant {
 
-    private final Election election;
+    private final String election;
     private final long term;
 
-    Leadership(TicketRequests.Granted granted, BackgroundTasks background, Election election) {
-        super(granted, background);
+    Leadership(ClientContext context, Acquisition.Granted granted, String election) {
+        super(context, granted);
         this.election = election;
-        term = granted.answer().token("term");
+        term = granted.response().token("term");
     }
 
-    /** Greater than every earlier term, so that it serves as a fencing token. */
+    /** Returns the term, which is greater than every earlier one and can serve as a fencing token. */
     public long term() {
         return term;
     }
 
     /**
-     * Changes what others see with the leader.
+     * Changes the value that observers of the election see.
      *
-     * @throws GrantLostException if this process does not lead any more
+     * @throws GrantLostException if the leadership has been lost
      */
     public void proclaim(String value) {
         requireHeld();
-        election.proclaim(this, value);
+        var body = new LinkedHashMap<>(identity());
+        body.put("value", value);
+        try {
+            context.cluster().send(Request.post(Request.path("elections", election, "proclaim"), body));
+        } catch (HoldfastException e) {
+            throw lossOr(e);
+        }
+    }
+
+    private Map<String, String> identity() {
+        return Map.of("session", session.id, "term", Long.toUnsignedString(term));
     }
 
     @Override
     Set<String> names() {
-        return Set.of(election.name());
+        return Set.of(election);
     }
 
     @Override
-    boolean isMeantBy(JsonObject event) {
-        return event.text("name").equals(election.name()) && event.text("term").equals(Long.toUnsignedString(term));
+    boolean matches(JsonObject event) {
+        return event.text("name").equals(election) && event.text("term").equals(Long.toUnsignedString(term));
     }
 
     @Override
-    void release() {
-        election.resign(this);
+    Request releaseRequest() {
+        return Request.post(Request.path("elections", election, "resign"), identity());
     }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-/** The locks could not be had in time. */
+/** Thrown when locks are still held by others at the end of the wait. */
 public final class LockHeldException extends HoldfastException {
 
     private static final long serialVersionUID = 1;
@@ -12,7 +12,7 @@ public final class LockHeldException extends HoldfastException {
         this.obstacle = obstacle;
     }
 
-    /** Who was in the way. */
+    /** Returns the holders that blocked the acquisition. */
     public LockObstacle obstacle() {
         return obstacle;
     }

@@ -1,11 +1,11 @@
 package io.holdfast.client;
 
-/** How a lock is held. */
+/** The mode in which a lock is held. */
 public enum LockMode {
-    /** Beside other shared holders and one with {@link #U}. */
+    /** Shared: compatible with other shared holders and with one {@link #U} holder. */
     S,
-    /** Beside shared holders, but no other of this kind: for those who read first and write later. */
+    /** Update: compatible only with shared holders. Use it to read first and convert to {@link #X} later. */
     U,
-    /** Alone. */
+    /** Exclusive: compatible with no other holder. */
     X
 }

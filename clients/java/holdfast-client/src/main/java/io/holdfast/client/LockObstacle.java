@@ -3,16 +3,17 @@ package io.holdfast.client;
 import java.time.Duration;
 
 /**
- * Who was in the way when a lock could not be had.
+ * Describes why a lock could not be acquired.
  *
- * @param owner the first holder; empty if nobody holds it, and it stays closed for a while
- * @param held since when
- * @param holders how many hold it
- * @param waiters how many others wait for it
+ * @param lock the name of the lock
+ * @param owner the first holder; empty if the lock is blocked only by a lock delay or a minimum hold time
+ * @param held how long the first holder has held the lock
+ * @param holders the number of holders
+ * @param waiters the number of other waiters
  */
 public record LockObstacle(String lock, String owner, Duration held, int holders, int waiters) {
 
-    /** @param state a lock or a problem, as the server describes it */
+    /** @param state a ticket or a problem response */
     static LockObstacle of(String lock, JsonObject state) {
         var holders = state.list("holders");
         var first = JsonObject.of(holders.isEmpty() ? null : holders.get(0));
@@ -26,12 +27,12 @@ public record LockObstacle(String lock, String owner, Duration held, int holders
 
     @Override
     public String toString() {
-        return (owner.isEmpty() ? "closed for a while" : owner + " since " + words(held))
+        return (owner.isEmpty() ? "temporarily unavailable" : owner + " for " + format(held))
                 + (holders > 1 ? ", " + (holders - 1) + " more" : "")
-                + (waiters > 0 ? ", " + waiters + (waiters == 1 ? " waits" : " wait") : "");
+                + (waiters > 0 ? ", " + waiters + " waiting" : "");
     }
 
-    private static String words(Duration time) {
+    private static String format(Duration time) {
         if (time.toHours() > 0) {
             return time.toHours() + " h " + time.toMinutesPart() + " min";
         }

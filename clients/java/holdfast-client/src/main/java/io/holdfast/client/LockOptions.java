@@ -5,10 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How to acquire locks. Each method returns a changed copy.
+ * Options for acquiring locks. Instances are immutable; each method returns a modified copy.
  *
- * <p>An <em>owner</em> is who holds and waits. By default each acquisition is an owner of its own. Give those of one task the
- * same {@link #owner(String)}: then a deadlock among the locks that it takes one after the other is found.
+ * <p>The server detects deadlocks among <em>owners</em>. By default each acquisition has a new owner, so a deadlock
+ * among locks that tasks acquire one after another ends only in a timeout. To have it detected, give all acquisitions
+ * of one task the same {@link #owner(String)}.
  */
 public final class LockOptions {
 
@@ -28,12 +29,12 @@ public final class LockOptions {
         this.more = more;
     }
 
-    /** Do not wait. */
+    /** Returns options that do not wait for a lock that is held. */
     public static LockOptions atOnce() {
         return AT_ONCE;
     }
 
-    /** Wait in the queue for so long at most. */
+    /** Returns options that wait up to the given time. */
     public static LockOptions waiting(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("a wait cannot be negative: " + time);
@@ -41,36 +42,36 @@ public final class LockOptions {
         return new LockOptions(time, LockMode.X, null, null, Map.of());
     }
 
-    /** Hold in this mode; by default {@link LockMode#X}. */
+    /** Sets the lock mode. The default is {@link LockMode#X}. */
     public LockOptions mode(LockMode mode) {
         return new LockOptions(wait, mode, owner, lease, more);
     }
 
-    /** Acquire under this name; see above. */
+    /** Sets the name of the owner. An owner may reacquire its own locks, so concurrent tasks need different names. */
     public LockOptions owner(String name) {
         return new LockOptions(wait, mode, name, lease, more);
     }
 
-    /** Lose the lock after this time, even if the process lives on: up to a day. */
+    /** Sets a lease of up to one day, after which the lock expires even if this process is alive. */
     public LockOptions lease(Duration time) {
         if (time.toMillis() <= 0) {
             throw new IllegalArgumentException(
-                    "a lease lasts for 1 ms at least, not " + time + "; leave it out for none");
+                    "a lease must be at least 1 ms, but is " + time + "; omit it for a lock without a lease");
         }
         return new LockOptions(wait, mode, owner, time, more);
     }
 
-    /** Keep others out for so long after the grant, even if the lock is released earlier: up to a day. */
+    /** Keeps the lock unavailable to others for this time after the grant, even if released earlier; up to one day. */
     public LockOptions minHold(Duration time) {
-        return with("minHold", text(time));
+        return with("minHold", Request.duration(time));
     }
 
-    /** Keep others out for so long after the lock was lost, and not released: up to a minute. */
+    /** Sets how long the lock stays unavailable to others if it is lost rather than released; up to one minute. */
     public LockOptions lockDelay(Duration time) {
-        return with("lockDelay", text(time));
+        return with("lockDelay", Request.duration(time));
     }
 
-    /** What others see beside the hold: up to 255 characters. */
+    /** Sets a comment of up to 255 characters that is shown with the hold. */
     public LockOptions comment(String text) {
         return with("comment", text);
     }
@@ -81,18 +82,13 @@ public final class LockOptions {
         return new LockOptions(wait, mode, owner, lease, changed);
     }
 
-    /** The members of a request that do not depend on the moment. */
+    /** Returns the options as request members, without the owner and the wait. */
     Map<String, Object> members() {
         var members = new LinkedHashMap<>(more);
         members.put("mode", mode);
         if (lease != null) {
-            members.put("lease", text(lease));
+            members.put("lease", Request.duration(lease));
         }
         return members;
-    }
-
-    /** A duration as the server reads it. */
-    static String text(Duration time) {
-        return time.toMillis() + "ms";
     }
 }

@@ -1,10 +1,9 @@
 package io.holdfast.client;
 
 /**
- * Who holds and waits, within the session. A deadlock is found among owners, and an owner is let in again where it holds
- * the lock.
+ * The identity that holds and waits within a session. Reentrancy and deadlock detection apply per owner.
  *
- * @param isShared whether the user chose the name, and may hold a lock several times under it. Otherwise all acquisitions are
- *     released at once, because one may have been granted whose answer was lost
+ * @param isShared whether the application chose the name, and may hold a lock several times under it. Otherwise a
+ *     release drops all reentries, because one may have been granted whose response was lost
  */
 record LockOwner(String name, boolean isShared) {}

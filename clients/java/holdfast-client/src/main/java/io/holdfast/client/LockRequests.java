@@ -1,92 +1,75 @@
 package io.holdfast.client;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The requests behind locks. */
+/** Builds and sends the requests that acquire, extend, convert and release locks. */
 final class LockRequests {
 
-    private static final System.Logger LOG = System.getLogger(LockRequests.class.getName());
+    private static final String BUSY = "lock-held";
 
-    private static final String TICKETS = Request.path("tickets");
-    private static final String REFUSAL = "lock-held";
+    private final ClientContext context;
+    private final ClientCounters counters;
 
-    private final ClusterClient cluster;
-    private final TicketRequests tickets;
-    private final BackgroundTasks background;
-
-    LockRequests(ClusterClient cluster, TicketRequests tickets, BackgroundTasks background) {
-        this.cluster = cluster;
-        this.tickets = tickets;
-        this.background = background;
+    LockRequests(ClientContext context, ClientCounters counters) {
+        this.context = context;
+        this.counters = counters;
     }
 
     /**
      * Acquires all of the locks or none.
      *
-     * @param wait how long to wait, or null for as long as it takes
-     * @param interruptible whether an interrupt ends the wait
-     * @param obstacles is told who is in the way
-     * @return null if they could not be had in time
+     * @param obstacles receives the current holders whenever the server reports them
+     * @return null if the wait timed out
      */
-    Hold acquire(
-            Collection<String> locks,
-            LockOptions options,
-            Duration wait,
-            LockOwner owner,
-            boolean interruptible,
-            Consumer<LockObstacle> obstacles)
+    Hold acquire(Set<String> locks, LockOptions options, LockOwner owner, Wait wait, Consumer<LockObstacle> obstacles)
             throws InterruptedException {
         var members = options.members();
         members.put("owner", owner.name());
-        boolean isOne = locks.size() == 1;
-        if (!isOne) {
+        if (locks.size() > 1) {
             members.put(
                     "locks", locks.stream().map(lock -> Map.of("name", lock)).toList());
         }
-        var path = isOne
-                ? Request.path("locks", locks.iterator().next(), "acquire")
-                : Request.path("locks", "acquire-all");
-        var kind = new TicketRequests.Kind(
-                path, TICKETS, owner.isShared(), REFUSAL, (session, answer) -> release(session, owner, tokens(answer)));
-        var granted = tickets.acquire(
-                kind,
-                members,
-                wait,
-                options.lease,
-                interruptible,
-                answer -> obstacles.accept(LockObstacle.of(String.join(", ", locks), answer)));
-        if (granted == null) {
-            return null;
+        Hold hold = null;
+        try {
+            hold = acquisition(path(locks, "acquire"), owner, wait)
+                    .leased(options.lease)
+                    .onBlocked(response -> obstacles.accept(LockObstacle.of(String.join(", ", locks), response)))
+                    .acquire(members, granted -> hold(granted, options.mode));
+            return hold;
+        } finally {
+            counters.onAttempt(wait, hold);
         }
-        var hold = new Hold(granted, background, this, owner, options.mode, tokens(granted.answer()));
-        long lease = granted.answer().number("leaseMillis", 0);
+    }
+
+    private Acquisition acquisition(String path, LockOwner owner, Wait wait) {
+        return new Acquisition(context, new Acquisition.Endpoints(path, Request.path("tickets"), BUSY), owner, wait);
+    }
+
+    private Hold hold(Acquisition.Granted granted, LockMode mode) {
+        var hold = new Hold(context, granted, this, mode);
+        long lease = granted.response().number("leaseMillis", 0);
         if (lease > 0) {
-            hold.lease(granted.sentNanos() + Duration.ofMillis(lease).toNanos());
+            hold.lease(granted.sentNanos() + TimeUnit.MILLISECONDS.toNanos(lease));
         }
-        hold.session.add(hold);
         return hold;
     }
 
-    private static Map<String, Long> tokens(JsonObject answer) {
-        var granted = answer.list("locks").isEmpty() ? List.<Object>of(answer.members()) : answer.list("locks");
-        var tokens = new LinkedHashMap<String, Long>();
-        for (var lock : granted) {
-            tokens.put(JsonObject.of(lock).text("lock"), JsonObject.of(lock).token("token"));
-        }
-        return tokens;
+    private static String path(Set<String> locks, String action) {
+        return locks.size() == 1
+                ? Request.path("locks", locks.iterator().next(), action)
+                : Request.path("locks", action + "-all");
     }
 
-    /** The members that name one lock of an owner, or several. */
-    private static Map<String, Object> held(ClientSession session, LockOwner owner, Map<String, Long> tokens) {
+    /** Returns the request members that identify some locks of a hold. */
+    private static Map<String, Object> identify(Hold hold, Map<String, Long> tokens) {
         var body = new LinkedHashMap<String, Object>();
-        body.put("session", session.id);
-        body.put("owner", owner.name());
+        body.put("session", hold.session.id);
+        body.put("owner", hold.owner.name());
         if (tokens.size() == 1) {
             body.put("token", Long.toUnsignedString(tokens.values().iterator().next()));
         } else {
@@ -99,84 +82,73 @@ final class LockRequests {
         return body;
     }
 
-    private static Map<String, Long> tokens(Hold hold) {
-        var tokens = new LinkedHashMap<String, Long>();
-        hold.locks().forEach(lock -> tokens.put(lock, hold.token(lock)));
-        return tokens;
+    /** Identifies a hold once its tokens are certain: an abandoned conversion may still change them. */
+    private Map<String, Object> identify(Hold hold, Wait wait) throws InterruptedException {
+        hold.requireHeld();
+        context.cleanups().await(hold.session, hold.owner.name(), wait);
+        return identify(hold, hold.tokens());
     }
 
-    /** @param minHold how long others are kept out from now on; zero leaves that as it is, and several locks have no other */
-    void extend(Hold hold, Duration lease, Duration minHold) {
-        long sent = System.nanoTime();
-        var tokens = tokens(hold);
-        var body = held(hold.session, hold.owner, tokens);
-        body.put("lease", LockOptions.text(lease));
+    /** @param minHold the new minimum hold time of a single lock; zero leaves it unchanged */
+    void extend(Hold hold, Duration lease, Duration minHold, Wait wait) throws InterruptedException {
+        var body = identify(hold, wait);
+        body.put("lease", Request.duration(lease));
         if (!minHold.isZero()) {
-            body.put("minHold", LockOptions.text(minHold));
+            body.put("minHold", Request.duration(minHold));
         }
-        var path = tokens.size() == 1
-                ? Request.path("locks", hold.onlyLock(), "extend")
-                : Request.path("locks", "extend-all");
+        long sent = System.nanoTime();
         try {
-            cluster.send(Request.post(path, body));
+            context.cluster().send(Request.post(path(hold.locks(), "extend"), body), wait);
         } catch (HoldfastException e) {
+            if (e instanceof OutcomeUnknownException && !hold.hasLease()) {
+                hold.lease(sent + lease.toNanos()); // the server may have started the lease
+            }
             throw hold.lossOr(e);
         }
         hold.lease(sent + lease.toNanos());
     }
 
-    boolean convert(Hold hold, LockMode mode, Duration wait) throws InterruptedException {
-        var lock = hold.onlyLock();
-        var body = held(hold.session, hold.owner, tokens(hold));
-        body.put("to", mode);
-        body.put("wait", LockOptions.text(wait));
-        var kind = new TicketRequests.Kind(Request.path("locks", lock, "convert"), TICKETS, true, REFUSAL, null);
+    boolean convert(Hold hold, LockMode mode, Wait wait) throws InterruptedException {
+        var acquisition = acquisition(Request.path("locks", hold.onlyLock(), "convert"), hold.owner, wait);
+        wait.checkInterrupt();
         try {
-            var answer = cluster.send(Request.post(kind.acquire() + "?poll=0s", body))
-                    .json();
-            if (TicketRequests.isWaiting(answer)) {
-                var poll =
-                        new TicketRequests.Poll(answer.text("ticket"), TicketRequests.POLL_MAX, Long.MAX_VALUE, true);
-                answer = tickets.poll(kind, poll, hold.session, obstacle -> {}).answer();
+            do {
+                var body = identify(hold, wait);
+                body.put("to", mode);
+                body.put("wait", Request.duration(wait.remaining(Acquisition.WAIT_MAX)));
+                var granted = acquisition.request(hold.session, body, late -> hold.update(late, mode));
+                if (granted != null) {
+                    hold.update(granted, mode);
+                }
+            } while (hold.mode() != mode && !wait.isOver());
+        } catch (InterruptedException e) {
+            if (hold.mode() != mode) {
+                throw e;
             }
-            hold.regrant(mode, tokens(answer));
-            return true;
+            Thread.currentThread().interrupt(); // the conversion was granted before it could be cancelled
         } catch (HoldfastException e) {
-            if (e.code().equals(REFUSAL) || e.code().equals("wait-timeout")) {
-                return false;
+            if (!e.code().equals(BUSY)) {
+                throw hold.lossOr(e);
             }
-            throw hold.lossOr(e);
         }
+        return hold.mode() == mode;
     }
 
-    void release(Hold hold) {
-        var tokens = tokens(hold);
-        try {
-            cluster.send(release(hold.session, hold.owner, tokens));
-        } catch (HoldfastException e) {
-            if (e.code().equals("lock-lost") && tokens.size() > 1) {
-                releaseEach(hold, tokens);
-            }
-            throw e;
-        }
+    static Request release(Hold hold, Map<String, Long> tokens) {
+        var body = identify(hold, tokens);
+        body.put("all", !hold.owner.isShared());
+        return Request.post(path(tokens.keySet(), "release"), body);
     }
 
-    private static Request release(ClientSession session, LockOwner owner, Map<String, Long> tokens) {
-        var body = held(session, owner, tokens);
-        body.put("all", !owner.isShared());
-        var path = tokens.size() == 1
-                ? Request.path("locks", tokens.keySet().iterator().next(), "release")
-                : Request.path("locks", "release-all");
-        return Request.post(path, body);
-    }
-
-    /** None of several locks is released together if one of them was lost. */
-    private void releaseEach(Hold hold, Map<String, Long> tokens) {
-        tokens.forEach((lock, token) -> {
+    /** Releases the locks one by one, because the server rejects a joint release if one of them was lost. */
+    void releaseEach(Hold hold) {
+        var cleanups = context.cleanups();
+        hold.tokens().forEach((lock, token) -> {
+            var request = release(hold, Map.of(lock, token)).accepting(409);
             try {
-                cluster.send(release(hold.session, hold.owner, Map.of(lock, token)));
+                context.cluster().send(request);
             } catch (HoldfastException e) {
-                LOG.log(Level.DEBUG, "{0} was not released: {1}", lock, e.getMessage());
+                cleanups.submit(hold.session, hold.owner.name(), () -> cleanups.send(hold.session, request));
             }
         });
     }

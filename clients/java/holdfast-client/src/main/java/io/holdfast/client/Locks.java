@@ -1,58 +1,61 @@
 package io.holdfast.client;
 
 import java.text.Normalizer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.Consumer;
 
 /**
- * Locks by name. A name is any text of up to 255 bytes, and need not be created.
+ * Provides named distributed locks. A name is any text of up to 255 bytes; locks need not be created.
  *
- * <p>{@link #lock(String)} belongs to the thread that acquires it, like all locks of {@code java.util.concurrent}. {@link
- * #acquire} returns a {@link Hold}, which can be passed to another thread, and takes several locks at once.
+ * <p>{@link #lock(String)} returns a lock that is owned by a thread, like those of {@code java.util.concurrent}. {@link
+ * #acquire} returns a {@link Hold}, which can cover several locks and can be passed to another thread.
  */
 public final class Locks {
 
     private static final int THREAD_NAME_MAX = 60;
 
-    /** What one thread holds of one lock. */
-    record ThreadLock(Thread thread, String lock) {}
-
     final LockRequests requests;
-    final ConcurrentHashMap<ThreadLock, ThreadHold> threadHolds = new ConcurrentHashMap<>();
 
-    /** Written by each unlock and read by each lock, so that a thread sees what the one before it did. */
-    volatile long released;
+    /** Written by each unlock and read by each lock, to establish the happens-before order of a lock. */
+    final AtomicLong unlocks = new AtomicLong();
 
     private final String host;
     private final AtomicLong ownerCount = new AtomicLong();
-    private final ThreadLocal<LockOwner> threadOwner = ThreadLocal.withInitial(this::newOwner);
+    private final ThreadLocal<ThreadHolds> threadHolds = ThreadLocal.withInitial(() -> new ThreadHolds(newOwner()));
 
     Locks(LockRequests requests, String host) {
         this.requests = requests;
         this.host = host;
     }
 
-    /** Names are compared in Unicode's form C, as on the server. */
+    /** Normalizes a name to Unicode form C, as the server does. */
     static String normalized(String name) {
         return Normalizer.normalize(name, Normalizer.Form.NFC);
     }
 
-    /** An exclusive lock for threads. */
+    /** Returns the exclusive lock with the given name, without acquiring it. */
     public HoldfastLock lock(String name) {
         return new HoldfastLock(this, normalized(name), LockMode.X);
     }
 
+    /** Returns the shared lock with the given name, without acquiring it. Its write lock is {@link #lock(String)}. */
+    public HoldfastLock readLock(String name) {
+        return new HoldfastLock(this, normalized(name), LockMode.S);
+    }
+
     /**
-     * A lock that many threads can read under, or one can write. A writer may also read, and keep reading after it has
-     * released its write lock; a reader has to release its read lock before it can write.
+     * Returns {@link #readLock(String)} and {@link #lock(String)} as a pair. A writer can downgrade by acquiring the
+     * read lock and then releasing the write lock. A reader cannot upgrade.
      */
     public ReadWriteLock readWriteLock(String name) {
-        var read = new HoldfastLock(this, normalized(name), LockMode.S);
+        var read = readLock(name);
         var write = lock(name);
         return new ReadWriteLock() {
             @Override
@@ -68,15 +71,15 @@ public final class Locks {
     }
 
     /**
-     * Acquires one or several locks in one step, all or none.
+     * Acquires one or more locks atomically: all or none.
      *
-     * @throws LockHeldException if they cannot be had in time; says who is in the way
-     * @throws DeadlockException if the wait would never have ended
+     * @throws LockHeldException if the wait timed out
+     * @throws DeadlockException if the wait is part of a deadlock; see {@link LockOptions}
      */
     public Hold acquire(Collection<String> names, LockOptions options) throws InterruptedException {
-        var obstacle = new LockObstacle[1];
-        var hold = tryAcquire(names, options, obstacle);
-        return hold.orElseThrow(() -> new LockHeldException(obstacle[0]));
+        var obstacle = new AtomicReference<>(new LockObstacle(String.join(", ", names), "", Duration.ZERO, 0, 0));
+        var hold = tryAcquire(names, options, obstacle::set);
+        return hold.orElseThrow(() -> new LockHeldException(obstacle.get()));
     }
 
     /** Acquires one lock; see {@link #acquire(Collection, LockOptions)}. */
@@ -84,32 +87,26 @@ public final class Locks {
         return acquire(List.of(name), options);
     }
 
-    /** The same, but empty if the locks cannot be had in time. */
+    /** Acquires one or more locks atomically, or returns empty if the wait times out. */
     public Optional<Hold> tryAcquire(Collection<String> names, LockOptions options) throws InterruptedException {
-        return tryAcquire(names, options, new LockObstacle[1]);
+        return tryAcquire(names, options, obstacle -> {});
     }
 
-    private Optional<Hold> tryAcquire(Collection<String> names, LockOptions options, LockObstacle[] obstacle)
+    private Optional<Hold> tryAcquire(Collection<String> names, LockOptions options, Consumer<LockObstacle> obstacles)
             throws InterruptedException {
         var locks = Set.copyOf(names);
         if (locks.isEmpty()) {
-            throw new IllegalArgumentException("name at least one lock");
+            throw new IllegalArgumentException("at least one lock name is required");
         }
         var owner = options.owner == null ? newOwner() : new LockOwner(options.owner, true);
-        return Optional.ofNullable(
-                requests.acquire(locks, options, options.wait, owner, true, found -> obstacle[0] = found));
+        return Optional.ofNullable(requests.acquire(locks, options, owner, Wait.of(options.wait), obstacles));
     }
 
-    LockOwner threadOwner() {
-        return threadOwner.get();
+    ThreadHolds threadHolds() {
+        return threadHolds.get();
     }
 
-    /** The thread is another owner from now on, because it may hold something that it does not know of. */
-    void forgetThreadOwner() {
-        threadOwner.remove();
-    }
-
-    /** A name that tells people which thread it was, and that no other owner of the session has. */
+    /** Returns an owner that is unique within the session and is named after the current thread and host. */
     LockOwner newOwner() {
         var thread = Thread.currentThread()
                 .getName()

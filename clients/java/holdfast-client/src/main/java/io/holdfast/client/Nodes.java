@@ -1,35 +1,35 @@
 package io.holdfast.client;
 
 import java.net.URI;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.concurrent.ThreadLocalRandom;
 
-/** The configured nodes, and which of them to ask next. */
+/** Tracks the health of the configured nodes, and chooses the node for each request. */
 final class Nodes {
 
-    /** How long a node that failed is asked only if no other one is left. */
-    private static final Duration AVOIDED = Duration.ofSeconds(3);
+    /** The health of a node, from best to worst. */
+    enum Health {
+        READY,
+        UNKNOWN,
+        /** Responds, but has no leader, is catching up or is shutting down. */
+        NOT_READY,
+        UNREACHABLE
+    }
 
     static final class Node {
 
         final URI base;
+        volatile Health health = Health.UNKNOWN;
         private volatile String name = "";
-        private volatile long failedNanos;
-        private volatile boolean failed;
 
         private Node(URI base) {
             this.base = base;
         }
 
-        private boolean isAvoided() {
-            return failed && System.nanoTime() - failedNanos < AVOIDED.toNanos();
-        }
-
-        void fail() {
-            failedNanos = System.nanoTime();
-            failed = true;
+        boolean hasFailed() {
+            return health.compareTo(Health.UNKNOWN) > 0;
         }
 
         @Override
@@ -38,49 +38,70 @@ final class Nodes {
         }
     }
 
-    private final List<Node> all;
+    final List<Node> all;
     private volatile String leader = "";
 
     Nodes(Collection<URI> bases) {
         all = bases.stream().map(Node::new).toList();
     }
 
+    /** Returns whether the nodes are probed. With a single node there is no choice to make. */
+    boolean areProbed() {
+        return all.size() > 1;
+    }
+
     /**
-     * Returns the leader for a request that the leader has to carry out, if it is known, and else the first node in the order
-     * of configuration, so that reads stay with the node that has copies of what they read.
-     *
-     * @param tried nodes that need not be asked again
-     * @return null if all have been tried
+     * Chooses among the healthiest of the nodes that have not been tried, of which there must be one. Requests that any
+     * node can serve are spread at random.
      */
-    Node choose(boolean byLeader, Collection<Node> tried) {
-        if (byLeader && !leader.isEmpty()) {
-            var found = first(node -> node.name.equals(leader) && !node.isAvoided() && !tried.contains(node));
-            if (found != null) {
-                return found;
+    Node choose(boolean prefersLeader, Collection<Node> tried) {
+        var candidates = new ArrayList<Node>();
+        var best = Health.UNREACHABLE;
+        for (var node : all) {
+            var health = node.health;
+            if (!tried.contains(node) && health.compareTo(best) <= 0) {
+                if (health != best) {
+                    candidates.clear();
+                    best = health;
+                }
+                candidates.add(node);
             }
         }
-        var found = first(node -> !node.isAvoided() && !tried.contains(node));
-        return found != null ? found : first(node -> !tried.contains(node));
-    }
-
-    private Node first(Predicate<Node> wanted) {
-        return all.stream().filter(wanted).findFirst().orElse(null);
-    }
-
-    /** Remembers what an answer says about the cluster. */
-    void learn(Node node, Reply reply) {
-        node.failed = false;
-        if (reply.header("Connection").equalsIgnoreCase("close")) {
-            node.fail(); // it is about to stop
+        if (!prefersLeader) {
+            return candidates.get(ThreadLocalRandom.current().nextInt(candidates.size()));
         }
+        return candidates.stream()
+                .filter(node -> !leader.isEmpty() && node.name.equals(leader))
+                .findFirst()
+                .orElse(candidates.get(0));
+    }
+
+    boolean haveAllFailed() {
+        return all.stream().allMatch(Node::hasFailed);
+    }
+
+    /** Records the response to a request. A node that has failed becomes ready again only through a probe. */
+    void onReply(Node node, Request request, Reply reply) {
+        update(node, reply, !node.hasFailed() || !areProbed());
+        var forwardedTo = reply.header("Holdfast-Leader");
+        if (!forwardedTo.isEmpty()) {
+            leader = forwardedTo;
+        } else if (request.isChange() && request.prefersLeader() && reply.status() < 300) {
+            leader = node.name;
+        }
+    }
+
+    void onProbe(Node node, Reply reply) {
+        update(node, reply, true);
+    }
+
+    private static void update(Node node, Reply reply, boolean mayBeReady) {
         var name = reply.header("Holdfast-Node");
         if (!name.isEmpty()) {
             node.name = name;
         }
-        var leads = reply.header("Holdfast-Leader");
-        if (!leads.isEmpty()) {
-            leader = leads;
-        }
+        boolean isStopping = reply.header("Connection").equalsIgnoreCase("close");
+        node.health = mayBeReady && !isStopping && !Reply.isTransient(reply.status()) ? Health.READY : Health.NOT_READY;
     }
 
     @Override

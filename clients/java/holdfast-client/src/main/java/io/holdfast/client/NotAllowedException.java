@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-/** The cluster asks for a key, or the key may not do this. */
+/** Thrown when the API key is missing, is invalid or lacks the required permission. */
 public final class NotAllowedException extends HoldfastException {
 
     private static final long serialVersionUID = 1;

@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
 /**
- * No answer came in time although the request was sent, so the change may have been made or not. The client has repeated it
- * until its time limit; read the state before you go on.
+ * Thrown when a request was sent but got no definite response in time, despite retries. The change may or may not have
+ * taken effect; check the state before continuing.
  */
 public final class OutcomeUnknownException extends HoldfastException {
 

@@ -1,44 +1,46 @@
 package io.holdfast.client;
 
+import java.util.Map;
 import java.util.Set;
 
-/** Permits of a semaphore that were acquired together. */
+/** Permits of a semaphore that were acquired together. Closing this object releases them. */
 public final class Permits extends Grant {
 
-    private final SharedSemaphore semaphore;
+    private final String semaphore;
     private final long token;
     private final int count;
 
-    Permits(TicketRequests.Granted granted, BackgroundTasks background, SharedSemaphore semaphore) {
-        super(granted, background);
+    Permits(ClientContext context, Acquisition.Granted granted, String semaphore) {
+        super(context, granted);
         this.semaphore = semaphore;
-        token = granted.answer().token("token");
-        count = (int) granted.answer().number("permits", 1);
+        token = granted.response().token("token");
+        count = (int) granted.response().number("permits", 1);
     }
 
-    /** How many there are. */
+    /** Returns the number of permits. */
     public int count() {
         return count;
     }
 
-    /** Greater than that of every earlier grant. */
+    /** Returns the fencing token, which is greater than that of every earlier grant. */
     public long token() {
         return token;
     }
 
     @Override
     Set<String> names() {
-        return Set.of(semaphore.name());
+        return Set.of(semaphore);
     }
 
     @Override
-    boolean isMeantBy(JsonObject event) {
-        return event.text("name").equals(semaphore.name())
-                && event.text("token").equals(Long.toUnsignedString(token));
+    boolean matches(JsonObject event) {
+        return event.text("name").equals(semaphore) && event.text("token").equals(Long.toUnsignedString(token));
     }
 
     @Override
-    void release() {
-        semaphore.release(this);
+    Request releaseRequest() {
+        return Request.post(
+                Request.path("semaphores", semaphore, "release"),
+                Map.of("session", session.id, "owner", owner.name(), "token", Long.toUnsignedString(token)));
     }
 }

@@ -1,97 +1,87 @@
 package io.holdfast.client;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A message that this consumer has for as long as the queue's visibility says. Settle it by one of {@link #acknowledge()},
- * {@link #fail}, {@link #release()} and {@link #bury}; {@link #extend} gives more time. Each throws a {@link
- * HoldfastException} with the code {@code stale-receipt} if another consumer has the message now.
+ * A received message, which is hidden from other consumers until its visibility timeout expires. Settle it with {@link
+ * #acknowledge()}, {@link #fail}, {@link #release()} or {@link #bury}, or call {@link #extend} for more time. These
+ * methods throw a {@link HoldfastException} with the code {@code stale-receipt} if the message has been redelivered.
  */
 public final class ReceivedMessage {
 
-    /** The longest reason that the server takes. */
+    /** The maximum length of a reason that the server accepts. */
     private static final int REASON_MAX = 255;
 
     private final MessageQueue queue;
     private final JsonObject message;
     private final Content body;
-    private VisibilityExtension extension;
+    private Renewal renewal;
+    private volatile boolean isSettled;
 
     ReceivedMessage(MessageQueue queue, JsonObject message) {
         this.queue = queue;
         this.message = message;
-        body = new Content(message.text("contentType"), bytes(message));
+        body = Content.decode(message, "body");
     }
 
-    private static byte[] bytes(JsonObject message) {
-        var body = message.members().get("body");
-        return switch (message.text("bodyEncoding")) {
-            case "json" -> Json.write(body).getBytes(StandardCharsets.UTF_8);
-            case "base64" -> Base64.getDecoder().decode((String) body);
-            default -> String.valueOf(body).getBytes(StandardCharsets.UTF_8);
-        };
-    }
-
-    /** The id that the sender was told, too. */
+    /** Returns the id of the message, as returned to the sender. */
     public String id() {
         return message.text("id");
     }
 
-    /** JSON comes without white space that was between its values. */
+    /** Returns the body. JSON is returned without insignificant white space. */
     public Content body() {
         return body;
     }
 
-    /** The message group; empty if it has none. */
+    /** Returns the message group, or an empty string if there is none. */
     public String group() {
         return message.text("group");
     }
 
-    /** What the sender wrote beside the body. */
+    /** Returns the attributes that the sender set. */
     public Map<String, String> attributes() {
         var attributes = new LinkedHashMap<String, String>();
         message.object("attributes").members().forEach((name, value) -> attributes.put((String) name, (String) value));
         return attributes;
     }
 
-    /** How often it was received, this time included. */
+    /** Returns the number of deliveries, including this one. */
     public int attempt() {
         return (int) message.number("attempt", 1);
     }
 
     /**
-     * Grows each time a message of the group is received. Pass it to what the consumer writes to, and let that refuse lower
-     * ones: then a consumer that is late changes nothing.
+     * Returns a fencing token that increases with each delivery in the message group. A resource that rejects lower
+     * tokens is protected from a consumer whose message has been redelivered.
      */
     public long fence() {
         return message.token("fence");
     }
 
-    /** For how long it was hidden from other consumers when it was received. */
+    /** Returns the visibility timeout with which the message was received. */
     public Duration visibility() {
         return Duration.ofMillis(message.number("visibilityMillis", 30_000));
     }
 
     /**
-     * Keeps it hidden until it is settled, for work that may take longer than the queue's visibility.
+     * Extends the visibility timeout in the background until the message is settled.
      *
-     * @param onLost is called once, on a thread of the client, if another consumer has got the message in spite of that,
-     *     such as after this process has stood still
+     * @param onLost called once, on a thread of the client, if the timeout expires nevertheless, for example because
+     *     this process was paused
      */
     public synchronized void keepHidden(Runnable onLost) {
-        if (extension == null) {
-            extension = new VisibilityExtension(this, queue.background, onLost);
+        if (renewal == null) {
+            renewal = new Renewal(queue.background, visibility(), () -> extend(visibility()), "stale-receipt", onLost);
         }
     }
 
-    synchronized void endExtension() {
-        if (extension != null) {
-            extension.end();
+    synchronized void stopRenewal() {
+        if (renewal != null) {
+            renewal.stop();
         }
     }
 
@@ -100,39 +90,52 @@ public final class ReceivedMessage {
     }
 
     private void settle(Request request) {
-        endExtension();
+        stopRenewal();
         queue.send(request);
+        markSettled();
     }
 
-    /** The message is done, and is deleted. */
+    void markSettled() {
+        isSettled = true;
+    }
+
+    /** Returns whether this delivery has been successfully acknowledged, failed, released or buried. */
+    public boolean isSettled() {
+        return isSettled;
+    }
+
+    /** Acknowledges the message, which deletes it. */
     public void acknowledge() {
         settle(Request.delete(receipt("")));
     }
 
-    /** It comes again after the queue's back-off, and is dead after as many failures as the queue permits. */
+    /**
+     * Reports a failure. The message is redelivered after the queue's backoff, or becomes a dead letter if it has
+     * failed too often.
+     */
     public void fail(String reason) {
-        settle(Request.post(receipt("/fail"), because(reason)));
+        settle(Request.post(receipt("/fail"), reasonBody(reason)));
     }
 
-    /** The same, with a delay of its own. */
+    /** Reports a failure, with a redelivery delay that replaces the queue's backoff. */
     public void fail(String reason, Duration delay) {
-        var body = because(reason);
-        body.put("delay", LockOptions.text(delay));
+        var body = reasonBody(reason);
+        body.put("delay", Request.duration(delay));
         settle(Request.post(receipt("/fail"), body));
     }
 
-    /** Others can receive it at once; that counts as no failure. */
+    /** Returns the message to the queue immediately, without counting a failure. */
     public void release() {
         settle(Request.post(receipt("/release"), Map.of()));
     }
 
-    /** It is dead at once: for messages that nobody can process. */
+    /** Makes the message a dead letter immediately. Use this for messages that can never be processed. */
     public void bury(String reason) {
-        settle(Request.post(receipt("/dead"), because(reason)));
+        settle(Request.post(receipt("/dead"), reasonBody(reason)));
     }
 
-    /** Exceptions often have no message, or a long one. */
-    private static Map<String, Object> because(String reason) {
+    /** Accepts null and truncates long reasons, so that any exception message can be passed. */
+    private static Map<String, Object> reasonBody(String reason) {
         var body = new HashMap<String, Object>();
         if (reason != null) {
             body.put("reason", reason.substring(0, Math.min(reason.length(), REASON_MAX)));
@@ -140,9 +143,9 @@ public final class ReceivedMessage {
         return body;
     }
 
-    /** Others do not get it for so long from now on. */
+    /** Keeps the message hidden from other consumers for the given time from now. */
     public void extend(Duration visibility) {
-        queue.send(Request.patch(receipt(""), Map.of("visibility", LockOptions.text(visibility))));
+        queue.send(Request.patch(receipt(""), Map.of("visibility", Request.duration(visibility))));
     }
 
     private String receipt(String action) {

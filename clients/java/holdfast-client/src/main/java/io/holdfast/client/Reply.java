@@ -1,24 +1,31 @@
 package io.holdfast.client;
 
-import java.net.http.HttpResponse;
+import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** The answer to a request. */
-record Reply(int status, HttpResponse<byte[]> response) {
+/** The HTTP response of a node. */
+record Reply(URI node, int status, HttpHeaders headers, byte[] body) {
 
     private static final String PROBLEM = "application/problem+json";
 
-    static Reply of(HttpResponse<byte[]> response) {
-        return new Reply(response.statusCode(), response);
+    /** Returns whether a status denotes a server failure that a retry may overcome. */
+    static boolean isTransient(int status) {
+        return status == 500 || status == 502 || status == 503 || status == 504;
     }
 
-    byte[] body() {
-        return response.body();
+    /**
+     * Returns whether a retry with the same idempotency key can succeed. A 429 is final if it has no
+     * {@code Retry-After}, or if the server has recorded it under the key and is replaying it.
+     */
+    boolean isRetryable() {
+        boolean isReplayed = header("Idempotency-Replayed").equals("true");
+        return isTransient(status) || (status == 429 && retryAfterSeconds() >= 0 && !isReplayed);
     }
 
     String header(String name) {
-        return response.headers().firstValue(name).orElse("");
+        return headers.firstValue(name).orElse("");
     }
 
     JsonObject json() {
@@ -26,11 +33,15 @@ record Reply(int status, HttpResponse<byte[]> response) {
             return JsonObject.of(Json.read(new String(body(), StandardCharsets.UTF_8)));
         } catch (IllegalArgumentException e) {
             throw new HoldfastException(
-                    "no-json", status, "the answer is no JSON: is " + response.uri() + " a node?", Map.of(), e);
+                    "no-json",
+                    status,
+                    "the response is not JSON; check that " + node + " is a Holdfast node",
+                    Map.of(),
+                    e);
         }
     }
 
-    /** After how many seconds to try again; -1 if the answer does not say so. */
+    /** Returns the value of {@code Retry-After}, or -1 if there is none. */
     long retryAfterSeconds() {
         try {
             return Long.parseLong(header("Retry-After"));
@@ -44,7 +55,8 @@ record Reply(int status, HttpResponse<byte[]> response) {
         var json = new JsonObject(fields);
         var code = json.text("code").isEmpty() ? "http-" + status : json.text("code");
         var detail = json.text("detail").isEmpty()
-                ? "the answer is " + status + " and no problem of Holdfast: is " + response.uri() + " a node?"
+                ? "the response has status " + status + " but no problem details; check that " + node
+                        + " is a Holdfast node"
                 : json.text("detail");
         var problem = new HoldfastException(code, status, detail, fields, null);
         return switch (code) {
@@ -59,7 +71,7 @@ record Reply(int status, HttpResponse<byte[]> response) {
             return Map.of();
         }
         try {
-            @SuppressWarnings("unchecked") // the names of members are always text
+            @SuppressWarnings("unchecked") // member names are always strings
             var fields = (Map<String, Object>) json().members();
             return fields;
         } catch (HoldfastException e) {

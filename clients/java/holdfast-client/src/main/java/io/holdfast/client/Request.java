@@ -1,35 +1,47 @@
 package io.holdfast.client;
 
+import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** One request to the cluster, whatever node it is sent to. */
+/** A request to the cluster, independent of the node that receives it. */
 final class Request {
 
-    /** The same for each repetition, so that the request is carried out once. */
-    final String idempotencyKey = UUID.randomUUID().toString();
+    /** Shared by all retries, so that a change takes effect only once; null if none is sent. */
+    private String idempotencyKey;
 
-    final String method;
-    final String target;
-    final Map<String, String> headers = new LinkedHashMap<>();
-    byte[] body;
+    private boolean isChange;
+    private boolean prefersLeader;
+
+    private final String method;
+    private final String target;
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private byte[] body;
 
     /** How long the server may hold the request. */
     Duration hold = Duration.ZERO;
 
-    /** How long to repeat the request; null for the client's own limit. */
+    /** How long to retry the request; null for the client's request limit. */
     Duration limit;
 
-    /** A status that is an answer here, and no error; 0 for none. */
+    /** An error status that is returned instead of thrown; 0 for none. */
     int accepted;
+
+    /** Whether a node may have processed the request, for a caller that was interrupted while sending it. */
+    boolean mayHaveTakenEffect;
 
     private Request(String method, String target) {
         this.method = method;
         this.target = target;
+        isChange = !method.equals("GET");
+        idempotencyKey = isChange ? UUID.randomUUID().toString() : null;
+        prefersLeader = isChange && !target.startsWith("/api/v1/queues/") && !target.startsWith("/api/v1/caches/");
     }
 
     static Request get(String target) {
@@ -64,7 +76,7 @@ final class Request {
         return new Request("DELETE", target);
     }
 
-    /** A path below the API's root; the parts are percent-encoded. */
+    /** Returns an API path with the given segments, percent-encoded. */
     static String path(String... parts) {
         var path = new StringBuilder("/api/v1");
         for (var part : parts) {
@@ -75,6 +87,11 @@ final class Request {
 
     static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Formats a duration. A fraction of a millisecond is not cut to zero, which can mean "never expires". */
+    static String duration(Duration time) {
+        return (time.isZero() || time.isNegative() ? time.toMillis() : Math.max(1, time.toMillis())) + "ms";
     }
 
     private Request json(Map<String, ?> json) {
@@ -106,21 +123,43 @@ final class Request {
         return this;
     }
 
+    /** Routes a read to the leader of the coordination group. */
+    Request toLeader() {
+        prefersLeader = true;
+        return this;
+    }
+
+    /** Marks a POST that changes nothing. */
+    Request readOnly() {
+        isChange = false;
+        return withoutIdempotencyKey();
+    }
+
+    Request withoutIdempotencyKey() {
+        idempotencyKey = null;
+        return this;
+    }
+
     boolean isChange() {
-        return !method.equals("GET");
+        return isChange;
     }
 
-    /** Whether the leader of the coordination group carries it out, rather than any node. */
-    boolean isByLeader() {
-        return isChange() && !target.startsWith("/api/v1/queues/") && !target.startsWith("/api/v1/caches/");
+    boolean prefersLeader() {
+        return prefersLeader;
     }
 
-    /**
-     * Whether it has an idempotency key. A receive has none: what its client never saw then goes back to the queue at once,
-     * and counts as no attempt.
-     */
-    boolean isRepeatable() {
-        return isChange() && !target.endsWith("/receive");
+    HttpRequest toHttp(URI node, Duration timeout) {
+        var builder = HttpRequest.newBuilder(URI.create(node + target))
+                .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body))
+                .timeout(timeout);
+        headers.forEach(builder::header);
+        if (isChange) {
+            builder.header("Holdfast-Routing", "forward");
+        }
+        if (idempotencyKey != null) {
+            builder.header("Idempotency-Key", idempotencyKey);
+        }
+        return builder.build();
     }
 
     @Override

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Follows what happens to a session's grants, so that what an operator takes away is reported at once. Without it, the next
- * request that uses the grant finds out; so it may miss an event, and ends where a server does not offer it.
+ * Polls a session's events, so that a force-release is reported immediately. This is best effort: if an event is missed
+ * or the server has no feed, the next request that uses the grant detects the loss.
  */
-final class SessionEventFeed implements Runnable {
+final class SessionEventFeed implements InterruptibleTask {
 
     private static final System.Logger LOG = System.getLogger(SessionEventFeed.class.getName());
 
@@ -26,40 +26,39 @@ final class SessionEventFeed implements Runnable {
     }
 
     @Override
-    public void run() {
-        // Whatever else happens was asked for by this process. To hear of it would double the requests.
-        var path = Request.path("sessions", session.id, "events") + "?wait=" + LockOptions.text(POLL) + "&types="
+    public void run() throws InterruptedException {
+        // This client causes all other events itself; receiving them would double the number of requests.
+        var path = Request.path("sessions", session.id, "events") + "?wait=" + Request.duration(POLL) + "&types="
                 + String.join(",", LOSSES);
-        // Also what happens before the first answer, which takes as long as nothing happens.
+        // Start with the oldest event, to include losses that precede the first poll.
         var since = OLDEST;
-        try {
-            while (session.isAlive()) {
-                try {
-                    var answer =
-                            cluster.await(Request.get(path + since).held(POLL)).json();
-                    answer.list("events").forEach(event -> report(JsonObject.of(event)));
-                    since = "&since=" + Request.encode(answer.text("last"));
-                } catch (ClusterUnavailableException e) {
-                    Thread.sleep(PAUSE.toMillis());
-                } catch (HoldfastException e) {
-                    if (e.code().equals("session-gone")) {
-                        session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
-                    } else if (e.code().equals("events-compacted")) {
-                        since = OLDEST;
-                    } else {
-                        LOG.log(Level.DEBUG, "no events of the session {0}: {1}", session.id, e.getMessage());
-                        return;
-                    }
+        while (session.isAlive()) {
+            try {
+                var response = cluster.sendInterruptibly(
+                                Request.get(path + since).held(POLL).toLeader())
+                        .json();
+                response.objects("events").forEach(this::report);
+                since = "&since=" + Request.encode(response.text("last"));
+            } catch (ClusterUnavailableException e) {
+                Thread.sleep(PAUSE.toMillis());
+            } catch (HoldfastException e) {
+                if (e.code().equals("session-gone")) {
+                    session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
+                } else if (e.code().equals("events-compacted")) {
+                    since = OLDEST;
+                } else {
+                    LOG.log(Level.DEBUG, "cannot follow the events of session {0}: {1}", session.id, e.getMessage());
+                    return;
                 }
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
     private void report(JsonObject event) {
         if (LOSSES.contains(event.text("type"))) {
-            var cause = event.text("cause").isEmpty() ? "it was taken away" : "the server says: " + event.text("cause");
+            var cause = event.text("cause").isEmpty()
+                    ? "revoked by the server"
+                    : "revoked by the server: " + event.text("cause");
             session.lose(event, cause);
         }
     }

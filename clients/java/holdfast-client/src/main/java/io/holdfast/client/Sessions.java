@@ -3,136 +3,160 @@ package io.holdfast.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
-/**
- * Keeps one session for all that this process holds. It is opened when something first needs it; after it was lost, the next
- * need opens another one.
- */
-final class Sessions implements AutoCloseable {
+/** Maintains the client's one session: opens it on demand, keeps it alive, and opens another after it was lost. */
+final class Sessions {
 
     private static final System.Logger LOG = System.getLogger(Sessions.class.getName());
 
-    /** Longer than the election of a leader. An application that ends after its cluster does not wait for nothing. */
+    /** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(4);
 
-    private static final long RETRY_MILLIS = 100;
-
-    private static final String CLOSED = "the client was closed";
+    private static final long KEEPALIVE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long DRAIN_CHECK_MILLIS = 10;
 
     private final ClusterClient cluster;
+    private final BackgroundTasks background;
+    private final ClientCounters counters;
     private final Map<String, ?> description;
-    private ClientSession current;
-    private Thread keeper;
-    private HoldfastException failure;
-    private long failedNanos;
-    private volatile boolean closed;
+    private CompletableFuture<Void> opening;
+    private volatile ClientSession current;
+    private volatile boolean isClosing;
 
-    /** @param description the session's name, ttl and metadata, as the server takes them */
-    Sessions(ClusterClient cluster, Map<String, ?> description) {
+    /** @param description the body of the request that opens a session */
+    Sessions(ClusterClient cluster, BackgroundTasks background, ClientCounters counters, Map<String, ?> description) {
         this.cluster = cluster;
+        this.background = background;
+        this.counters = counters;
         this.description = description;
     }
 
-    /** Returns the live session; opens one if there is none. Threads that wait for that share a failure. */
-    ClientSession current() {
-        long asked = System.nanoTime();
-        synchronized (this) {
-            if (closed) {
-                throw new IllegalStateException("this client is closed; connect another one");
-            }
-            if (current != null && current.isAlive()) {
-                return current;
-            }
-            if (failure != null && failedNanos - asked > 0) {
-                throw failure;
-            }
-            try {
-                current = open();
-            } catch (HoldfastException e) {
-                failure = e;
-                failedNanos = System.nanoTime();
-                throw e;
-            }
-            failure = null;
-            return current;
-        }
+    boolean isAlive() {
+        return current != null && current.isAlive();
     }
 
-    private ClientSession open() {
+    /**
+     * Returns the live session, opening one if necessary. The request is sent in the background, so that all callers share
+     * it and each keeps its own deadline.
+     */
+    ClientSession current(Wait wait) throws InterruptedException {
+        var timeout = Wait.of(cluster.limit);
+        while (!isAlive()) {
+            var opened = openInBackground();
+            if (timeout.isOver() || !cluster.await(opened, wait)) {
+                throw cluster.unavailable("timed out opening a session", null);
+            }
+            try {
+                opened.get();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof OutcomeUnknownException unknown) { // an unused session expires harmlessly
+                    throw cluster.unavailable("timed out opening a session", unknown.getCause());
+                }
+                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            }
+        }
+        if (isClosing && !current.hasGrantOfCurrentThread()) {
+            throw new ClientClosedException();
+        }
+        return current;
+    }
+
+    private synchronized Future<Void> openInBackground() {
+        if (isClosing) {
+            throw new ClientClosedException();
+        }
+        if (opening == null || opening.isDone()) {
+            opening = CompletableFuture.runAsync(this::open, task -> background.execute(task::run));
+        }
+        return opening;
+    }
+
+    private void open() {
+        if (isAlive()) {
+            return;
+        }
         long sent = System.nanoTime();
         var opened = cluster.send(Request.post(Request.path("sessions"), description))
                 .json();
         var session = new ClientSession(opened.text("session"), Duration.ofMillis(opened.number("ttlMillis", 0)), sent);
-        start(session);
-        return session;
-    }
-
-    private void start(ClientSession session) {
-        keeper = BackgroundTasks.daemons("holdfast-keepalive").newThread(() -> keep(session));
-        keeper.start();
-        BackgroundTasks.daemons("holdfast-events")
-                .newThread(new SessionEventFeed(cluster, session))
-                .start();
-    }
-
-    private void keep(ClientSession session) {
-        var keepalive = Request.path("sessions", session.id, "keepalive");
-        try {
-            while (session.isAlive()) {
-                Thread.sleep(Math.min(
-                        session.keepaliveInterval().toMillis(),
-                        session.usableFor().toMillis() + 1));
-                long sent = System.nanoTime();
-                try {
-                    cluster.await(Request.post(keepalive, Map.of()).within(session.usableFor()));
-                    session.confirm(sent);
-                } catch (HoldfastException e) {
-                    if (e.code().equals("session-gone")) {
-                        session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
-                    } else {
-                        LOG.log(Level.WARNING, "the session " + session.id + " is not confirmed: " + e.getMessage());
-                    }
-                } catch (RuntimeException
-                        | OutOfMemoryError e) { // such as no further thread; the session must not end for it
-                    LOG.log(Level.WARNING, "the session " + session.id + " is not confirmed", e);
-                    Thread.sleep(RETRY_MILLIS);
-                }
+        counters.onOpened(session);
+        synchronized (this) {
+            if (isClosing) {
+                throw new ClientClosedException();
             }
-            if (session.endReason() == GrantLoss.Reason.UNCONFIRMED) {
-                endOnServer(end(session)); // if the server still has it, others need not wait for its end
+            current = session;
+        }
+        background.execute(() -> keepAlive(session));
+        background.execute(new SessionEventFeed(cluster, session));
+    }
+
+    private void keepAlive(ClientSession session) throws InterruptedException {
+        var wait = Wait.of(Wait.FOREVER);
+        while (!wait.await(session.ended, session.nanosUntilKeepalive()) && session.isAlive()) {
+            if (!sendKeepalive(session)) {
+                wait.await(session.ended, Math.min(RETRY_NANOS, session.remainingNanos()));
+            }
+        }
+        if (session.ended.join().reason() == GrantLoss.Reason.UNCONFIRMED) {
+            delete(session, cluster.limit); // other clients need not wait for it to expire
+        }
+    }
+
+    private boolean sendKeepalive(ClientSession session) throws InterruptedException {
+        long sent = System.nanoTime();
+        try {
+            cluster.sendInterruptibly(Request.post(Request.path("sessions", session.id, "keepalive"), Map.of())
+                    .within(Duration.ofNanos(Math.min(session.remainingNanos(), KEEPALIVE_LIMIT_NANOS))));
+            session.confirm(sent);
+            return true;
+        } catch (RuntimeException | OutOfMemoryError e) { // a temporary lack of threads must not end the session
+            if (e instanceof HoldfastException problem && problem.code().equals("session-gone")) {
+                session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
+            } else if (!(e instanceof ClientClosedException)) {
+                session.isAlive(); // reports a loss first, because logging may block
+                LOG.log(Level.WARNING, "the keepalive of session " + session.id + " failed: " + e);
+            }
+            return false;
+        }
+    }
+
+    private void delete(ClientSession session, Duration limit) {
+        try {
+            cluster.send(Request.delete(Request.path("sessions", session.id)).within(limit));
+        } catch (HoldfastException e) {
+            LOG.log(Level.DEBUG, "could not end the session, which will expire: {0}", e.getMessage());
+        }
+    }
+
+    /** Waits for other threads to release their grants, and ends the session. If they do not, it is left to expire. */
+    void close(Duration timeout) {
+        synchronized (this) {
+            isClosing = true;
+        }
+        var wait = Wait.of(timeout);
+        try {
+            while (isAlive() && !current.namesInUse().isEmpty() && !wait.isOver()) {
+                Thread.sleep(DRAIN_CHECK_MILLIS);
             }
         } catch (InterruptedException e) {
-            session.end(GrantLoss.Reason.SESSION_ENDED, CLOSED);
+            Thread.currentThread().interrupt();
         }
-    }
-
-    private static Request end(ClientSession session) {
-        return Request.delete(Request.path("sessions", session.id));
-    }
-
-    private void endOnServer(Request end) {
-        try {
-            cluster.send(end);
-        } catch (HoldfastException e) {
-            LOG.log(Level.DEBUG, "the session ends by itself: {0}", e.getMessage());
+        if (!isAlive()) {
+            return;
         }
-    }
-
-    /** Ends the session, which releases everything at once. */
-    @Override
-    public void close() {
-        ClientSession last;
-        closed = true; // for those that wait for the monitor
-        synchronized (this) {
-            last = current;
-        }
-        if (last != null) {
-            boolean alive = last.isAlive();
-            last.end(GrantLoss.Reason.SESSION_ENDED, CLOSED);
-            keeper.interrupt();
-            if (alive) {
-                endOnServer(end(last).within(CLOSE_LIMIT));
-            }
+        var inUse = current.close();
+        if (inUse.isEmpty()) {
+            delete(current, CLOSE_LIMIT);
+        } else {
+            LOG.log(
+                    Level.WARNING,
+                    "the client was closed while other threads held {0}; they are released when the session expires",
+                    inUse);
         }
     }
 }

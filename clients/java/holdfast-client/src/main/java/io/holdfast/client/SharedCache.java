@@ -2,70 +2,145 @@ package io.holdfast.client;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A cache that all processes share. A read sees every write that was acknowledged before, on any node, so nothing is kept in
- * this process.
+ * A cache that is shared by all clients of the cluster. A read sees every write that was acknowledged before it began;
+ * the client keeps no local copies.
+ *
+ * <p>Once a request has exceeded the {@linkplain HoldfastBuilder#cacheRequestLimit cache request limit}, further requests
+ * throw {@link ClusterUnavailableException} immediately, until a background probe finds the cache available again.
  */
 public final class SharedCache {
 
     private static final System.Logger LOG = System.getLogger(SharedCache.class.getName());
 
-    private static final Duration WAIT = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofSeconds(20);
+    private static final int VALUE_BYTES_MAX = 1 << 20;
 
-    /** A fill lease is over by then. */
-    private static final Duration GIVE_BACK_LIMIT = Duration.ofSeconds(10);
+    /** The key that is probed after the failure of a request that has no single key. */
+    private static final String ANY_KEY = "holdfast-probe";
 
-    private final ClusterClient cluster;
+    private final CacheCircuitBreaker breaker;
     private final BackgroundTasks background;
     private final String name;
+    private final Set<String> loggedCodes = ConcurrentHashMap.newKeySet();
 
-    SharedCache(ClusterClient cluster, BackgroundTasks background, String name) {
-        this.cluster = cluster;
+    SharedCache(CacheCircuitBreaker breaker, BackgroundTasks background, String name) {
+        this.breaker = breaker;
         this.background = background;
         this.name = name;
     }
 
-    /** The name of the cache. */
+    /** Returns the name of the cache. */
     public String name() {
         return name;
     }
 
-    /**
-     * Creates the cache unless it exists; its settings then stay as they are.
-     *
-     * @param settings as in the API, such as {@code ttl} and {@code maxBytes}; the rest has its defaults
-     * @return whether it was created
-     */
+    /** Creates the cache if it does not exist, and returns whether it did. An existing cache keeps its settings. */
+    public boolean createIfMissing(CacheSettings settings) {
+        return createIfMissing(settings.values.members());
+    }
+
+    /** Like {@link #createIfMissing(CacheSettings)}, with the settings named as in the HTTP API. */
     public boolean createIfMissing(Map<String, ?> settings) {
-        return Definition.createIfMissing(cluster, Request.path("caches", name), settings);
+        return sendConditional(
+                ANY_KEY, Request.put(Request.path("caches", name), settings).header("If-None-Match", "*"));
     }
 
-    /** Reads an entry. */
+    /** Creates the cache or replaces all of its settings. Settings that are not given revert to their defaults. */
+    public void define(CacheSettings settings) {
+        send(ANY_KEY, Request.put(Request.path("caches", name), settings.values.members()));
+    }
+
+    /** Returns the entry for the key, or empty if there is none. */
     public Optional<CacheEntry> get(String key) {
-        var reply = cluster.send(Request.get(path(key)).accepting(404));
-        requireCache(reply);
-        return reply.status() == 404 ? Optional.empty() : Optional.of(entry(reply));
+        return lookup(key, send(key, getRequest(key))).entry();
     }
 
-    /** A missing entry is an answer, a missing cache an error. */
-    private static void requireCache(Reply reply) {
-        if (reply.status() == 404) {
-            var problem = reply.problem();
-            if (!problem.code().equals("entry-unknown") && !problem.code().equals("entry-absent")) {
-                throw problem;
-            }
+    /**
+     * Returns the value for the key, loading and storing it if it is missing. Only one caller in the cluster runs its
+     * loader; the others wait for the result.
+     *
+     * <p>A loaded value is returned without being cached if the entry was changed or deleted during the load, or if it
+     * cannot be stored, for example because it is too large. The latter is logged as a warning, once per cause.
+     *
+     * @param loader returns the value, or {@code null} if there is none, which is cached for {@code negativeTtl}
+     * @return the value, or {@code null} if there is none
+     * @throws InterruptedException if the thread is interrupted while waiting
+     * @throws Exception if the loader throws it; the next waiting caller then loads the value
+     */
+    public Content get(String key, EntryOptions options, Callable<Content> loader) throws Exception {
+        // A plain read comes first: it is cheaper for the node, and times out sooner than a long poll.
+        var wait = Wait.of(Duration.ZERO);
+        var found = lookup(key, breaker.send(name, key, getRequest(key), wait));
+        var entry = found.entry().filter(candidate -> !candidate.isStale());
+        while (entry.isEmpty() && found.lease().isEmpty() && !found.isAbsent()) {
+            var poll =
+                    getRequest(key).header("Prefer", "wait=" + POLL.toSeconds()).held(POLL);
+            found = lookup(key, breaker.send(name, key, poll, wait));
+            entry = found.entry();
         }
+        return found.lease().isPresent()
+                ? load(key, found.lease().get(), options, loader)
+                : entry.map(CacheEntry::value).orElse(null);
     }
 
-    private static CacheEntry entry(Reply reply) {
-        var content = new Content(reply.header("Content-Type"), reply.body());
-        var status = reply.header("Cache-Status");
-        return new CacheEntry(content, version(reply), status.contains("detail=stale"));
+    private Content load(String key, FillLease lease, EntryOptions options, Callable<Content> loader) throws Exception {
+        Content value;
+        try {
+            value = loader.call();
+        } catch (Throwable e) {
+            lease.release();
+            throw e;
+        }
+        try {
+            lease.fill(value, options);
+        } catch (HoldfastException e) {
+            var level = loggedCodes.add(e.code()) ? Level.WARNING : Level.DEBUG;
+            LOG.log(level, "could not store the value loaded for {0} in the cache {1}: {2}", key, name, e.getMessage());
+        }
+        return value;
+    }
+
+    /**
+     * Reads an entry and, if it is missing or stale, requests the lease to load it. This method does not wait for another
+     * caller's load, so it suits loaders that are asynchronous.
+     */
+    public CacheLookup getOrLease(String key) {
+        return lookup(key, send(key, getRequest(key).header("Prefer", "wait=0")));
+    }
+
+    private Request getRequest(String key) {
+        return Request.get(path(key)).accepting(404);
+    }
+
+    private CacheLookup lookup(String key, Reply reply) {
+        var lease = Optional.of(reply.header("Fill-Lease"))
+                .filter(header -> !header.isEmpty())
+                .map(header -> new FillLease(this, background, key, header.split(";")[0]));
+        if (reply.status() != 404) {
+            var content = new Content(reply.header("Content-Type"), reply.body());
+            boolean isStale = reply.header("Cache-Status").contains("detail=stale");
+            return new CacheLookup(Optional.of(new CacheEntry(content, version(reply), isStale)), lease, false);
+        }
+        var problem = reply.problem();
+        if (!isMiss(problem.code())) {
+            throw problem;
+        }
+        return new CacheLookup(Optional.empty(), lease, problem.code().equals("entry-absent"));
+    }
+
+    private static boolean isMiss(String code) {
+        return code.equals("entry-unknown") || code.equals("entry-absent");
     }
 
     private static long version(Reply reply) {
@@ -73,114 +148,151 @@ public final class SharedCache {
     }
 
     /**
-     * Reads an entry, and loads and writes it if it is missing. In the whole cluster one caller loads it, while the others
-     * wait for the result. What was changed or evicted while it was being loaded is returned, and not cached.
+     * Reads up to 1,000 entries in one request. Each read is linearizable, but together they are not a snapshot. JSON
+     * values are returned without insignificant white space.
      *
-     * @param loader returns null if there is nothing, which is remembered for the cache's {@code negativeTtl}. What it throws
-     *     is passed on, and the next caller that waits loads
-     * @return null if there is nothing
+     * @return the entries that exist, in the order of the keys
      */
-    public Content get(String key, EntryOptions options, Callable<Content> loader) throws Exception {
-        while (true) {
-            var reply = cluster.await(Request.get(path(key))
-                    .header("Prefer", "wait=" + WAIT.toSeconds())
-                    .accepting(404)
-                    .held(WAIT));
-            requireCache(reply);
-            var lease = reply.header("Fill-Lease").replaceAll(";.*", "");
-            if (!lease.isEmpty()) {
-                return load(key, options, loader, lease);
-            }
-            if (reply.status() != 404) {
-                return entry(reply).value();
-            }
-            if (reply.problem().code().equals("entry-absent")) {
-                return null;
+    public Map<String, CacheEntry> getAll(Collection<String> keys) {
+        var entries = new LinkedHashMap<String, CacheEntry>();
+        if (keys.isEmpty()) {
+            return entries;
+        }
+        var batch = sendBatch(Request.post(
+                        path("batch-get"),
+                        Map.of("keys", keys.stream().distinct().toList()))
+                .readOnly());
+        for (var item : batch.results()) {
+            var key = item.text("key");
+            if (Batch.status(item) == 200) {
+                boolean isStale = item.number("remainingMillis", 1) <= 0;
+                entries.put(key, new CacheEntry(Content.decode(item, "value"), item.token("version"), isStale));
+            } else if (Batch.status(item) == 413) { // the response had no room for this value
+                get(key).ifPresent(entry -> entries.put(key, entry));
+            } else if (!isMiss(item.text("code"))) {
+                throw batch.problem(item);
             }
         }
+        return entries;
     }
 
-    private Content load(String key, EntryOptions options, Callable<Content> loader, String lease) throws Exception {
-        Content value;
-        try {
-            value = loader.call();
-        } catch (Throwable e) {
-            background.execute(() -> giveBack(key, lease));
-            throw e;
+    Request putRequest(String key, Content value, EntryOptions options) {
+        if (value.bytes().length > VALUE_BYTES_MAX) {
+            var message = "the value for the key " + key + " in the cache " + name + " has " + value.bytes().length
+                    + " bytes, but the limit is " + VALUE_BYTES_MAX + "; store a smaller value";
+            throw new HoldfastException("body-too-large", 413, message, Map.of(), null);
         }
-        var request = value == null
-                ? Request.put(path(key) + "?absent=true", new byte[0], Content.JSON)
-                : writing(key, value, options);
-        try {
-            cluster.send(request.header("Fill-Lease", lease));
-        } catch (HoldfastException e) {
-            if (!e.code().equals("fill-lease-void")) {
-                background.execute(() -> giveBack(key, lease));
-                throw e;
-            }
-        }
-        return value;
-    }
-
-    /** Lets the next caller load at once. Without that, it would have to wait until the lease is over. */
-    private void giveBack(String key, String lease) {
-        try {
-            cluster.send(Request.delete(path(key) + "/fill-lease")
-                    .header("Fill-Lease", lease)
-                    .within(GIVE_BACK_LIMIT));
-        } catch (HoldfastException e) {
-            LOG.log(Level.DEBUG, "the lease to fill {0} ends by itself: {1}", key, e.getMessage());
-        }
-    }
-
-    private Request writing(String key, Content value, EntryOptions options) {
         return options.tag(Request.put(path(key) + options.query(), value.bytes(), value.type()));
     }
 
     /** Writes an entry, and returns its version. */
     public long put(String key, Content value, EntryOptions options) {
-        return version(cluster.send(writing(key, value, options)));
+        return version(send(key, putRequest(key, value, options)));
     }
 
-    /** Writes an entry as the cache is set up. */
+    /** Writes an entry with the cache's default time to live, and returns its version. */
     public long put(String key, Content value) {
         return put(key, value, EntryOptions.defaults());
     }
 
-    /** Writes an entry if there is none; says whether it did. */
+    /**
+     * Writes up to 1,000 entries in one request. The batch is not atomic.
+     *
+     * @throws BatchException if some entries were not written; positions follow the map's iteration order
+     */
+    public void putAll(Map<String, Content> values, EntryOptions options) {
+        var items = new ArrayList<Map<String, Object>>();
+        values.forEach((key, value) -> {
+            var item = options.members();
+            item.putAll(Map.of(
+                    "key", key, "value", value.base64(), "valueEncoding", "base64", "contentType", value.type()));
+            items.add(item);
+        });
+        changeAll("batch-put", items);
+    }
+
+    /** Writes an entry if the key has none, and returns whether it did. */
     public boolean putIfAbsent(String key, Content value, EntryOptions options) {
-        return isDone(writing(key, value, options).header("If-None-Match", "*"));
+        return sendConditional(key, putRequest(key, value, options).header("If-None-Match", "*"));
     }
 
-    /** Writes an entry if it still has this version; says whether it did. */
+    /** Replaces an entry if it still has the given version, and returns whether it did. */
     public boolean replace(String key, long version, Content value, EntryOptions options) {
-        return isDone(writing(key, value, options).header("If-Match", etag(version)));
+        return sendConditional(key, putRequest(key, value, options).header("If-Match", etag(version)));
     }
 
-    /** Deletes an entry, if there is one. Afterwards, no node shows it. */
+    /** Atomically adds to a counter, and returns the new value. A missing or stale entry counts as zero. */
+    public long increment(String key, long delta) {
+        return increment(key, delta, EntryOptions.defaults());
+    }
+
+    /**
+     * Atomically adds to a counter, and returns the new value.
+     *
+     * @param options used only if the counter is created; an existing one keeps its expiry and tags
+     * @throws HoldfastException with the code {@code not-a-number} or {@code number-overflow} if the addition is impossible
+     */
+    public long increment(String key, long delta, EntryOptions options) {
+        var request = Request.post(path(key) + "/increment" + options.query(), Map.of("by", delta));
+        return Long.parseLong(send(key, options.tag(request)).json().text("value"));
+    }
+
+    /** Deletes an entry if it exists. Once this method has returned, no node serves the entry. */
     public void delete(String key) {
-        cluster.send(Request.delete(path(key)));
+        send(key, Request.delete(path(key)));
     }
 
-    /** Deletes an entry if it still has this version; says whether it did. */
+    /** Deletes an entry if it still has the given version, and returns whether it did. */
     public boolean delete(String key, long version) {
-        return isDone(Request.delete(path(key)).header("If-Match", etag(version)));
+        return sendConditional(key, Request.delete(path(key)).header("If-Match", etag(version)));
     }
 
-    private boolean isDone(Request request) {
-        return cluster.send(request.accepting(412)).status() != 412;
+    /**
+     * Deletes the entries for up to 1,000 distinct keys in one request. The batch is not atomic.
+     *
+     * @throws BatchException if some entries were not deleted
+     */
+    public void deleteAll(Collection<String> keys) {
+        changeAll("batch-delete", keys.stream().map(key -> Map.of("key", key)).toList());
+    }
+
+    /** Deletes all entries that have at least one of the given tags. */
+    public void purge(String... tags) {
+        send(ANY_KEY, Request.post(Request.path("caches", name, "purge"), Map.of("tags", List.of(tags))));
+    }
+
+    private void changeAll(String operation, List<?> items) {
+        if (!items.isEmpty()) {
+            sendBatch(Request.post(path(operation), Map.of("items", items))).requireSuccess();
+        }
+    }
+
+    private Batch sendBatch(Request request) {
+        var batch = Batch.send(
+                breaker.cluster,
+                request,
+                breaker.limit,
+                sent -> send(ANY_KEY, sent).json().objects("items"));
+        batch.results().stream()
+                .filter(item -> Reply.isTransient(Batch.status(item)))
+                .findFirst()
+                .ifPresent(item -> breaker.onTimeout(name, item.text("key"), batch.problem(item)));
+        return batch;
+    }
+
+    private boolean sendConditional(String key, Request request) {
+        return send(key, request.accepting(412)).status() != 412;
+    }
+
+    Reply send(String key, Request request) {
+        return Wait.uninterruptibly(() -> breaker.send(name, key, request, Wait.NONE));
     }
 
     private static String etag(long version) {
         return "\"" + Long.toUnsignedString(version) + "\"";
     }
 
-    /** Deletes all entries with one of these tags, however many there are. */
-    public void purge(String... tags) {
-        cluster.send(Request.post(Request.path("caches", name, "purge"), Map.of("tags", List.of(tags))));
-    }
-
-    private String path(String key) {
+    String path(String key) {
         return Request.path("caches", name, "entries", key);
     }
 

@@ -1,5 +1,5 @@
 /**
- * A client for Holdfast: locks, semaphores, elections, queues and caches of a cluster. Start at {@link
- * io.holdfast.client.Holdfast}.
+ * A client for the locks, semaphores, elections, member groups, queues and caches of a Holdfast cluster. The entry
+ * point is {@link io.holdfast.client.Holdfast}.
  */
 package io.holdfast.client;

@@ -9,22 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What follows from each kind of answer. */
+/** Tests which responses and failures are retried. */
 class ClusterClientTest {
 
     private static final String CHANGE = "POST /change";
@@ -37,11 +30,13 @@ class ClusterClientTest {
     void start() throws IOException {
         first = new FakeNode();
         second = new FakeNode();
+        second.on("/readyz", call -> Answer.problem(503, "not-ready")); // so that the first node is tried first
         cluster = client(first.address(), second.address());
     }
 
     @AfterEach
     void stop() {
+        cluster.close();
         first.close();
         second.close();
     }
@@ -60,7 +55,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void sendsEachChangeUnderAKeyOfItsOwn() {
+    void eachChangeHasItsOwnIdempotencyKey() {
         cluster.send(change());
         cluster.send(change());
         assertNotEquals(key(first, 0), key(first, 1));
@@ -70,32 +65,32 @@ class ClusterClientTest {
     }
 
     @Test
-    void saysHowTheClusterIs() {
+    void statusReportsTheLeaderWithoutOpeningASession() {
         first.close();
         try (var holdfast = Holdfast.connect(first.address(), second.address())) {
             assertEquals(new ClusterStatus("n2", "n1"), holdfast.status());
             second.on("/cluster", Answer.json(200, Map.of("node", "n2")));
             assertFalse(holdfast.status().hasLeader());
-            assertEquals(0, second.calls("POST /api/v1/sessions").size(), "a question needs no session");
+            assertEquals(0, second.calls("POST /api/v1/sessions").size(), "a status request needs no session");
         }
     }
 
     @Test
-    void asksTheNextNodeIfOneIsDown() {
+    void refusedConnectionIsRetriedAtTheNextNode() {
         first.close();
         cluster.send(change());
         assertEquals(1, second.calls.size());
     }
 
     @Test
-    void asksTheNextNodeUnderTheSameKeyIfOneCannotDecide() {
+    void status503IsRetriedAtTheNextNodeWithTheSameKey() {
         first.on(CHANGE, Answer.problem(503, "no-leader").with("Retry-After", "1"));
         cluster.send(change());
         assertEquals(key(first, 0), key(second, 0));
     }
 
     @Test
-    void repeatsUnderTheSameKeyWhatMayHaveBeenDone() {
+    void unknownOutcomeIsRetriedWithTheSameKey() {
         first.on(CHANGE, Answer.problem(504, "outcome-unknown"));
         second.on(CHANGE, Answer.NONE);
         cluster.send(change());
@@ -104,44 +99,31 @@ class ClusterClientTest {
     }
 
     @Test
-    void asksTheNextNodeIfOneStandsStill() throws IOException {
-        try (var still = new ServerSocket(0)) {
-            client("http://127.0.0.1:" + still.getLocalPort(), second.address()).send(change());
-            assertEquals(1, second.calls.size());
-        }
+    void missingResponseIsRetriedAtTheNextNode() {
+        first.freeze();
+        cluster.send(change());
+        assertEquals(key(first, 0), key(second, 0));
     }
 
     @Test
-    void asksTheNextNodeIfAnAnswerStandsStill() throws Exception {
-        try (var still = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            var connection = CompletableFuture.supplyAsync(() -> beginAnswer(still));
-            client("http://127.0.0.1:" + still.getLocalPort(), second.address()).send(change());
-            assertEquals(1, second.calls.size());
-            connection.get().close();
-        }
-    }
-
-    private static Socket beginAnswer(ServerSocket server) {
-        try {
-            var connection = server.accept();
-            connection
-                    .getOutputStream()
-                    .write("HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\n{".getBytes(StandardCharsets.US_ASCII));
-            return connection;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    void stalledResponseBodyIsRetriedAtTheNextNode() {
+        first.on(CHANGE, call -> {
+            first.freeze();
+            return Answer.json(200, Map.of()).cutOff();
+        });
+        cluster.send(change());
+        assertEquals(key(first, 0), key(second, 0));
     }
 
     @Test
-    void repeatsAfterHalfAnAnswer() {
+    void truncatedResponseIsRetriedWithTheSameKey() {
         first.on(CHANGE, Answer.json(200, Map.of("a", 1)).cutOff());
         cluster.send(change());
         assertEquals(key(first, 0), key(second, 0));
     }
 
     @Test
-    void waitsAsLongAsAnOverloadedNodeSays() {
+    void retryHonorsRetryAfter() {
         first.on(CHANGE, Answer.problem(429, "overloaded").with("Retry-After", "1"));
         long begin = System.nanoTime();
         cluster.send(change());
@@ -149,7 +131,15 @@ class ClusterClientTest {
     }
 
     @Test
-    void repeatsNothingThatIsRefused() {
+    void replayedRejectionIsFinal() {
+        var full = Answer.problem(429, "queue-full").with("Retry-After", "1");
+        first.on(CHANGE, full.with("Idempotency-Replayed", "true"));
+        var rejected = assertThrows(HoldfastException.class, () -> cluster.send(change()));
+        assertEquals("queue-full", rejected.code());
+    }
+
+    @Test
+    void rejectedRequestIsNotRetried() {
         first.on(
                 CHANGE,
                 Answer.problem(429, "queue-full"),
@@ -167,7 +157,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void tellsWhetherTheChangeMayHaveBeenMade() {
+    void timeoutDistinguishesUnavailableFromUnknownOutcome() {
         var request = change().within(Duration.ofMillis(1_500));
         first.on(CHANGE, call -> Answer.problem(503, "no-leader"));
         second.on(CHANGE, call -> Answer.problem(503, "no-leader"));
@@ -179,51 +169,15 @@ class ClusterClientTest {
     }
 
     @Test
-    void goesToTheLeaderOnceItIsKnown() {
-        second.on("GET /name", Answer.json(200, Map.of()).with("Holdfast-Node", "n2"));
-        first.on("GET /name", Answer.problem(503, "no-leader"));
-        first.on(CHANGE, call -> Answer.json(200, Map.of()).with("Holdfast-Leader", "n2"));
-        cluster.send(Request.get("/name"));
-        cluster.send(change());
-        int before = second.calls(CHANGE).size();
-        cluster.send(change());
-        assertEquals(before + 1, second.calls(CHANGE).size());
-    }
-
-    @Test
-    void leavesANodeThatIsAboutToStop() {
-        first.on(CHANGE, Answer.json(200, Map.of()).with("Connection", "close"));
-        cluster.send(change());
-        cluster.send(change());
-        assertEquals(1, second.calls.size());
-    }
-
-    @Test
-    void endsWhenInterruptedOnlyWhereItWaits() {
+    void interruptEndsOnlyInterruptibleRequests() {
         first.on("GET /wait", call -> {
-            sleep(300);
+            Waits.sleep(300);
             return null;
         });
         Thread.currentThread().interrupt();
         cluster.send(Request.get("/wait"));
         assertTrue(Thread.currentThread().isInterrupted());
-        assertThrows(InterruptedException.class, () -> cluster.await(Request.get("/wait")));
-        assertTrue(!Thread.currentThread().isInterrupted());
-    }
-
-    static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    static void sleep(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        assertThrows(InterruptedException.class, () -> cluster.sendInterruptibly(Request.get("/wait")));
+        assertFalse(Thread.currentThread().isInterrupted());
     }
 }

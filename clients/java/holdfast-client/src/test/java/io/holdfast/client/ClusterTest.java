@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,11 +29,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The client against three real nodes; the leader dies last. */
-@Isolated("others have time limits, and this needs both cores")
+/** Tests the client against three real nodes. The last test kills the leader. */
+@Isolated("the nodes use enough CPU to make other tests time out")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-class ClusterTest {
+class ClusterTest implements ApiContract {
 
     private static final int THREADS = 10;
 
@@ -57,8 +57,13 @@ class ClusterTest {
         }
     }
 
+    @Override
+    public ServerCluster servers() {
+        return servers;
+    }
+
     @Test
-    void letsOneThreadInAtATime() throws Exception {
+    void lockAdmitsOneThreadAtATime() throws Exception {
         var inside = new AtomicInteger();
         var lastToken = new AtomicLong();
         var tasks = new ArrayList<Future<?>>();
@@ -80,7 +85,7 @@ class ClusterTest {
     }
 
     @Test
-    void findsADeadlockAcrossClients() throws Exception {
+    void deadlockIsDetectedAcrossClients() throws Exception {
         try (var other = servers.client().build()) {
             var both = new CountDownLatch(2);
             var first = threads.submit(() -> lockBoth(holdfast, "a", "b", both));
@@ -89,7 +94,7 @@ class ClusterTest {
         }
     }
 
-    /** Returns how many deadlocks it was told of. */
+    /** Returns 1 if the second lock ended in a deadlock, and 0 otherwise. */
     private static int lockBoth(Holdfast holdfast, String first, String second, CountDownLatch both) throws Exception {
         var outer = holdfast.locks().lock(first);
         var inner = holdfast.locks().lock(second);
@@ -109,7 +114,7 @@ class ClusterTest {
     }
 
     @Test
-    void isToldAtOnceThatAnOperatorTookALock() throws Exception {
+    void forceReleaseNotifiesTheHolder() throws Exception {
         var losses = new LinkedBlockingQueue<GrantLoss>();
         try (var other = holdfast.locks().acquire("kept", LockOptions.atOnce())) {
             var hold = holdfast.locks().acquire("taken", LockOptions.atOnce());
@@ -123,7 +128,7 @@ class ClusterTest {
     }
 
     @Test
-    void readsAndWritesUnderOneLock() throws Exception {
+    void writeLockCanBeDowngraded() throws Exception {
         var lock = holdfast.locks().readWriteLock("shared");
         lock.writeLock().lock();
         lock.readLock().lock();
@@ -148,7 +153,7 @@ class ClusterTest {
     }
 
     @Test
-    void sharesPermitsAndElectsOneLeader() throws Exception {
+    void semaphoreAndElectionExcludeOtherOwners() throws Exception {
         var semaphore = holdfast.semaphore("db");
         semaphore.define(2);
         var election = holdfast.election("scheduler");
@@ -165,7 +170,7 @@ class ClusterTest {
     }
 
     @Test
-    void loadsAnEntryOnce() throws Exception {
+    void concurrentMissesLoadOnce() throws Exception {
         var cache = holdfast.cache("loaded");
         cache.createIfMissing(Map.of("ttl", "1m"));
         var loads = new AtomicInteger();
@@ -187,7 +192,7 @@ class ClusterTest {
         assertTrue(cache.get("evicted").isEmpty());
     }
 
-    /** A process with this main method; the nodes are its last arguments. */
+    /** Starts a program in a new JVM, with the nodes' addresses as its last arguments. */
     private static Process start(Class<?> program, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -201,21 +206,21 @@ class ClusterTest {
                 .start();
     }
 
-    private static void goOn(Process process) throws IOException {
+    private static void resume(Process process) throws IOException {
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
     }
 
-    /** Two threads of each process hold a lock and want that of the next. */
+    /** Four threads in two processes each hold one lock of a ring and request the next. */
     @Test
-    void findsADeadlockAcrossProcesses() throws Exception {
+    void deadlockIsDetectedAcrossProcesses() throws Exception {
         var processes = List.of(start(RingMember.class, "4", "0", "2"), start(RingMember.class, "4", "2", "2"));
         try {
             for (var process : processes) {
                 assertEquals("held", process.inputReader().readLine());
             }
             for (var process : processes) {
-                goOn(process);
+                resume(process);
             }
             var ends = new ArrayList<String>();
             for (var process : processes) {
@@ -230,7 +235,7 @@ class ClusterTest {
     }
 
     @Test
-    void tellsAPausedProcessThatItLostItsLock() throws Exception {
+    void pausedProcessDetectsTheLossOfItsLock() throws Exception {
         holdfast.queue("written").createIfMissing(Map.of());
         var process = start(PausedHolder.class);
         try (var output = process.inputReader()) {
@@ -239,7 +244,7 @@ class ClusterTest {
             try (var hold = holdfast.locks().acquire("paused", LockOptions.waiting(Duration.ofMinutes(1)))) {
                 assertTrue(hold.token() > token);
                 signal(process, "CONT");
-                goOn(process);
+                resume(process);
                 assertEquals(
                         List.of("held false", "refused guard-failed", "lost"),
                         output.lines().toList());
@@ -251,7 +256,7 @@ class ClusterTest {
     }
 
     @Test
-    void runsTheExamplesOfTheDocumentation() throws Exception {
+    void documentedExamplesRun() throws Exception {
         var seen = new ArrayList<>();
         holdfast.queue("transfers").createIfMissing(Map.of());
         Examples.lock(holdfast, (entry, token) -> seen.add(entry), "entry", System.out);
@@ -262,12 +267,22 @@ class ClusterTest {
                 Examples.cache(holdfast, name -> Map.of("name", "Alice")).json());
         assertEquals(List.of("entry", Map.of("to", "alice")), seen);
         assertEquals(1, holdfast.queue("transfers").receive(10, Duration.ZERO).size());
+        assertEquals(1, Examples.cacheBatch(holdfast.cache("users")));
+        assertEquals(
+                2, Examples.sendBatch(holdfast.queue("jobs"), List.of("a", "b")).size());
+        var reported = new CountDownLatch(2);
+        Examples.semaphore(holdfast, reported::countDown);
+        try (var client = servers.client().build()) {
+            Examples.elect(client, term -> reported.countDown(), System.out);
+            Examples.group(client, System.out);
+            reported.await();
+        }
         Examples.connect().close();
     }
 
-    /** All at the same time, since they wait most of it. */
+    /** Runs the recipes concurrently, because they mostly sleep. */
     @Test
-    void runsTheRecipesOfOtherLanguages() throws Exception {
+    void recipesWaitForTheLockAndStopWhenItIsLost() throws Exception {
         var runs = new ArrayList<Future<?>>();
         for (var recipe : Recipe.runnable()) {
             runs.add(threads.submit(() -> {
@@ -287,7 +302,7 @@ class ClusterTest {
     private static void waitsForItsLock(Recipe recipe, String lock) throws Exception {
         var hold = holdfast.locks().acquire(lock, LockOptions.atOnce());
         try (var run = recipe.start(lock, 1, servers.addresses())) {
-            await(() -> status(lock).number("waiterCount", 0) == 1);
+            eventually(() -> status(lock).number("waiterCount", 0) == 1);
             assertEquals("", run.text());
             hold.close();
             assertEquals(0, run.end(), run.text());
@@ -299,7 +314,7 @@ class ClusterTest {
 
     private static void stopsWithItsSession(Recipe recipe, String lock) throws Exception {
         try (var run = recipe.start(lock, 100, servers.addresses())) {
-            await(() -> run.text().startsWith("step 1 "));
+            eventually(() -> run.text().startsWith("step 1 "));
             var holder = JsonObject.of(status(lock).list("holders").get(0));
             servers.requests().send(Request.delete(Request.path("sessions", holder.text("session"))));
             assertTrue(run.end() != 0);
@@ -312,12 +327,6 @@ class ClusterTest {
         return servers.requests().send(Request.get(Request.path("locks", lock))).json();
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-    }
-
     private static void signal(Process process, String signal) throws IOException, InterruptedException {
         assertEquals(
                 0,
@@ -326,10 +335,10 @@ class ClusterTest {
                         .waitFor());
     }
 
-    /** Nobody loses a lock, tokens stay, and all waits end. */
+    /** No lock is lost, the tokens stay the same, and every waiter is served. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void outlivesTheLeader() throws Exception {
+    void locksAndWaitsSurviveTheLeadersDeath() throws Exception {
         var held = new CountDownLatch(THREADS);
         var killed = new CountDownLatch(1);
         var holders = new ArrayList<Future<Long>>();
@@ -358,7 +367,7 @@ class ClusterTest {
             }));
         }
         TimeUnit.SECONDS.sleep(1);
-        servers.killLeader();
+        servers.process(servers.leader()).destroyForcibly().onExit().join();
         killed.countDown();
         for (int number = 0; number < THREADS; number++) {
             assertTrue(waiters.get(number).get() > holders.get(number).get());

@@ -1,58 +1,71 @@
 package io.holdfast.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What docs/clients.md shows is in {@link Examples}, in the sample, in a test with a container and in the recipes. */
+/** Checks that the Java examples in the documentation are excerpts of compiled sources. */
 class DocumentationTest {
 
     private static final Path ROOT = Path.of(System.getProperty("holdfast.root"));
-    private static final String SAMPLE = "sample/src/main/java/io/holdfast/sample/";
-    private static final List<String> SOURCES = List.of(
-            "holdfast-client/src/test/java/io/holdfast/client/Examples.java",
-            "holdfast-testcontainers/src/test/java/io/holdfast/testcontainers/HoldfastContainerTest.java",
-            "holdfast-spring-boot-starter/src/test/java/io/holdfast/spring/QueueBatchesTest.java",
-            "sample/src/test/fresh/src/test/java/com/example/ApplicationTest.java",
-            SAMPLE + "Billing.java",
-            SAMPLE + "BillingApplication.java",
-            SAMPLE + "Customers.java");
-
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
-    @Test
-    void showsCodeThatIsTested() throws IOException {
-        var page = Files.readString(ROOT.resolve("docs/clients.md"));
-        var code = new StringBuilder();
-        for (var source : SOURCES) {
-            code.append(withoutIndentation(
-                    Files.readString(ROOT.resolve("clients/java").resolve(source))));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "README.md",
+                "docs/reference/clients.md",
+                "docs/reference/spring.md",
+                "docs/reference/spring-cache.md"
+            })
+    void everyJavaExampleOccursInASourceFile(String page) throws IOException {
+        var examples = EXAMPLE.matcher(Files.readString(ROOT.resolve(page)))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toCollection(ArrayList::new));
+        assertFalse(examples.isEmpty(), page + " has no Java example");
+        for (var source : sources()) {
+            var code = withoutWhiteSpace(Files.readString(source));
+            examples.removeIf(example -> code.contains(withoutWhiteSpace(example)));
         }
-        int count = 0;
-        for (var example = EXAMPLE.matcher(page); example.find(); count++) {
-            assertTrue(
-                    code.indexOf(withoutIndentation(example.group(1))) >= 0,
-                    "not in the sources:\n" + example.group(1));
-        }
-        assertEquals(13, count);
+        assertEquals(List.of(), examples, "examples of " + page + " that no source file contains");
     }
 
     @Test
-    void showsTheRecipes() throws IOException {
-        var page = Files.readString(ROOT.resolve("docs/clients.md"));
+    void everyRecipeIsLinked() throws IOException {
+        var page = Files.readString(ROOT.resolve("docs/reference/clients.md"));
         for (var recipe : Recipe.values()) {
-            assertTrue(page.contains("\n" + Files.readString(recipe.source()) + "```\n"), recipe + " differs");
+            assertTrue(page.contains("(../../clients/recipes/" + recipe.source().getFileName() + ")"), recipe.name());
         }
     }
 
-    /** Without line breaks within statements, too: the page has other margins. */
-    private static String withoutIndentation(String code) {
-        return code.replaceAll("\\s+", " ").replaceAll(" ?([.()]) ?", "$1");
+    /** Skips the build directories, in which other tests create and delete files. */
+    private static List<Path> sources() throws IOException {
+        var sources = new ArrayList<Path>();
+        try (var modules = Files.list(ROOT.resolve("clients/java"))) {
+            for (var tree : modules.map(module -> module.resolve("src"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (var files = Files.walk(tree)) {
+                    files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+                }
+            }
+        }
+        return sources;
+    }
+
+    private static String withoutWhiteSpace(String code) {
+        return code.replaceAll("\\s+", "");
     }
 }

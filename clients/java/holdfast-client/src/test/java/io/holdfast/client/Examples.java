@@ -6,26 +6,35 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/** The examples of docs/clients.md, line by line. */
+/** The examples of docs/reference/clients.md and README.md. */
 final class Examples {
 
-    /** Something that a lock protects. */
+    /** A resource that a lock protects. */
     interface Ledger {
         void write(String entry, long token);
     }
 
-    /** A consumer's work. */
+    /** The work of a consumer. */
     interface Mailer {
         void send(Object body, long fence) throws IOException;
     }
 
-    /** What is slower than a cache. */
+    /** The data source behind a cache. */
     interface Database {
         Map<String, ?> find(String name);
     }
 
     private Examples() {}
+
+    static void readme(Ledger ledger, String entry) throws InterruptedException {
+        try (Holdfast holdfast = Holdfast.connect("http://127.0.0.1:8081", "http://127.0.0.1:8082")) {
+            try (Hold lock = holdfast.locks().acquire("invoices/4711", LockOptions.waiting(Duration.ofSeconds(5)))) {
+                ledger.write(entry, lock.token()); // the ledger rejects older fencing tokens
+            }
+        }
+    }
 
     static Holdfast connect() {
         Holdfast holdfast = Holdfast.builder()
@@ -44,7 +53,7 @@ final class Examples {
                 lock.unlock();
             }
         } else {
-            log.println("busy: " + lock.obstacle()); // busy: worker-3#17@build-3 since 4 min, 2 wait
+            log.println("busy: " + lock.obstacle()); // busy: worker-3#17@build-3 for 4 min, 2 waiting
         }
     }
 
@@ -56,23 +65,49 @@ final class Examples {
         }
     }
 
-    static void share(Holdfast holdfast, Runnable report) throws InterruptedException {
+    static void semaphore(Holdfast holdfast, Runnable report) throws InterruptedException {
         SharedSemaphore connections = holdfast.semaphore("reports");
         connections.define(3);
         try (Permits permits = connections.acquire(1)) {
             report.run();
         }
+    }
 
-        try (Leadership leadership = holdfast.election("scheduler").campaign("http://10.0.0.1:9000")) {
+    static void elect(Holdfast holdfast, Consumer<Long> scheduler, PrintStream log) {
+        Election election = holdfast.election("planner");
+        Candidacy candidacy = election.participate("http://10.0.0.1:9000", leadership -> {
             while (leadership.isHeld()) {
-                report.run();
+                scheduler.accept(leadership.term());
+                Thread.sleep(1_000); // interrupted when the term ends
             }
-        }
+        });
+        Watch watch = election.watch(leader -> log.println("leader: " + leader));
+    }
+
+    static void group(Holdfast holdfast, PrintStream log) {
+        MemberGroup instances = holdfast.group("billing");
+        Membership membership = instances.join("billing-1", "http://10.0.0.1:9000");
+        Watch watch = instances.watch(members -> log.println(members.size() + " instances"));
+    }
+
+    static List<String> sendBatch(MessageQueue jobs, List<String> lines) {
+        List<Message> batch = lines.stream().map(Content::text).map(Message::of).toList();
+        List<String> ids = jobs.sendAll(batch);
+        return ids;
+    }
+
+    static long cacheBatch(SharedCache users) {
+        users.putAll(Map.of("bob", Content.text("Bob"), "eve", Content.text("Eve")), EntryOptions.defaults());
+        Map<String, CacheEntry> found = users.getAll(List.of("bob", "eve", "zoe"));
+        users.deleteAll(found.keySet());
+        long logins = users.increment("logins/bob", 1);
+        return logins;
     }
 
     static void queue(Holdfast holdfast, Mailer mailer) throws InterruptedException {
         MessageQueue jobs = holdfast.queue("jobs");
-        jobs.createIfMissing(Map.of("visibility", "1m", "failuresMax", 5));
+        jobs.createIfMissing(
+                QueueSettings.defaults().visibility(Duration.ofMinutes(1)).failuresMax(5));
         jobs.send(Message.of(Content.json(Map.of("to", "alice"))).group("alice").delay(Duration.ofSeconds(1)));
 
         for (ReceivedMessage message : jobs.receive(10, Duration.ofSeconds(20))) {
@@ -87,7 +122,7 @@ final class Examples {
 
     static Content cache(Holdfast holdfast, Database database) throws Exception {
         SharedCache users = holdfast.cache("users");
-        users.createIfMissing(Map.of("ttl", "5m"));
+        users.createIfMissing(CacheSettings.defaults().ttl(Duration.ofMinutes(5)));
         Content alice =
                 users.get("alice", EntryOptions.defaults().tags("people"), () -> Content.json(database.find("alice")));
         users.purge("people");

@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
-/** A node on loopback that grants every lock, and answers whatever else a test tells it to. */
+/** A node on loopback that grants every lock by default, and whose responses a test can script. */
 public final class FakeNode implements AutoCloseable {
 
-    /** A request as it arrived. */
+    /** A recorded request. */
     public record Call(String method, String target, Map<String, String> headers, byte[] body) {
 
         JsonObject json() {
@@ -39,9 +40,9 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /**
-     * What it answers; without a status, it closes the connection instead.
+     * A scripted response. Status 0 closes the connection instead.
      *
-     * @param missing how many bytes it announces and does not send
+     * @param missing the number of bytes that are announced but not sent
      */
     public record Answer(int status, Map<String, String> headers, byte[] body, int missing) {
 
@@ -74,11 +75,20 @@ public final class FakeNode implements AutoCloseable {
         }
     }
 
+    static {
+        // Otherwise each response waits for a delayed TCP acknowledgement between its headers and its body.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
+    /** All requests other than readiness probes. */
     public final List<Call> calls = new CopyOnWriteArrayList<>();
+
     private final Map<String, Function<Call, Answer>> rules = new ConcurrentHashMap<>();
     private final AtomicLong count = new AtomicLong();
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    private volatile CountDownLatch thawed = new CountDownLatch(0);
 
     public FakeNode() throws IOException {
         this(null);
@@ -104,18 +114,29 @@ public final class FakeNode implements AutoCloseable {
                 + server.getAddress().getPort();
     }
 
-    /** Answers requests whose method and path end so by this function, and by its default where that returns null. */
+    /**
+     * Handles requests whose method and path have the given suffix. If the function returns null, the default applies.
+     */
     public void on(String end, Function<Call, Answer> answer) {
         rules.put(end, answer);
     }
 
-    /** Gives these answers one after the other, and then those by default. */
+    /** Returns the given responses in order, and then the default. */
     public void on(String end, Answer... answers) {
         var next = new AtomicLong();
         on(end, call -> {
             int number = (int) next.getAndIncrement();
             return number < answers.length ? answers[number] : null;
         });
+    }
+
+    /** Accepts requests without responding, like a paused process. */
+    void freeze() {
+        thawed = new CountDownLatch(1);
+    }
+
+    void thaw() {
+        thawed.countDown();
     }
 
     public List<Call> calls(String end) {
@@ -134,7 +155,11 @@ public final class FakeNode implements AutoCloseable {
                 exchange.getRequestURI().toString(),
                 headers,
                 exchange.getRequestBody().readAllBytes());
-        calls.add(call);
+        if (!matches(call, "/readyz")) {
+            calls.add(call);
+        }
+        Waits.await(thawed);
+        exchange.getResponseHeaders().set("Holdfast-Node", address());
         var rule = rules.entrySet().stream()
                 .filter(entry -> matches(call, entry.getKey()))
                 .findFirst();
@@ -142,12 +167,16 @@ public final class FakeNode implements AutoCloseable {
         send(exchange, answer == null ? byDefault(call) : answer);
     }
 
-    private static void send(HttpExchange exchange, Answer answer) throws IOException {
+    private void send(HttpExchange exchange, Answer answer) throws IOException {
         if (answer.status() > 0) {
             answer.headers().forEach(exchange.getResponseHeaders()::set);
             exchange.sendResponseHeaders(
                     answer.status(), answer.body().length == 0 ? -1 : answer.body().length + answer.missing());
             exchange.getResponseBody().write(answer.body());
+            if (answer.missing() > 0) {
+                exchange.getResponseBody().flush();
+                Waits.await(thawed);
+            }
         }
         exchange.close();
     }
@@ -166,7 +195,7 @@ public final class FakeNode implements AutoCloseable {
         if (matches(call, "/cluster")) {
             return Answer.json(200, Map.of("node", "n2", "leader", "n1"));
         }
-        return Answer.json(200, Map.of());
+        return Answer.json(200, matches(call, "/campaign") ? Map.of("term", "1") : Map.of());
     }
 
     static Answer held(String lock, long token) {

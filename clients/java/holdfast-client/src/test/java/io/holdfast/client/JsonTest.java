@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonTest {
 
     @Test
-    void keepsEveryExampleOfTheApi() throws IOException {
+    void everyApiExampleSurvivesARoundTrip() throws IOException {
         var examples = new ArrayList<>();
         collect(
                 Json.read(Files.readString(Path.of(System.getProperty("holdfast.root"), "docs", "openapi.json"))),
@@ -61,12 +61,12 @@ class JsonTest {
                 "1.50",
                 "\"\\\\ \\\" \\n \\r \\t \\u0001 / ü 🔒\""
             })
-    void writesWhatItRead(String text) {
+    void writingAParsedValueRestoresTheText(String text) {
         assertEquals(text, Json.write(Json.read(text)));
     }
 
     @Test
-    void losesNoDigits() {
+    void numbersKeepTheirPrecision() {
         assertEquals(5L, Json.read(" 5 "));
         assertEquals(Long.MIN_VALUE, Json.read("-9223372036854775808"));
         assertEquals(new BigInteger("-9223372036854775809"), Json.read("-9223372036854775809"));
@@ -75,7 +75,7 @@ class JsonTest {
     }
 
     @Test
-    void readsEscapes() {
+    void escapesAreDecoded() {
         assertEquals("\"\\/\b\f\n\r\tü\ud83d\udd12", Json.read("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00fc\\ud83d\\uDD12\""));
     }
 
@@ -84,34 +84,34 @@ class JsonTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "``|ends too early",
+                "``|unexpected end of input",
                 "{\"a\":1|a comma or } is missing",
                 "[1 2]|a comma or ] is missing",
-                "[1,]|no value that begins with ']'",
+                "[1,]|unexpected character ']'",
                 "{\"a\" 1}|a colon is missing after \"a\"",
-                "{\"a\":1,\"a\":2}|\"a\" is there twice",
+                "{\"a\":1,\"a\":2}|\"a\" occurs twice",
                 "{a:1}|name of a member is missing",
-                "01|no zeros in front",
+                "01|leading zeros",
                 "1.|a digit is missing",
                 "-|a digit is missing",
                 "nul|did you mean null?",
-                "\"\\x\"|no escape \\x",
+                "\"\\x\"|invalid escape \\x",
                 "\"\\u12g4\"|four hexadecimal digits",
-                "1 2|more after the value",
+                "1 2|text after the value",
                 "1e99999999999|exponent"
             })
-    void saysWhatIsWrong(String text, String why) {
+    void syntaxErrorNamesItsCause(String text, String why) {
         var problem = assertThrows(IllegalArgumentException.class, () -> Json.read(text));
         assertTrue(problem.getMessage().contains(why), problem.getMessage());
     }
 
     @Test
-    void refusesWhatWouldOverflowTheStack() {
+    void excessiveNestingIsRejected() {
         assertThrows(IllegalArgumentException.class, () -> Json.read("[".repeat(100_000)));
     }
 
     @Test
-    void writesJavaValues() {
+    void onlyJsonCompatibleValuesAreWritten() {
         assertEquals("[\"X\",\"a\",1.5,[true]]", Json.write(Arrays.asList(LockMode.X, 'a', 1.5, new Object[] {true})));
         assertThrows(IllegalArgumentException.class, () -> Json.write(Double.NaN));
         assertThrows(IllegalArgumentException.class, () -> Json.write(Map.of(1, 2)));

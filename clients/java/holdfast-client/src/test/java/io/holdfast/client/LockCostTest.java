@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What the client adds to the time that taking and giving back a free lock needs over plain HTTP. */
+/** Measures the client's overhead over plain HTTP for acquiring and releasing a free lock. */
 @Isolated
-@EnabledIfSystemProperty(named = "holdfast.measure", matches = "true", disabledReason = "needs a machine of its own")
+@EnabledIfSystemProperty(named = "holdfast.measure", matches = "true", disabledReason = "needs an idle machine")
 class LockCostTest {
 
     private static final int BLOCKS = 40;
@@ -30,9 +30,9 @@ class LockCostTest {
         void run() throws Exception;
     }
 
-    /** Blocks of both kinds take turns, so that whatever else the machine does meets both. */
+    /** Alternates between the two variants, so that background load affects both equally. */
     @Test
-    void isAtMostATenthMoreThanPlainRequests() throws Exception {
+    void clientOverheadIsAtMostTenPercent() throws Exception {
         try (var server = new ServerCluster(1);
                 var holdfast = server.client().build()) {
             var lock = holdfast.locks().lock("free");
@@ -70,7 +70,7 @@ class LockCostTest {
         return (System.nanoTime() - begin) / 1_000.0 / ROUNDS;
     }
 
-    /** The same two requests, as somebody would write them without a client. */
+    /** The same two requests, sent without the client. */
     private static final class PlainRequests implements Round {
 
         private final HttpClient http =

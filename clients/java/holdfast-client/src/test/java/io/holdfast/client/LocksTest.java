@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -23,13 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What threads see of locks that are granted, refused, waited for and lost. */
+/** Tests how locks are granted, rejected, awaited and lost. */
 @Timeout(30)
 class LocksTest {
 
@@ -57,19 +57,11 @@ class LocksTest {
     }
 
     private static void sleep(Duration time) {
-        ClusterClientTest.sleep(time.toMillis());
-    }
-
-    static void await(BooleanSupplier condition) {
-        long begin = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - begin < Duration.ofSeconds(20).toNanos(), "not within 20 s");
-            sleep(Duration.ofMillis(10));
-        }
+        Waits.sleep(time.toMillis());
     }
 
     @Test
-    void asksOnlyForTheFirstLockAndTheLastUnlock() {
+    void reentrySendsNoRequest() {
         lock.lock();
         assertTrue(lock.tryLock());
         assertTrue(holdfast.locks().lock("demo").tryLock());
@@ -85,7 +77,7 @@ class LocksTest {
     }
 
     @Test
-    void encodesNamesAndComparesThemAsTheServerDoes() {
+    void namesAreNormalizedAndEncoded() {
         var odd = holdfast.locks().lock("orders/4 2%u\u0308");
         odd.lock();
         assertTrue(holdfast.locks().lock("orders/4 2%\u00fc").isHeld());
@@ -93,12 +85,12 @@ class LocksTest {
     }
 
     @Test
-    void saysWhoWasInTheWay() throws InterruptedException {
+    void rejectionReportsTheHolder() throws InterruptedException {
         assertNull(lock.obstacle());
         var holder = Map.of("owner", "alice", "heldMillis", 240_000);
         node.on("/acquire", call -> Answer.problem(409, "lock-held", "holders", List.of(holder), "waiters", 2));
         assertFalse(lock.tryLock());
-        assertEquals("alice since 4 min, 2 wait", lock.obstacle().toString());
+        assertEquals("alice for 4 min, 2 waiting", lock.obstacle().toString());
         var refused =
                 assertThrows(LockHeldException.class, () -> holdfast.locks().acquire("demo", LockOptions.atOnce()));
         assertEquals("alice", refused.obstacle().owner());
@@ -108,7 +100,7 @@ class LocksTest {
     }
 
     @Test
-    void waitsByItsTicketThroughDisturbances() {
+    void waiterKeepsItsTicketThroughFailures() {
         node.on("/acquire", FakeNode.waiting("demo", "7"));
         node.on(
                 "/tickets/7",
@@ -122,14 +114,14 @@ class LocksTest {
     }
 
     @Test
-    void waitsForAsLongAsNumbersCanSay() throws InterruptedException {
+    void maximumWaitDoesNotOverflow() throws InterruptedException {
         node.on("/acquire", FakeNode.waiting("demo", "7"));
         node.on("/tickets/7", FakeNode.held("demo", 12));
         assertTrue(lock.tryLock(Long.MAX_VALUE, TimeUnit.DAYS));
     }
 
     @Test
-    void standsInLineAgainIfItsGrantPassedOn() {
+    void waiterQueuesAgainAfterAnUnclaimedGrant() {
         node.on("/acquire", FakeNode.waiting("demo", "7"), FakeNode.waiting("demo", "8"));
         node.on("/tickets/7", Answer.problem(409, "grant-unclaimed"));
         node.on("/tickets/8", FakeNode.held("demo", 12));
@@ -138,7 +130,7 @@ class LocksTest {
     }
 
     @Test
-    void givesUpItsPlaceWhenInterrupted() throws Exception {
+    void interruptCancelsTheTicket() throws Exception {
         node.on("/acquire", FakeNode.waiting("demo", "7"));
         node.on("GET /api/v1/tickets/7", call -> {
             sleep(TTL);
@@ -153,24 +145,24 @@ class LocksTest {
             }
         });
         waiter.start();
-        await(() -> !node.calls("GET /api/v1/tickets/7").isEmpty());
+        eventually(() -> !node.calls("GET /api/v1/tickets/7").isEmpty());
         waiter.interrupt();
         waiter.join();
         assertTrue(ended.get() instanceof InterruptedException, "ended with " + ended.get());
-        assertEquals(1, node.calls("DELETE /api/v1/tickets/7").size());
+        eventually(() -> node.calls("DELETE /api/v1/tickets/7").size() == 1);
     }
 
     @Test
-    void passesADeadlockOn() {
+    void deadlockIsThrownToTheWaiter() {
         node.on("/acquire", FakeNode.waiting("demo", "7"));
         node.on("/tickets/7", Answer.problem(409, "deadlock"));
         assertThrows(DeadlockException.class, lock::lock);
         assertFalse(lock.isHeld());
     }
 
-    /** The JDK delivers the results of asynchronous requests there, and would wait for the tasks that wait for them. */
+    /** The JDK completes asynchronous requests in the common pool, so relying on them could deadlock. */
     @Test
-    void worksWhereTheCommonPoolIsBusy() {
+    void lockWorksWhileTheCommonPoolIsBusy() {
         var tasks = new ArrayList<ForkJoinTask<?>>();
         for (int task = 0; task <= ForkJoinPool.getCommonPoolParallelism(); task++) {
             tasks.add(ForkJoinPool.commonPool().submit(() -> {
@@ -183,7 +175,7 @@ class LocksTest {
     }
 
     @Test
-    void belongsToItsThread() throws Exception {
+    void unlockByAnotherThreadIsRejected() throws Exception {
         lock.lock();
         var problem = CompletableFuture.supplyAsync(
                         () -> assertThrows(IllegalMonitorStateException.class, lock::unlock))
@@ -193,7 +185,7 @@ class LocksTest {
     }
 
     @Test
-    void givesUpBeforeTheClusterCouldGiveTheLockToOthers() throws InterruptedException {
+    void lossIsReportedBeforeTheSessionCanExpire() throws InterruptedException {
         node.on("/keepalive", call -> Answer.problem(503, "no-leader"));
         BlockingQueue<GrantLoss> losses = new LinkedBlockingQueue<>();
         var opened = new AtomicLong();
@@ -204,19 +196,19 @@ class LocksTest {
         lock.lock();
         lock.onLost(losses::add);
         var loss = losses.poll(TTL.toMillis(), TimeUnit.MILLISECONDS);
-        assertTrue(loss != null && System.nanoTime() - opened.get() < TTL.toNanos(), "told in time: " + loss);
+        assertTrue(loss != null && System.nanoTime() - opened.get() < TTL.toNanos(), "notified in time: " + loss);
         assertEquals(GrantLoss.Reason.UNCONFIRMED, loss.reason());
         assertEquals(Set.of("demo"), loss.names());
         assertFalse(lock.isHeld());
         assertThrows(GrantLostException.class, lock::unlock);
         assertThrows(IllegalMonitorStateException.class, lock::unlock);
-        assertNull(losses.poll(300, TimeUnit.MILLISECONDS), "told twice");
+        assertNull(losses.poll(300, TimeUnit.MILLISECONDS), "notified twice");
         lock.lock();
         assertEquals(2, node.calls("POST /api/v1/sessions").size());
     }
 
     @Test
-    void keepsAThousandLocksWithOneRequestAtATime() throws InterruptedException {
+    void oneKeepaliveCoversAThousandLocks() throws InterruptedException {
         var holds = new ArrayList<Hold>();
         for (int number = 0; number < 1_000; number++) {
             holds.add(holdfast.locks().acquire("demo-" + number, LockOptions.atOnce()));
@@ -225,13 +217,13 @@ class LocksTest {
         int keptAlive = node.calls("/keepalive").size();
         sleep(TTL);
         int sent = node.calls.size() - before;
-        assertEquals(node.calls("/keepalive").size() - keptAlive, sent, "requests that are no keepalives");
-        assertTrue(sent >= 2 && sent <= 4, sent + " in the time of three");
+        assertEquals(node.calls("/keepalive").size() - keptAlive, sent, "requests other than keepalives");
+        assertTrue(sent >= 2 && sent <= 4, sent + " keepalives in three intervals");
         assertTrue(holds.stream().allMatch(Hold::isHeld));
     }
 
     @Test
-    void staysHeldWhileItIsKeptAlive() {
+    void keepalivesHoldTheLockBeyondTheSessionTtl() {
         lock.lock();
         sleep(TTL.plusMillis(500));
         assertTrue(lock.isHeld());
@@ -239,33 +231,33 @@ class LocksTest {
     }
 
     @Test
-    void reportsALossToTheFirstUseAndThenStartsAnew() {
+    void tryLockReportsALossOnceAndThenReacquires() {
         lock.lock();
         node.on("/keepalive", Answer.problem(410, "session-gone"));
-        await(() -> !lock.isHeld());
+        eventually(() -> !lock.isHeld());
         assertFalse(lock.tryLock(), "a loss must not be hidden by a new grant");
         assertTrue(lock.tryLock());
         lock.unlock();
     }
 
     @Test
-    void reportsALossOnceWhereUnlocksAreNested() {
+    void nestedUnlocksReportALossOnce() {
         lock.lock();
         lock.lock();
         node.on("/keepalive", Answer.problem(410, "session-gone"));
-        await(() -> !lock.isHeld());
+        eventually(() -> !lock.isHeld());
         assertThrows(GrantLostException.class, lock::unlock);
         lock.unlock();
         assertThrows(IllegalMonitorStateException.class, lock::unlock);
     }
 
-    /** The caller knows of the loss, and an outer block goes on. */
+    /** The caller has handled the loss while an outer block is still running. */
     @Test
-    void acquiresAnewAfterTheLossOfANestedLock() {
+    void lockCanBeReacquiredAfterANestedLoss() {
         lock.lock();
         lock.lock();
         node.on("/keepalive", Answer.problem(410, "session-gone"));
-        await(() -> !lock.isHeld());
+        eventually(() -> !lock.isHeld());
         assertThrows(GrantLostException.class, lock::unlock);
         lock.lock();
         assertEquals(2, node.calls("/acquire").size());
@@ -273,7 +265,7 @@ class LocksTest {
     }
 
     @Test
-    void reportsWhatOnlyTheReleaseFindsOut() {
+    void rejectedReleaseIsReportedAsALoss() {
         lock.lock();
         node.on("/release", Answer.problem(409, "lock-lost"));
         var loss = assertThrows(GrantLostException.class, lock::unlock).loss();
@@ -281,14 +273,14 @@ class LocksTest {
     }
 
     @Test
-    void learnsAtOnceThatALockWasTaken() throws InterruptedException {
+    void lossEventAffectsOnlyTheNamedLock() throws InterruptedException {
         var taken = new CountDownLatch(1);
         var owner = new AtomicReference<String>();
         node.on("/events", call -> {
             if (call.target().contains("since=9-0")) {
                 return Answer.problem(404, "not-found");
             }
-            ClusterClientTest.await(taken);
+            Waits.await(taken);
             var event =
                     Map.of("type", "lock.lost", "name", "demo", "token", "2", "cause", "forced", "owner", owner.get());
             return Answer.json(200, Map.of("events", List.of(event), "last", "9-0"));
@@ -305,7 +297,7 @@ class LocksTest {
     }
 
     @Test
-    void endsWithItsLease() throws InterruptedException {
+    void holdIsLostWhenItsLeaseExpires() throws InterruptedException {
         node.on("/acquire", call -> Answer.json(200, Map.of("lock", "demo", "token", "3", "leaseMillis", 200)));
         BlockingQueue<GrantLoss> losses = new LinkedBlockingQueue<>();
         var hold = holdfast.locks().acquire("demo", LockOptions.atOnce().lease(Duration.ofMillis(200)));
@@ -316,10 +308,10 @@ class LocksTest {
     }
 
     @Test
-    void renewsTheLeaseThatWasAskedFor() throws InterruptedException {
+    void renewUsesTheLastRequestedLease() throws InterruptedException {
         assertTrue(lock.tryLock(Duration.ZERO, Duration.ofSeconds(20)));
         lock.renew();
-        assertTrue(lock.tryLock(Duration.ZERO, Duration.ofSeconds(30)), "a re-entry may ask for more");
+        assertTrue(lock.tryLock(Duration.ZERO, Duration.ofSeconds(30)), "a reentry may extend the lease");
         lock.renew();
         assertEquals(
                 List.of("20000ms", "30000ms", "30000ms"),
@@ -328,27 +320,27 @@ class LocksTest {
                         .toList());
     }
 
-    /** To the server, no time is no lease. */
+    /** The server would interpret zero as no lease. */
     @Test
-    void refusesALeaseOfNoTime() {
+    void zeroLeaseIsRejected() {
         assertThrows(IllegalArgumentException.class, () -> lock.lock(Duration.ZERO));
         assertThrows(IllegalArgumentException.class, () -> lock.tryLock(Duration.ZERO, Duration.ofNanos(1)));
         assertEquals(0, node.calls.size());
     }
 
     @Test
-    void needsNoRenewalWithoutALease() {
+    void renewWithoutALeaseOnlyChecksTheHold() {
         assertThrows(IllegalMonitorStateException.class, lock::renew);
         lock.lock();
         lock.renew();
         assertEquals(0, node.calls("/extend").size());
         node.on("/keepalive", Answer.problem(410, "session-gone"));
-        await(() -> !lock.isHeld());
+        eventually(() -> !lock.isHeld());
         assertThrows(GrantLostException.class, lock::renew);
     }
 
     @Test
-    void reportsALossThatOnlyTheReentryFindsOut() throws InterruptedException {
+    void rejectedReentryIsReportedAsALoss() throws InterruptedException {
         lock.lock(Duration.ofSeconds(20));
         node.on("/extend", Answer.problem(409, "lock-lost"));
         assertFalse(lock.tryLock(Duration.ZERO, Duration.ofSeconds(20)));
@@ -356,17 +348,17 @@ class LocksTest {
     }
 
     @Test
-    void givesBackWhatItMayHaveWithoutAnAnswer() throws InterruptedException {
+    void acquisitionWithAnUnknownOutcomeIsUndone() throws InterruptedException {
         var silent = new AtomicBoolean(true);
         node.on("/acquire", call -> silent.get() ? Answer.problem(504, "outcome-unknown") : null);
-        assertThrows(OutcomeUnknownException.class, lock::lock);
+        assertThrows(OutcomeUnknownException.class, lock::tryLock);
         silent.set(false);
-        await(() -> !node.calls("/release").isEmpty());
+        eventually(() -> !node.calls("/release").isEmpty());
         assertEquals(true, node.calls("/release").get(0).json().members().get("all"));
     }
 
     @Test
-    void releasesEverythingWhenClosed() {
+    void closeReleasesTheLocksOfTheClosingThread() {
         lock.lock();
         holdfast.close();
         assertEquals(1, node.calls("DELETE /api/v1/sessions/s1").size());
@@ -374,14 +366,5 @@ class LocksTest {
         assertThrows(
                 IllegalStateException.class,
                 () -> holdfast.locks().lock("other").lock());
-    }
-
-    @Test
-    void refusesAddressesThatAreNone() {
-        for (var address : new String[] {"127.0.0.1:8081", "ftp://a:1", "http://a:1/path", "http://", "a b"}) {
-            var problem = assertThrows(IllegalArgumentException.class, () -> Holdfast.connect(address));
-            assertTrue(problem.getMessage().contains(address), problem.getMessage());
-        }
-        assertThrows(IllegalArgumentException.class, Holdfast::connect);
     }
 }

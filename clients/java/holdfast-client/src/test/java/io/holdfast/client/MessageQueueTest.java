@@ -1,7 +1,10 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,11 +12,14 @@ import io.holdfast.client.FakeNode.Answer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +69,7 @@ class MessageQueueTest {
     }
 
     @Test
-    void sendsTheBodyAsItIsAndOptionsInHeaders() {
+    void sendPassesTheBodyUnchangedAndOptionsAsHeaders() {
         node.on("/messages", Answer.json(201, Map.of("id", "0-9")));
         var message = Message.of(Content.text("hällo"))
                 .group("a b%")
@@ -82,7 +88,7 @@ class MessageQueueTest {
     }
 
     @Test
-    void readsEachEncodingOfABody() throws InterruptedException {
+    void receiveDecodesEachBodyEncoding() throws InterruptedException {
         assertEquals(
                 "{\"a\":[1]}",
                 receive(message("json", Map.of("a", List.of(1)))).body().text());
@@ -92,11 +98,13 @@ class MessageQueueTest {
     }
 
     @Test
-    void settlesByReceipt() throws InterruptedException {
+    void settlementUsesTheReceipt() throws InterruptedException {
         var message = receive(message("text", ""));
         assertEquals(7, message.fence());
         message.extend(Duration.ofMinutes(1));
+        assertFalse(message.isSettled());
         message.fail("no route", Duration.ofSeconds(5));
+        assertTrue(message.isSettled());
         message.release();
         message.bury("not an order");
         message.acknowledge();
@@ -108,7 +116,7 @@ class MessageQueueTest {
     }
 
     @Test
-    void takesTheMessagesOfExceptionsAsReasons() throws InterruptedException {
+    void failureReasonMayBeNullOrLong() throws InterruptedException {
         var message = receive(message("text", ""));
         message.fail(null);
         message.fail("x".repeat(1_000));
@@ -118,7 +126,7 @@ class MessageQueueTest {
     }
 
     @Test
-    void saysWhenAnotherConsumerHasTheMessage() throws InterruptedException {
+    void settlingARedeliveredMessageThrowsStaleReceipt() throws InterruptedException {
         var message = receive(message("text", ""));
         node.on("/receipts/r1", Answer.problem(410, "stale-receipt"));
         assertEquals(
@@ -127,18 +135,18 @@ class MessageQueueTest {
     }
 
     @Test
-    void keepsAMessageUntilItIsSettled() throws Exception {
+    void keepHiddenExtendsVisibilityUntilSettled() throws Exception {
         var described = new LinkedHashMap<>(message("text", ""));
         described.put("visibilityMillis", 150);
         var lost = new CountDownLatch(1);
         var message = receive(described);
         message.keepHidden(lost::countDown);
-        ClusterClientTest.sleep(300);
+        eventually(() -> node.calls("PATCH " + RECEIPT).size() >= 2);
         message.acknowledge();
         int extensions = node.calls("PATCH " + RECEIPT).size();
-        assertTrue(extensions >= 2, extensions + " extensions");
-        ClusterClientTest.sleep(200);
-        assertTrue(node.calls("PATCH " + RECEIPT).size() <= extensions + 1, "goes on after the end");
+
+        Waits.sleep(200);
+        assertTrue(node.calls("PATCH " + RECEIPT).size() <= extensions + 1, "extended after the acknowledgement");
         assertEquals(1, lost.getCount());
 
         var taken = receive(described);
@@ -148,22 +156,22 @@ class MessageQueueTest {
     }
 
     @Test
-    void receivesWithoutAKeySoThatWhatGetsLostReturnsAtOnce() throws InterruptedException {
+    void receiveHasNoIdempotencyKey() throws InterruptedException {
         node.on("/receive", new Answer(204, Map.of(), new byte[0], 0));
         assertTrue(queue.receive(10, Duration.ofMillis(50)).isEmpty());
         assertEquals("", node.calls("/receive").get(0).header("Idempotency-Key"));
     }
 
     @Test
-    void neverChangesAQueueThatExists() {
+    void createIfMissingLeavesAnExistingQueueUnchanged() {
         assertTrue(queue.createIfMissing(Map.of("failuresMax", 3)));
         assertEquals("*", node.calls.get(0).header("If-None-Match"));
         node.on("PUT /api/v1/queues/jobs%2Fa", Answer.problem(412, "version-differs"));
-        assertTrue(!queue.createIfMissing(Map.of()));
+        assertFalse(queue.createIfMissing(Map.of()));
     }
 
     @Test
-    void acknowledgesSeveralAtOnce() throws InterruptedException {
+    void batchAcknowledgementReturnsStaleMessages() throws InterruptedException {
         var messages = new ArrayList<Map<String, Object>>();
         var outcomes = new ArrayList<Map<String, Object>>();
         for (var outcome : List.of("done", "already", "stale", "unavailable")) {
@@ -178,5 +186,62 @@ class MessageQueueTest {
                 1,
                 node.calls("DELETE /api/v1/queues/jobs%2Fa/receipts/unavailable")
                         .size());
+    }
+
+    private static Answer results(Map<?, ?>... items) {
+        return Answer.json(200, Map.of("messages", List.of(items)));
+    }
+
+    private static List<Message> batch(int size) {
+        return Collections.nCopies(size, Message.of(Content.text("x")));
+    }
+
+    @Test
+    void batchIsRetriedWithTheSameKeyUntilEachMessageHasAResult() {
+        var unavailable = Map.of("status", 503);
+        node.on(
+                "/batch",
+                results(Map.of("status", 201, "id", "a"), unavailable),
+                results(unavailable, Map.of("status", 201, "id", "b")));
+        assertEquals(List.of("a", "b"), queue.sendAll(batch(2)));
+        assertEquals(
+                node.calls.get(0).header("Idempotency-Key"), node.calls.get(1).header("Idempotency-Key"));
+    }
+
+    @Test
+    void partlyFailedBatchReportsThePositionAndCauseOfEachFailure() {
+        node.on(
+                "/batch",
+                results(Map.of("status", 201), Map.of("status", 429, "code", "queue-full"), Map.of("status", 504)),
+                Answer.problem(412, "guard-failed"));
+        var failures = assertThrows(BatchException.class, () -> queue.sendAll(batch(3)))
+                .failures();
+        assertEquals(Set.of(1, 2), failures.keySet());
+        assertEquals("queue-full", failures.get(1).code());
+        assertInstanceOf(OutcomeUnknownException.class, failures.get(2));
+    }
+
+    @Test
+    void emptyOrOversizedBatchSendsNoRequest() {
+        assertEquals(List.of(), queue.sendAll(batch(0)));
+        assertThrows(IllegalArgumentException.class, () -> queue.sendAll(batch(101)));
+        assertEquals(List.of(), node.calls);
+    }
+
+    @Test
+    void interceptorModifiesEachMessageOfABatch() {
+        node.on("/batch", results(Map.of("status", 201, "id", "a"), Map.of("status", 201, "id", "b")));
+        var count = new AtomicInteger();
+        SendInterceptor numbering = (target, message, send) -> send.apply(message.group("g" + count.incrementAndGet()));
+        try (var client = Holdfast.builder()
+                .nodes(node.address())
+                .sendInterceptor(numbering)
+                .build()) {
+            assertEquals(List.of("a", "b"), client.queue("jobs").sendAll(batch(2)));
+        }
+        var sent = node.calls.get(0).json().objects("messages");
+        assertEquals(
+                List.of("g1", "g2"),
+                sent.stream().map(item -> item.text("group")).toList());
     }
 }

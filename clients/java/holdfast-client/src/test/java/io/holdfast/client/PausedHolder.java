@@ -2,12 +2,12 @@ package io.holdfast.client;
 
 import java.time.Duration;
 
-/** A process that holds a lock, is paused longer than its session lives, and then goes on as if nothing had happened. */
+/** A process that holds a lock, is paused until its session expires, and then tries to use the lock. */
 final class PausedHolder {
 
     private PausedHolder() {}
 
-    /** Writes what it sees to standard output. Standard input tells it when to go on. */
+    /** Prints its observations, and waits for a line on standard input before it continues. */
     public static void main(String[] nodes) throws Exception {
         var builder = Holdfast.builder().nodes(nodes).sessionTtl(Duration.ofSeconds(2));
         try (var holdfast = builder.build()) {

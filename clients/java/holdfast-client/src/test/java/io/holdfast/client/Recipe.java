@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The programs of docs/clients.md in other languages. */
+/** The example programs in clients/recipes. */
 enum Recipe {
     PYTHON("lock.py", "lock.py", List.of("python3"), "python3", "-c", "import urllib.request"),
-    /** Node 18 knows no types, and this program has none that it would have to know. */
+    /** Runs as JavaScript, since the program has no type annotations. */
     TYPESCRIPT("lock.ts", "lock.mjs", List.of("node"), "node", "-e", "fetch"),
     GO("lock.go", "lock.go", List.of("go", "run"), "go", "version"),
     SHELL("lock.sh", "lock.sh", List.of("bash"), "bash", "-c", "command -v curl");
@@ -26,9 +26,9 @@ enum Recipe {
     private final List<String> check;
 
     /**
-     * @param program the name that the source needs to run
-     * @param command what runs it
-     * @param check a command that succeeds where that is installed
+     * @param program the file name under which the source is run
+     * @param command the interpreter
+     * @param check a command that succeeds if the interpreter is installed
      */
     Recipe(String source, String program, List<String> command, String... check) {
         this.source = source;
@@ -37,7 +37,7 @@ enum Recipe {
         this.check = List.of(check);
     }
 
-    /** Those whose interpreters are here. */
+    /** Returns the recipes whose interpreters are installed. */
     static List<Recipe> runnable() {
         return Stream.of(values()).filter(Recipe::isRunnable).toList();
     }
@@ -61,7 +61,7 @@ enum Recipe {
         return SOURCES.resolve(source);
     }
 
-    /** Runs it: it acquires the lock, and works for so many seconds. */
+    /** Starts the program, which acquires the lock and works for one second per step. */
     Run start(String lock, int steps, String... nodes) throws IOException {
         var directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "recipe");
         var copy = Files.copy(source(), directory.resolve(program), StandardCopyOption.REPLACE_EXISTING);
@@ -75,17 +75,17 @@ enum Recipe {
         return new Run(builder.start(), output);
     }
 
-    /** A run of a program, with all that it prints. */
+    /** A running program and its output. */
     record Run(Process process, Path output) implements AutoCloseable {
 
         String text() throws IOException {
             return Files.readString(output);
         }
 
-        /** Waits for the end, and returns the exit code. */
+        /** Waits for the program to exit, and returns the exit code. */
         int end() throws IOException, InterruptedException {
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError("still runs, and has printed: " + text());
+                throw new AssertionError("the program did not exit; its output: " + text());
             }
             return process.exitValue();
         }

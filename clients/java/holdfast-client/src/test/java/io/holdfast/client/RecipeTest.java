@@ -11,13 +11,13 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the recipes do when a node does not answer. {@link ClusterTest} has them at work. */
+/** Tests the error handling of the recipes. {@link ClusterTest} runs them against real nodes. */
 class RecipeTest {
 
     @ParameterizedTest
     @EnumSource
-    void repeatsEachChangeUnderItsOwnKey(Recipe recipe) throws Exception {
-        assumeTrue(recipe.isRunnable(), "nothing here runs it");
+    void recipeRetriesEachChangeWithTheSameKey(Recipe recipe) throws Exception {
+        assumeTrue(recipe.isRunnable(), "the interpreter is not installed");
         try (var node = new FakeNode()) {
             node.on("POST /api/v1/sessions", Answer.NONE);
             node.on("/acquire", Answer.problem(503, "no-leader"));
@@ -42,8 +42,8 @@ class RecipeTest {
 
     @ParameterizedTest
     @EnumSource
-    void endsWithTheReasonOfARefusal(Recipe recipe) throws Exception {
-        assumeTrue(recipe.isRunnable(), "nothing here runs it");
+    void recipeExitsWithTheDetailOfARejection(Recipe recipe) throws Exception {
+        assumeTrue(recipe.isRunnable(), "the interpreter is not installed");
         try (var node = new FakeNode()) {
             node.on("/acquire", call -> Answer.problem(409, "wait-timeout"));
             try (var run = recipe.start("demo", 1, node.address())) {

@@ -3,12 +3,12 @@ package io.holdfast.client;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 
-/** A process in which each thread holds a lock of a ring, and then wants the next one. */
+/** A process in which each thread holds one lock of a ring and then requests the next. */
 final class RingMember {
 
     private RingMember() {}
 
-    /** Writes what happens to standard output: a line when all locks are held, and then one for each thread. */
+    /** Prints one line when all locks are held, and then the outcome for each thread. */
     public static void main(String[] arguments) throws Exception {
         int ring = Integer.parseInt(arguments[0]);
         int first = Integer.parseInt(arguments[1]);
@@ -24,7 +24,7 @@ final class RingMember {
                 new Thread(() -> {
                             mine.lock();
                             held.countDown();
-                            ClusterClientTest.await(go);
+                            Waits.await(go);
                             try {
                                 next.lock();
                                 next.unlock();

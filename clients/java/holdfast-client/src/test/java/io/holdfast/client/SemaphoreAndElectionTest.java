@@ -9,6 +9,8 @@ import io.holdfast.client.FakeNode.Answer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class SemaphoreAndElectionTest {
     }
 
     @Test
-    void acquiresPermitsAndGivesThemBack() throws InterruptedException {
+    void permitsAreAcquiredAndReleased() throws InterruptedException {
         var semaphore = holdfast.semaphore("db/main");
         node.on("/acquire", Answer.json(202, Map.of("state", "WAITING", "ticket", "7")));
         node.on("/db%2Fmain/tickets/7", Answer.json(200, Map.of("state", "HELD", "token", "31", "permits", 2)));
@@ -48,7 +50,7 @@ class SemaphoreAndElectionTest {
     }
 
     @Test
-    void reportsLostPermits() throws InterruptedException {
+    void closingLostPermitsThrows() throws InterruptedException {
         node.on("/acquire", Answer.json(200, Map.of("state", "HELD", "token", "31")));
         var permits = holdfast.semaphore("db").acquire(1);
         node.on("/release", Answer.problem(409, "permits-lost"));
@@ -56,7 +58,7 @@ class SemaphoreAndElectionTest {
     }
 
     @Test
-    void leadsUntilItResigns() throws InterruptedException {
+    void leadershipLastsUntilItIsClosed() throws InterruptedException {
         var election = holdfast.election("scheduler");
         node.on("/campaign", Answer.json(200, Map.of("state", "LEADING", "term", "41")));
         var leadership = election.campaign("http://10.0.0.1:9000");
@@ -70,7 +72,7 @@ class SemaphoreAndElectionTest {
     }
 
     @Test
-    void noticesThatAnotherOneLeads() throws InterruptedException {
+    void rejectedProclamationEndsTheLeadership() throws InterruptedException {
         var election = holdfast.election("scheduler");
         node.on("/campaign", Answer.json(200, Map.of("state", "LEADING", "term", "41")));
         var leadership = election.campaign("");
@@ -83,5 +85,46 @@ class SemaphoreAndElectionTest {
         var leader = Map.of("candidate", "bob", "value", "x", "term", "42");
         node.on("GET /api/v1/elections/scheduler", Answer.json(200, Map.of("leader", leader)));
         assertEquals(new Election.Leader("bob", "x", 42), election.leader().orElseThrow());
+    }
+
+    @Test
+    void candidacyCampaignsAgainAfterAFailedCallbackAndAfterSteppingDown() throws InterruptedException {
+        var terms = new AtomicLong();
+        node.on("/campaign", call -> Answer.json(200, Map.of("term", Long.toString(terms.incrementAndGet()))));
+        var elected = new LinkedBlockingQueue<Leadership>();
+        try (var candidacy = holdfast.election("scheduler").participate("", leadership -> {
+            if (leadership.term() == 1) {
+                throw new IllegalStateException("expected by the test");
+            }
+            elected.add(leadership);
+        })) {
+            elected.take().close();
+            assertEquals(3, elected.take().term());
+            assertTrue(candidacy.isLeader());
+        }
+        assertEquals(3, node.calls("/resign").size());
+    }
+
+    @Test
+    void closingTheClientResignsOnlyAfterTheCallbacksHaveReturned() throws InterruptedException {
+        node.on("/campaign", Answer.json(200, Map.of("term", "1")));
+        var events = new LinkedBlockingQueue<String>();
+        holdfast.election("scheduler").participate("", new LeadershipListener() {
+            @Override
+            public void onElected(Leadership leadership) throws InterruptedException {
+                events.add("elected");
+                Thread.sleep(Long.MAX_VALUE);
+            }
+
+            @Override
+            public void onRevoked(Leadership leadership) {
+                Waits.sleep(200);
+                events.add("held " + leadership.isHeld() + ", interrupted " + Thread.interrupted());
+            }
+        });
+        assertEquals("elected", events.take());
+        holdfast.close();
+        assertEquals("held true, interrupted false", events.poll());
+        assertEquals(1, node.calls("/resign").size());
     }
 }

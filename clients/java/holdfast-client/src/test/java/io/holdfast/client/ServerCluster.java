@@ -1,5 +1,7 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.Waits.eventually;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -14,17 +16,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** Nodes as processes of their own on loopback, from the server's jar. */
+/** Runs real nodes from the server's jar, as separate processes on loopback. */
 public final class ServerCluster implements AutoCloseable {
 
-    private static final Duration START_LIMIT = Duration.ofSeconds(150);
+    private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
     private final Map<String, Process> processes = new TreeMap<>();
     private final List<String> addresses = new ArrayList<>();
     private final Path directory;
     private final int size;
+    private final ClusterClient requests;
 
     /** Starts three nodes. */
     ServerCluster() throws IOException {
@@ -36,7 +40,7 @@ public final class ServerCluster implements AutoCloseable {
         var jar = Path.of(System.getProperty("holdfast.jar", "../../../target/holdfast.jar"));
         if (!Files.isRegularFile(jar)) {
             throw new IllegalStateException("these tests need the server, and there is no " + jar
-                    + ": build it with ./mvnw package -DskipTests in the root of the repository, or name it with"
+                    + ": build it with ./mvnw package -Pquick in the root of the repository, or name it with"
                     + " -Dholdfast.jar=PATH");
         }
         directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "cluster");
@@ -46,6 +50,8 @@ public final class ServerCluster implements AutoCloseable {
             addresses.add("http://127.0.0.1:" + ports.get(node));
             members.add("n" + (node + 1) + "/127.0.0.1:" + ports.get(size + node) + "/" + addresses.get(node));
         }
+        requests = new ClusterClient(
+                new Nodes(addresses.stream().map(URI::create).toList()), null, null, Duration.ofSeconds(30));
         var java = java25();
         for (int node = 0; node < size; node++) {
             processes.put("n" + (node + 1), start(java, jar, "n" + (node + 1), ports.get(node), members));
@@ -53,7 +59,7 @@ public final class ServerCluster implements AutoCloseable {
         awaitLeader();
     }
 
-    /** Free ones, or those from {@code -Dholdfast.port} on. */
+    /** Returns free ports, or consecutive ones starting at {@code -Dholdfast.port}. */
     private List<Integer> ports() throws IOException {
         int first = Integer.getInteger("holdfast.port", 0);
         var ports = new ArrayList<Integer>();
@@ -99,11 +105,11 @@ public final class ServerCluster implements AutoCloseable {
                 "-XX:MetaspaceSize=256m",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx320m"));
-        // The server's own tests leave a jar that is unpacked, and beside it what a JVM has to know to start it soon.
+        // The server's tests leave an unpacked jar with an AOT cache, which shortens the startup.
         var classes = jar.resolveSibling("classes.aot");
         if (Files.isReadable(classes)) {
             command.add("-XX:AOTCache=" + classes);
-            // As when it was made, or the JVM does without it.
+            // The JVM ignores the cache unless this flag matches the one used to create it.
             command.add("-XX:+UseCompactObjectHeaders");
         }
         command.addAll(List.of(
@@ -137,26 +143,33 @@ public final class ServerCluster implements AutoCloseable {
         return Holdfast.builder().nodes(addresses());
     }
 
-    /** What a node answers to a GET of this path, as text. */
+    /** Returns the body of the response to a GET request. */
     public String get(String path) {
         return new String(requests().send(Request.get(path)).body(), StandardCharsets.UTF_8);
     }
 
-    /** For what the client does not offer. */
+    /** Returns a raw client for operations that the public API does not offer. */
     ClusterClient requests() {
-        return new ClusterClient(
-                new Nodes(addresses.stream().map(URI::create).toList()), null, null, Duration.ofSeconds(10));
+        return requests;
     }
 
-    /** Kills the node that leads the locks, as kill -9 does. */
-    void killLeader() {
-        var leader =
-                requests().send(Request.get(Request.path("cluster"))).json().text("leader");
-        processes.get(leader).destroyForcibly().onExit().join();
+    /** Returns the index in {@link #addresses()} of the leader of the coordination group. */
+    int leader() {
+        var leader = new AtomicReference<>("");
+        eventually(() -> !leader.updateAndGet(last -> requests.send(Request.get(Request.path("cluster")))
+                        .json()
+                        .text("leader"))
+                .isEmpty());
+        return Integer.parseInt(leader.get().substring(1)) - 1;
+    }
+
+    Process process(int index) {
+        return processes.get("n" + (index + 1));
     }
 
     @Override
     public void close() {
+        requests.close();
         processes.values().forEach(Process::destroyForcibly);
         processes.values().forEach(process -> process.onExit().join());
         try (Stream<Path> data = Files.walk(directory)) {

@@ -1,14 +1,17 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +49,7 @@ class SharedCacheTest {
     }
 
     @Test
-    void readsEntriesWithTheirVersion() {
+    void getReturnsTheVersionAndStaleness() {
         node.on(GET, FOUND, FOUND.with("Cache-Status", "n1; hit; ttl=-3; detail=stale"), MISS);
         var entry = cache.get("a/b").orElseThrow();
         assertEquals(13, entry.version());
@@ -57,14 +60,14 @@ class SharedCacheTest {
     }
 
     @Test
-    void doesNotTakeAMissingCacheForAMissingEntry() {
+    void missingCacheIsAnErrorRatherThanAMiss() {
         node.on(GET, call -> Answer.problem(404, "cache-unknown"));
         assertThrows(HoldfastException.class, () -> cache.get("a/b"));
         assertThrows(HoldfastException.class, () -> load(Content.text("x")));
     }
 
     @Test
-    void writesOnConditions() {
+    void writesSendTheirOptionsAndConditions() {
         var options = EntryOptions.defaults().ttl(Duration.ofMinutes(1)).tags("people", "on \"sale\", now");
         assertEquals(14, cache.put("a/b", Content.text("x"), options));
         assertEquals(
@@ -78,15 +81,16 @@ class SharedCacheTest {
     }
 
     @Test
-    void loadsUnderAFillLease() throws Exception {
+    void missIsLoadedUnderAFillLease() throws Exception {
         node.on(GET, MISS.with("Retry-After", "9"), MISS.with("Fill-Lease", "3.2.f; ttl=10"));
         assertEquals("x", load(Content.text("x")).text());
         assertEquals("3.2.f", node.calls(PUT).get(0).header("Fill-Lease"));
-        assertEquals("wait=20", node.calls(GET).get(0).header("Prefer"));
+        assertEquals("", node.calls(GET).get(0).header("Prefer"), "a hit must not be a long poll");
+        assertEquals("wait=20", node.calls(GET).get(1).header("Prefer"));
     }
 
     @Test
-    void returnsWhatOthersHaveLoaded() throws Exception {
+    void cachedValueOrAbsenceSkipsTheLoader() throws Exception {
         node.on(GET, FOUND, Answer.problem(404, "entry-absent"));
         assertEquals("{\"n\":1}", load(null).text());
         assertNull(load(Content.text("x")));
@@ -94,21 +98,21 @@ class SharedCacheTest {
     }
 
     @Test
-    void remembersThatThereIsNothing() throws Exception {
+    void nullFromTheLoaderIsCachedAsAbsent() throws Exception {
         node.on(GET, MISS.with("Fill-Lease", "3.2.f; ttl=10"));
         assertNull(load(null));
         assertTrue(node.calls(PUT).get(0).target().endsWith("?absent=true"));
     }
 
     @Test
-    void cachesNothingThatChangedMeanwhile() throws Exception {
+    void loadedValueIsReturnedIfTheLeaseIsVoid() throws Exception {
         node.on(GET, MISS.with("Fill-Lease", "3.2.f; ttl=10"));
         node.on(PUT, Answer.problem(412, "fill-lease-void"));
         assertEquals("x", load(Content.text("x")).text());
     }
 
     @Test
-    void passesOnWhatTheLoaderThrowsAndLetsOthersLoad() {
+    void loaderFailureIsRethrownAndReleasesTheLease() {
         node.on(GET, MISS.with("Fill-Lease", "3.2.f; ttl=10"));
         assertThrows(
                 IOException.class,
@@ -117,7 +121,60 @@ class SharedCacheTest {
                 }));
         assertEquals(0, node.calls(PUT).size());
         var returned = "DELETE /api/v1/caches/users/entries/a%2Fb/fill-lease";
-        LocksTest.await(() -> !node.calls(returned).isEmpty());
+        eventually(() -> !node.calls(returned).isEmpty());
         assertEquals("3.2.f", node.calls(returned).get(0).header("Fill-Lease"));
+    }
+
+    @Test
+    void staleEntryIsReloaded() throws Exception {
+        var stale = FOUND.with("Cache-Status", "n1; hit; detail=stale");
+        node.on(GET, stale, stale.with("Fill-Lease", "3.2.f; ttl=10"));
+        assertEquals("new", load(Content.text("new")).text());
+    }
+
+    @Test
+    void oversizedValueFailsAPutButNotALoad() throws Exception {
+        var large = Content.text("x".repeat((1 << 20) + 1));
+        var problem = assertThrows(HoldfastException.class, () -> cache.put("a/b", large));
+        assertTrue(problem.getMessage().contains("key a/b in the cache users"), problem.getMessage());
+        node.on(GET, MISS, MISS.with("Fill-Lease", "3.2.f; ttl=10"));
+        assertEquals(large, load(large));
+        eventually(() -> !node.calls("/fill-lease").isEmpty());
+    }
+
+    @Test
+    void cacheFailsFastAfterATimeoutUntilAProbeSucceeds() {
+        try (var client = Holdfast.builder()
+                .nodes(node.address())
+                .cacheRequestLimit(Duration.ofSeconds(2))
+                .build()) {
+            node.on(GET, call -> Answer.problem(503, "no-leader"));
+            assertTimeout(
+                    Duration.ofSeconds(10),
+                    () -> assertThrows(
+                            ClusterUnavailableException.class,
+                            () -> client.cache("users").get("a/b")));
+            assertThrows(
+                    ClusterUnavailableException.class,
+                    () -> client.cache("users").put("a/b", Content.text("x")));
+            assertEquals(List.of(), node.calls(PUT));
+            assertTrue(client.cache("other").createIfMissing(CacheSettings.defaults()));
+
+            node.on(GET, call -> FOUND);
+            eventually(() -> {
+                try {
+                    return client.cache("users").get("a/b").isPresent();
+                } catch (ClusterUnavailableException e) {
+                    return false;
+                }
+            });
+        }
+    }
+
+    @Test
+    void getAllReadsValuesThatDidNotFitIndividually() {
+        node.on("/batch-get", Answer.json(200, Map.of("items", List.of(Map.of("key", "a/b", "status", 413)))));
+        node.on(GET, FOUND);
+        assertEquals(13, cache.getAll(List.of("a/b")).get("a/b").version());
     }
 }

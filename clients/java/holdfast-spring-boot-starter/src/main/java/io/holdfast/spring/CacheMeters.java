@@ -4,14 +4,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
 
-/** The meters that Micrometer has for every kind of cache, as this application has used it. */
+/** Binds Micrometer's standard cache meters, which count the operations of this process. */
 final class CacheMeters extends CacheMeterBinder<HoldfastCache> {
 
     CacheMeters(HoldfastCache cache) {
         super(cache, cache.getName(), Tags.of("cache.manager", "cacheManager", "name", cache.getName()));
     }
 
-    /** Unknown: it would cost a request. */
+    /** Returns null, because determining the size would require a request. */
     @Override
     protected Long size() {
         return null;
@@ -20,13 +20,13 @@ final class CacheMeters extends CacheMeterBinder<HoldfastCache> {
     @Override
     protected long hitCount() {
         var cache = getCache();
-        return cache == null ? 0 : cache.hits.sum();
+        return cache == null ? 0 : cache.store.hits.sum();
     }
 
     @Override
     protected Long missCount() {
         var cache = getCache();
-        return cache == null ? 0 : cache.misses.sum();
+        return cache == null ? 0 : cache.store.misses.sum();
     }
 
     @Override
@@ -37,7 +37,7 @@ final class CacheMeters extends CacheMeterBinder<HoldfastCache> {
     @Override
     protected long putCount() {
         var cache = getCache();
-        return cache == null ? 0 : cache.puts.sum();
+        return cache == null ? 0 : cache.store.puts.sum();
     }
 
     @Override

@@ -5,7 +5,7 @@ import org.springframework.boot.docker.compose.core.RunningService;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionDetailsFactory;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionSource;
 
-/** Connects an application to a node that Spring Boot has started from a Compose file, by the name of its image. */
+/** Provides the connection details of a Docker Compose service whose image is named {@code holdfast}. */
 final class ComposeConnectionDetailsFactory extends DockerComposeConnectionDetailsFactory<HoldfastConnectionDetails> {
 
     private static final int PORT = 8080;

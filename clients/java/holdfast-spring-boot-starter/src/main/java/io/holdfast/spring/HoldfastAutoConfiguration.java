@@ -1,25 +1,26 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
-import io.holdfast.client.HoldfastBuilder;
-import io.micrometer.observation.ObservationRegistry;
-import java.util.List;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Makes the client of the application. It connects when it is first used, and closes with the context. */
+/** Auto-configures the client, which connects on first use and is closed with the application context. */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @EnableConfigurationProperties(HoldfastClientProperties.class)
 public final class HoldfastAutoConfiguration {
-
-    private static final String NODES = "holdfast.client.nodes";
 
     @Bean
     @ConditionalOnMissingBean(HoldfastConnectionDetails.class)
@@ -28,40 +29,38 @@ public final class HoldfastAutoConfiguration {
         return new PropertiesConnectionDetails(properties, bundles);
     }
 
-    @Bean(destroyMethod = "close")
-    @ConditionalOnMissingBean
-    Holdfast holdfastClient(
-            HoldfastConnectionDetails connection,
-            HoldfastClientProperties properties,
-            Environment environment,
-            ObjectProvider<ObservationRegistry> observations) {
-        var session = properties.session();
-        var builder = connectingTo(connection.nodes())
-                .key(connection.key())
-                .requestLimit(properties.requestLimit())
-                .sessionTtl(session.ttl())
-                .lockDelay(session.lockDelay());
-        observations.ifUnique(registry -> builder.sendInterceptor(new SendObservations(registry)));
-        var name = session.name() == null ? environment.getProperty("spring.application.name") : session.name();
-        if (name != null) {
-            builder.sessionName(name);
-        }
-        var sslBundle = connection.sslBundle();
-        if (sslBundle != null) {
-            builder.tls(sslBundle.createSslContext());
-        }
-        return builder.build();
+    @Bean(ClientFactory.BEAN_NAME)
+    ClientFactory holdfastClientFactory(
+            ConfigurableListableBeanFactory beans, HoldfastClientProperties properties, Environment environment) {
+        return new ClientFactory(beans, properties, environment.getProperty("spring.application.name"));
     }
 
-    private static HoldfastBuilder connectingTo(List<String> nodes) {
-        if (nodes.isEmpty()) {
-            throw new InvalidConfigurationPropertyValueException(
-                    NODES, null, "name the nodes of the cluster, such as http://127.0.0.1:8081,http://127.0.0.1:8082");
-        }
-        try {
-            return Holdfast.builder().nodes(nodes.toArray(String[]::new));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidConfigurationPropertyValueException(NODES, nodes, e.getMessage());
+    @Bean(destroyMethod = "") // closed by the factory
+    @ConditionalOnMissingBean
+    Holdfast holdfastClient(ClientFactory factory, HoldfastClientProperties properties) {
+        return factory.create(properties.session().ttl());
+    }
+
+    @Bean
+    @ConditionalOnBooleanProperty("holdfast.client.cache.enabled")
+    static BeanFactoryPostProcessor holdfastJacksonCheck() {
+        return beans -> MessageMapper.requireJackson3("holdfast.client.cache.enabled", beans.getBeanClassLoader());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class Metrics {
+
+        @Bean
+        MeterBinder holdfastClientMeters(
+                ListableBeanFactory beans, ClientFactory factory, HoldfastClientProperties properties) {
+            return registry -> {
+                beans.getBeansOfType(Holdfast.class, false, true)
+                        .forEach((name, client) -> new ClientMeters(name, client).bindTo(registry));
+                if (properties.shedlock().hasOwnSession()) {
+                    new ClientMeters("shedlock", factory.shedLockClient()).bindTo(registry);
+                }
+            };
         }
     }
 }

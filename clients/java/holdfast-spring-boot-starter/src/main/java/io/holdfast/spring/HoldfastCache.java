@@ -2,82 +2,51 @@ package io.holdfast.spring;
 
 import io.holdfast.client.CacheEntry;
 import io.holdfast.client.Content;
-import io.holdfast.client.EntryOptions;
-import io.holdfast.client.HoldfastException;
 import io.holdfast.client.SharedCache;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.cache.support.AbstractValueAdaptingCache;
-import tools.jackson.core.JacksonException;
+import org.springframework.cache.Cache;
+import org.springframework.core.ResolvableType;
 
 /**
- * A cache of the cluster for cached methods. An entry that cannot be read, such as one of a later version of the application,
- * counts as missing and is written anew.
+ * Adapts a cache in the cluster to Spring's cache interface. It decides whether an operation runs immediately, after the
+ * current transaction, or in the background.
  */
-final class HoldfastCache extends AbstractValueAdaptingCache {
+final class HoldfastCache implements Cache {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HoldfastCache.class);
-
-    /** Marks the entries of this class, so that clearing the cache needs no operator's key, and leaves others alone. */
-    private static final String TAG = "spring";
-
-    private static final EntryOptions TAGGED = EntryOptions.defaults().tags(TAG);
-
-    /** For callers that do not wait themselves. */
-    private static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        var thread = new Thread(task, "holdfast-cache");
-        thread.setDaemon(true);
-        return thread;
-    });
+    final CacheStore store;
+    final CacheWriteQueue writes;
 
     private final String name;
-    private final SharedCache cache;
-    private final Map<String, ?> settings;
-    private final CacheValues values;
-    final LongAdder hits = new LongAdder();
-    final LongAdder misses = new LongAdder();
-    final LongAdder puts = new LongAdder();
-    private volatile boolean isDefined;
+    private final CacheExecutors executors;
+    private final CacheLoads loads;
+    private final boolean isTransactionAware;
+    private final ResolvableType valueType;
 
-    /** @param settings for the cache in the cluster, if there is none yet */
-    HoldfastCache(String name, SharedCache cache, Map<String, ?> settings, CacheValues values) {
-        super(true);
+    HoldfastCache(String name, CacheStore store, CacheExecutors executors, boolean isTransactionAware) {
         this.name = name;
-        this.cache = cache;
-        this.settings = settings;
-        this.values = values;
+        this.store = store;
+        this.executors = executors;
+        this.isTransactionAware = isTransactionAware;
+        writes = new CacheWriteQueue(name, executors.requests);
+        loads = new CacheLoads(store, executors);
+        valueType = ResolvableType.NONE;
     }
 
-    /**
-     * Creates the cache when it is first used, so that an application starts without the cluster, and again if somebody has
-     * deleted it.
-     */
-    private <T> T ask(Function<SharedCache, T> question) {
-        boolean wasDefined = isDefined;
-        if (!wasDefined) {
-            cache.createIfMissing(settings);
-            isDefined = true;
-        }
-        try {
-            return question.apply(cache);
-        } catch (HoldfastException e) {
-            if (!wasDefined || !e.code().equals("cache-unknown")) {
-                throw e;
-            }
-            isDefined = false;
-            return ask(question);
-        }
+    private HoldfastCache(HoldfastCache cache, ResolvableType valueType) {
+        name = cache.name;
+        store = cache.store;
+        executors = cache.executors;
+        isTransactionAware = cache.isTransactionAware;
+        writes = cache.writes;
+        loads = cache.loads;
+        this.valueType = valueType;
+    }
+
+    /** Returns a view of this cache in which values of other types are misses. */
+    HoldfastCache expecting(ResolvableType type) {
+        return new HoldfastCache(this, type);
     }
 
     @Override
@@ -87,141 +56,193 @@ final class HoldfastCache extends AbstractValueAdaptingCache {
 
     @Override
     public SharedCache getNativeCache() {
-        return cache;
+        return store.cache;
     }
 
     @Override
-    protected Object lookup(Object key) {
-        var found = ask(shared -> shared.get(CacheKeys.of(key)))
-                .filter(entry -> !entry.isStale())
-                .map(CacheEntry::value)
-                .map(this::read)
-                .orElse(null);
-        (found == null ? misses : hits).increment();
-        return found;
+    public ValueWrapper get(Object key) {
+        var cacheKey = afterQueuedWrites(CacheKey.of(key));
+        return isChangedInTransaction(cacheKey) ? decode(cacheKey, transaction().get(cacheKey)) : read(cacheKey);
     }
 
-    /** The value as Spring stores it; null if it cannot be read. */
-    private Object read(Content content) {
-        try {
-            return toStoreValue(values.read(content));
-        } catch (JacksonException e) {
-            LOG.warn("An entry of the cache {} is loaded again, because it cannot be read: {}", name, e.getMessage());
-            return null;
+    @Override
+    public <T> T get(Object key, Class<T> type) {
+        var hit = get(key);
+        var value = hit == null ? null : hit.get();
+        if (value != null && type != null && !type.isInstance(value)) {
+            throw new IllegalStateException(
+                    "the cached value is a " + value.getClass().getName() + ", not a " + type.getName());
         }
+        return cast(value);
     }
 
-    /** @param value may be what Spring stores in place of null */
-    private Content written(Object value) {
-        return values.write(fromStoreValue(value));
-    }
-
-    /** What this thread has loaded, which may be null. */
-    private record Loaded<T>(T value) {}
-
-    /** Loads a missing value once in the whole cluster, while others wait for it. */
     @Override
     public <T> T get(Object key, Callable<T> loader) {
-        var loaded = new AtomicReference<Loaded<T>>();
-        var content = ask(shared -> loaded(shared, key, () -> {
-            if (loaded.get() == null) {
-                loaded.set(new Loaded<>(load(key, loader)));
+        var cacheKey = afterQueuedWrites(CacheKey.of(key));
+        Supplier<T> unchecked = () -> {
+            try {
+                return loader.call();
+            } catch (Exception e) {
+                throw new ValueRetrievalException(key, loader, e);
             }
-            return written(loaded.get().value());
-        }));
-        if (loaded.get() != null) {
-            misses.increment();
-            puts.increment();
-            return loaded.get().value();
+        };
+        var transaction = transaction();
+        if (transaction != null && transaction.hasChanged(cacheKey)) {
+            var hit = decode(cacheKey, transaction.get(cacheKey));
+            return hit == null ? unchecked.get() : cast(hit.get());
         }
-        var found = content == null ? toStoreValue(null) : read(content);
-        if (found == null) {
-            misses.increment();
-            var value = load(key, loader);
-            put(key, value);
-            return value;
+        boolean maySeeUncommittedData = transaction != null && !transaction.isReadOnly();
+        return cast(
+                maySeeUncommittedData
+                        ? getOrLoadDeferred(cacheKey, unchecked, transaction)
+                        : loads.get(cacheKey, valueType, unchecked));
+    }
+
+    /** Detects evictions by the entry's version, because holding a fill lease until the commit would block other readers. */
+    private Object getOrLoadDeferred(CacheKey key, Supplier<?> loader, CacheTransaction transaction) {
+        var entry = store.get(key);
+        var hit =
+                decode(key, entry.map(found -> transaction.withFill(key, found)).orElse(null));
+        if (hit != null) {
+            return hit.get();
         }
-        hits.increment();
-        @SuppressWarnings("unchecked") // as in every cache, the caller knows what it has put there
-        var value = (T) fromStoreValue(found);
+        long version = entry.map(CacheEntry::version).orElseGet(() -> store.reserve(key));
+        var value = loader.get();
+        transaction.fill(key, store.format.encode(key, value), version);
         return value;
     }
 
-    /** What is in the cache, or what the loader returns; null if there is nothing. */
-    private static Content loaded(SharedCache shared, Object key, Supplier<Content> loader) {
-        try {
-            return shared.get(CacheKeys.of(key), TAGGED, loader::get);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return loader.get();
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalStateException("the loader's exceptions are wrapped", e);
-        }
-    }
-
     @Override
-    public CompletableFuture<?> retrieve(Object key) {
-        return later(() -> get(key));
+    public CompletableFuture<ValueWrapper> retrieve(Object key) {
+        var cacheKey = CacheKey.of(key);
+        if (isChangedInTransaction(cacheKey)) {
+            return CompletableFuture.completedFuture(
+                    decode(cacheKey, transaction().get(cacheKey)));
+        }
+        return executors.onCallbackThread(
+                writes.pending(cacheKey.slot()).thenApplyAsync(unused -> read(cacheKey), executors.requests));
     }
 
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        return later(() -> {
-            try {
-                return get(key, () -> loader.get().get());
-            } catch (ValueRetrievalException e) {
-                var cause = e.getCause();
-                throw new CompletionException(cause instanceof ExecutionException ? cause.getCause() : cause);
-            }
-        });
-    }
-
-    private static <T> CompletableFuture<T> later(Supplier<T> result) {
-        return CompletableFuture.supplyAsync(result, THREADS);
-    }
-
-    private static <T> T load(Object key, Callable<T> loader) {
-        try {
-            return loader.call();
-        } catch (Exception e) {
-            throw new ValueRetrievalException(key, loader, e);
+        var cacheKey = CacheKey.of(key);
+        if (isChangedInTransaction(cacheKey)) {
+            return retrieve(key)
+                    .thenCompose(
+                            hit -> hit == null ? loader.get() : CompletableFuture.completedFuture(cast(hit.get())));
         }
+        return cast(writes.pending(cacheKey.slot()).thenCompose(unused -> loads.retrieve(cacheKey, valueType, loader)));
     }
 
     @Override
     public void put(Object key, Object value) {
-        ask(shared -> shared.put(CacheKeys.of(key), written(value), TAGGED));
-        puts.increment();
-    }
-
-    @Override
-    public ValueWrapper putIfAbsent(Object key, Object value) {
-        if (ask(shared -> shared.putIfAbsent(CacheKeys.of(key), written(value), TAGGED))) {
-            puts.increment();
-            return null;
-        }
-        var found = get(key);
-        if (found == null) {
-            put(key, value); // what is there has ended or cannot be read
-        }
-        return found;
+        var cacheKey = CacheKey.of(key);
+        write(cacheKey, store.format.encode(cacheKey, value));
     }
 
     @Override
     public void evict(Object key) {
-        ask(shared -> {
-            shared.delete(CacheKeys.of(key));
+        write(CacheKey.of(key), null);
+    }
+
+    private void write(CacheKey key, Content content) {
+        var transaction = transaction();
+        if (transaction != null) {
+            transaction.write(afterQueuedWrites(key), content);
+        } else if (executors.isNonBlockingThread()) {
+            var queued = writes.isFull() ? null : content;
+            writes.add(key.slot(), () -> store.write(key, queued));
+        } else {
+            afterQueuedWrites(key);
+            executors.runBlocking(() -> store.write(key, content));
+        }
+    }
+
+    /** Takes effect immediately, even in a transaction. */
+    @Override
+    public ValueWrapper putIfAbsent(Object key, Object value) {
+        var cacheKey = afterQueuedWrites(CacheKey.of(key));
+        var content = store.format.encode(cacheKey, value);
+        if (content != null && store.putIfAbsent(cacheKey, content)) {
             return null;
-        });
+        }
+        var entry = store.getIncludingStale(cacheKey);
+        var hit = decode(
+                cacheKey,
+                entry.filter(found -> !found.isStale()).map(CacheEntry::value).orElse(null));
+        if (hit != null || content == null) {
+            return hit;
+        }
+        boolean isStored = entry.isPresent()
+                ? store.replace(cacheKey, entry.get().version(), content)
+                : store.putIfAbsent(cacheKey, content);
+        return isStored ? null : read(cacheKey);
+    }
+
+    /** Evicts immediately, and again after a commit, because other threads can reload the old value until then. */
+    @Override
+    public boolean evictIfPresent(Object key) {
+        var cacheKey = afterQueuedWrites(CacheKey.of(key));
+        var transaction = transaction();
+        if (transaction != null) {
+            transaction.write(cacheKey, null);
+        }
+        var previous = store.get(cacheKey).map(CacheEntry::value).orElse(null);
+        store.write(cacheKey, null); // also without an entry, to cancel a load in progress
+        return store.format.decode(cacheKey, previous, ResolvableType.NONE) != null;
     }
 
     @Override
     public void clear() {
-        ask(shared -> {
-            shared.purge(TAG);
-            return null;
-        });
+        var transaction = transaction();
+        if (transaction != null) {
+            writes.pending().join();
+            transaction.clear();
+        } else if (executors.isNonBlockingThread()) {
+            writes.addClear(store::clear);
+        } else {
+            invalidate();
+        }
+    }
+
+    /** Clears immediately, and again after a commit. Returns false, because the number of entries is unknown. */
+    @Override
+    public boolean invalidate() {
+        var transaction = transaction();
+        if (transaction != null) {
+            transaction.clear();
+        }
+        writes.pending().join();
+        store.clear();
+        return false;
+    }
+
+    private CacheKey afterQueuedWrites(CacheKey key) {
+        writes.pending(key.slot()).join();
+        return key;
+    }
+
+    private CacheTransaction transaction() {
+        return isTransactionAware ? CacheTransaction.current(store) : null;
+    }
+
+    private boolean isChangedInTransaction(CacheKey key) {
+        var transaction = transaction();
+        return transaction != null && transaction.hasChanged(key);
+    }
+
+    private ValueWrapper read(CacheKey key) {
+        return decode(key, store.get(key).map(CacheEntry::value).orElse(null));
+    }
+
+    private ValueWrapper decode(CacheKey key, Content entry) {
+        var hit = store.format.decode(key, entry, valueType);
+        (hit == null ? store.misses : store.hits).increment();
+        return hit;
+    }
+
+    @SuppressWarnings("unchecked") // the interface leaves the type to the caller
+    private static <T> T cast(Object value) {
+        return (T) value;
     }
 }

@@ -2,37 +2,35 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayList;
 import java.util.function.Consumer;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Puts the results of cached methods into the cluster, if the application asks for it. */
+/** Configures a {@link HoldfastCacheManager} if it is enabled and the application defines no cache manager. */
 @AutoConfiguration(
         after = HoldfastAutoConfiguration.class,
-        beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+        beforeName = {
+            "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration", // Spring Boot 3
+            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration"
+        })
 @ConditionalOnBooleanProperty("holdfast.client.cache.enabled")
-@ConditionalOnClass(JsonMapper.class)
-@ConditionalOnSingleCandidate(Holdfast.class)
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-@EnableConfigurationProperties(HoldfastClientProperties.class)
+@EnableConfigurationProperties({HoldfastClientProperties.class, HoldfastCacheProperties.class})
 public final class HoldfastCacheAutoConfiguration {
 
-    /** Is given each cache when it is first used. */
+    /** Receives each cache on its first use. */
     interface CacheListener extends Consumer<HoldfastCache> {}
 
-    /** Spring Boot looks for caches at the start, when none has been used yet. */
+    /** Binds meters on first use, because Spring Boot binds only the caches that exist at startup. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterRegistry.class)
     static class Metrics {
@@ -46,19 +44,18 @@ public final class HoldfastCacheAutoConfiguration {
     @Bean
     HoldfastCacheManager cacheManager(
             Holdfast holdfast,
-            HoldfastClientProperties properties,
-            BeanFactory beans,
+            HoldfastClientProperties client,
+            HoldfastCacheProperties properties,
+            ConfigurableBeanFactory beans,
             ObjectProvider<CacheListener> listeners) {
-        var cache = properties.cache();
-        var packages = new ArrayList<>(cache.packages());
+        var builder = HoldfastCacheManager.builder(holdfast)
+                .namePrefix(client.namePrefix())
+                .classLoader(beans.getBeanClassLoader())
+                .onFirstUse(cache -> listeners.ifAvailable(listener -> listener.accept(cache)));
         if (AutoConfigurationPackages.has(beans)) {
-            packages.addAll(AutoConfigurationPackages.get(beans));
+            builder.packages(AutoConfigurationPackages.get(beans));
         }
-        return new HoldfastCacheManager(
-                holdfast,
-                properties.namePrefix(),
-                cache.ttl(),
-                packages,
-                created -> listeners.ifAvailable(listener -> listener.accept(created)));
+        properties.applyTo(builder, beans);
+        return builder.build();
     }
 }

@@ -2,64 +2,206 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.util.ClassUtils;
 
 /**
- * The caches of the cluster for Spring's annotations. With {@code @Cacheable(sync = true)}, a value is loaded once in the
- * whole cluster, and one that was evicted while it was being loaded is not cached.
+ * A {@link CacheManager} whose caches are stored in the cluster. A hit equals the value that was put; a value that cannot be
+ * restored is not cached. With {@code @Cacheable(sync = true)}, one caller in the cluster loads a missing value, and the value
+ * is not cached if its key was evicted during the load.
+ *
+ * <p>Caches are created on first use. This class is thread-safe.
  */
-public final class HoldfastCacheManager implements CacheManager {
+public final class HoldfastCacheManager
+        implements CacheManager, BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
 
-    private final ConcurrentHashMap<String, Cache> caches = new ConcurrentHashMap<>();
+    private final Map<String, HoldfastCache> caches = new ConcurrentHashMap<>();
     private final Holdfast holdfast;
-    private final String prefix;
-    private final Map<String, ?> settings;
-    private final CacheValues values;
-    private final Consumer<? super HoldfastCache> listener;
+    private final String namePrefix;
+    private final Duration initialTtl;
+    private final boolean isTransactionAware;
+    private final CacheOptions defaults;
+    private final Map<String, CacheOptions> options;
+    private final CacheCodec defaultCodec;
+    private final CacheExecutors executors;
+    private final Consumer<HoldfastCache> listener;
+    private BeanFactory beanFactory;
 
     /**
-     * @param prefix what to put before the names of the caches, so that other applications have others
-     * @param ttl how long entries last in caches that do not exist yet; null for the cluster's default
-     * @param packages whose classes may be made from what is in a cache
+     * Creates a cache manager with default options that is not transaction-aware.
+     *
+     * @param prefix the prefix of the cache names in the cluster
+     * @param ttl the time to live of caches that this manager creates, or null for the cluster's default
+     * @param packages the packages, including subpackages, whose classes may be cached
+     * @see #builder
      */
     public HoldfastCacheManager(Holdfast holdfast, String prefix, Duration ttl, Collection<String> packages) {
-        this(holdfast, prefix, ttl, packages, cache -> {});
+        this(builder(holdfast).namePrefix(prefix).initialTtl(ttl).packages(packages));
     }
 
-    /** @param listener is given each cache when it is first used */
-    HoldfastCacheManager(
-            Holdfast holdfast,
-            String prefix,
-            Duration ttl,
-            Collection<String> packages,
-            Consumer<? super HoldfastCache> listener) {
-        this.listener = listener;
-        this.holdfast = holdfast;
-        this.prefix = prefix;
-        settings = ttl == null ? Map.of() : Map.of("ttl", ttl.toMillis() + "ms");
-        values = new CacheValues(packages);
+    private HoldfastCacheManager(Builder builder) {
+        holdfast = builder.holdfast;
+        namePrefix = builder.namePrefix;
+        initialTtl = builder.initialTtl;
+        isTransactionAware = builder.isTransactionAware;
+        defaults = builder.defaults;
+        options = Map.copyOf(builder.options);
+        defaultCodec = new DefaultCacheCodec(builder.packages, builder.classLoader);
+        executors = new CacheExecutors(builder.classLoader);
+        listener = builder.listener;
+    }
+
+    /** Returns a builder for a cache manager that uses the given client. */
+    public static Builder builder(Holdfast holdfast) {
+        return new Builder(holdfast);
     }
 
     @Override
     public Cache getCache(String name) {
-        return caches.computeIfAbsent(name, this::create);
+        var cache = caches.get(name);
+        if (cache != null) {
+            return cache;
+        }
+        var created = create(name);
+        if (caches.putIfAbsent(name, created) == null) {
+            listener.accept(created); // may create beans, so it must not run under the map's lock
+        }
+        return caches.get(name);
     }
 
-    private Cache create(String name) {
-        var cache = new HoldfastCache(name, holdfast.cache(prefix + name), settings, values);
-        listener.accept(cache);
-        return cache;
+    private HoldfastCache create(String name) {
+        var chosen = options.getOrDefault(name, defaults);
+        var format = new CacheEntryFormat(
+                name, Objects.requireNonNullElse(chosen.codec, defaultCodec), chosen.cacheNullValues);
+        var store = new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen.ttl);
+        return new HoldfastCache(name, store, executors, isTransactionAware);
     }
 
-    /** The caches that this application has used. */
+    /** Returns the names of the caches that this manager has returned so far. */
     @Override
     public Collection<String> getCacheNames() {
         return Set.copyOf(caches.keySet());
+    }
+
+    @Override
+    public void setBeanFactory(BeanFactory beanFactory) {
+        this.beanFactory = beanFactory;
+    }
+
+    /** Makes cached methods treat an entry that does not have their return type as a miss. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (beanFactory != null) {
+            beanFactory.getBeanProvider(CacheAspectSupport.class).forEach(CachedReturnTypes::install);
+        }
+    }
+
+    /** Waits up to five seconds for background writes and stops this manager's threads. The client stays open. */
+    @Override
+    public void destroy() {
+        executors.shutDownAfter(CompletableFuture.allOf(
+                caches.values().stream().map(cache -> cache.writes.pending()).toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** A builder of {@link HoldfastCacheManager} instances. */
+    public static final class Builder {
+
+        private final Holdfast holdfast;
+        private final List<String> packages = new ArrayList<>();
+        private final Map<String, CacheOptions> options = new HashMap<>();
+        private String namePrefix = "";
+        private Duration initialTtl = Duration.ofHours(1);
+        private boolean isTransactionAware;
+        private CacheOptions defaults = CacheOptions.defaults();
+        private ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
+        private Consumer<HoldfastCache> listener = cache -> {};
+
+        private Builder(Holdfast holdfast) {
+            this.holdfast = Objects.requireNonNull(holdfast, "holdfast");
+        }
+
+        /** Sets the prefix of the cache names in the cluster. By default there is none. */
+        public Builder namePrefix(String prefix) {
+            namePrefix = Objects.requireNonNull(prefix, "prefix");
+            return this;
+        }
+
+        /**
+         * Sets the time to live of caches that the manager creates. Existing caches keep theirs. The default is one hour.
+         *
+         * @param ttl the time to live, zero for no expiry, or null for the cluster's default
+         * @see CacheOptions#ttl(Duration)
+         */
+        public Builder initialTtl(Duration ttl) {
+            initialTtl = ttl == null ? null : CacheOptions.checkTtl(ttl);
+            return this;
+        }
+
+        /** Adds packages, including their subpackages, whose classes the default codec may instantiate. */
+        public Builder packages(Collection<String> names) {
+            packages.addAll(names);
+            return this;
+        }
+
+        /** Sets whether puts and evictions in a transaction are deferred until it has committed. The default is false. */
+        public Builder transactionAware(boolean transactionAware) {
+            isTransactionAware = transactionAware;
+            return this;
+        }
+
+        /** Sets the options of caches that have none of their own. */
+        public Builder defaults(CacheOptions cacheOptions) {
+            defaults = Objects.requireNonNull(cacheOptions, "cacheOptions");
+            return this;
+        }
+
+        /** Sets the options of the cache with the given name, which does not include the prefix. */
+        public Builder cache(String name, CacheOptions cacheOptions) {
+            options.put(name, Objects.requireNonNull(cacheOptions, "cacheOptions"));
+            return this;
+        }
+
+        /** Sets the class loader of cached values. The default is the current thread's context class loader. */
+        public Builder classLoader(ClassLoader loader) {
+            classLoader = loader;
+            return this;
+        }
+
+        /** Sets an action that receives each cache on its first use. */
+        Builder onFirstUse(Consumer<HoldfastCache> action) {
+            listener = action;
+            return this;
+        }
+
+        /**
+         * Builds the cache manager.
+         *
+         * @throws IllegalStateException if it is to be transaction-aware and spring-tx is missing
+         */
+        public HoldfastCacheManager build() {
+            if (isTransactionAware
+                    && !ClassUtils.isPresent("org.springframework.transaction.TransactionManager", classLoader)) {
+                throw new IllegalStateException(
+                        "transaction-aware caches require org.springframework:spring-tx; add the"
+                                + " dependency or disable holdfast.client.cache.transaction-aware");
+            }
+            return new HoldfastCacheManager(this);
+        }
     }
 }

@@ -2,18 +2,25 @@ package io.holdfast.spring;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 
 /**
- * How to connect, and as whom. The prefix is not {@code holdfast} alone: beside a Kubernetes service of that name, every pod
- * has variables such as {@code HOLDFAST_PORT}, which Spring would read as properties.
+ * Configuration properties of the client. The prefix is not just {@code holdfast}, because a Kubernetes service of that
+ * name gives every pod variables such as {@code HOLDFAST_PORT}, which Spring would bind.
  *
- * @param nodes the addresses of the nodes, such as http://10.0.0.1:8081
- * @param key the API key, if the cluster asks for one
- * @param sslBundle the SSL bundle that says whom to trust and which certificate to show
- * @param requestLimit how long to repeat a request that gets no answer, at one node after the other
- * @param namePrefix what to put before the names of the locks of ShedLock and Spring Integration, and of caches
+ * @param nodes URLs of the nodes, such as http://10.0.0.1:8081.
+ * @param key API key, if the cluster requires one.
+ * @param sslBundle Name of the SSL bundle to use for TLS.
+ * @param requestLimit Maximum time for a request, including retries on other nodes.
+ * @param cacheRequestLimit Maximum time for a cache request. Defaults to the request limit.
+ * @param shutdownTimeout Maximum time to wait at shutdown for running work to release its locks.
+ * @param namePrefix Prefix for the names of caches and of the locks of ShedLock, Spring Integration and the template.
+ * @param queuePrefix Prefix for the queue names of listeners, declarations and the template.
+ * @param queues Queues to create if they do not exist.
+ * @param listeners Settings of individual listeners, by listener ID.
  */
 @ConfigurationProperties("holdfast.client")
 record HoldfastClientProperties(
@@ -21,17 +28,26 @@ record HoldfastClientProperties(
         String key,
         String sslBundle,
         @DefaultValue("15s") Duration requestLimit,
+        Duration cacheRequestLimit,
+        @DefaultValue("10s") Duration shutdownTimeout,
         @DefaultValue("") String namePrefix,
+        @DefaultValue("") String queuePrefix,
         @DefaultValue Session session,
-        @DefaultValue Cache cache,
-        @DefaultValue Listener listener) {
+        @DefaultValue ShedLock shedlock,
+        @DefaultValue List<QueueProperties> queues,
+        @DefaultValue Listener listener,
+        @DefaultValue Map<String, ListenerOverrides> listeners) {
+
+    HoldfastClientProperties {
+        Assert.isTrue(!shutdownTimeout.isNegative(), "holdfast.client.shutdown-timeout must not be negative");
+    }
 
     /**
-     * What the cluster knows of this process.
+     * Settings of the client's session.
      *
-     * @param name the name that others see; by default that of the application
-     * @param ttl how soon others get the locks of this process after it has died, from 2s to 1h
-     * @param lockDelay how long a lock that was lost stays closed
+     * @param name Name shown as the holder of locks. Defaults to the application name.
+     * @param ttl Time after which the locks of a dead process are released, from 2s to 1h.
+     * @param lockDelay Time for which a lost lock cannot be acquired.
      */
     record Session(
             String name,
@@ -39,24 +55,43 @@ record HoldfastClientProperties(
             @DefaultValue("0s") Duration lockDelay) {}
 
     /**
-     * The cache of methods.
+     * Settings of the ShedLock provider.
      *
-     * @param enabled whether the results of cached methods go into the cluster
-     * @param ttl how long they last, in caches that do not exist yet; by default as the cluster has it
-     * @param packages whose classes may be made from what is in a cache, beside those of the application
+     * @param expiry When the lock of a crashed or disconnected instance expires.
      */
-    record Cache(
-            @DefaultValue("false") boolean enabled,
-            Duration ttl,
-            @DefaultValue List<String> packages) {}
+    record ShedLock(@DefaultValue("session") Expiry expiry) {
+
+        enum Expiry {
+            /** After the session TTL. */
+            SESSION,
+            /** After {@code lockAtMostFor}, but at most an hour after the last contact. */
+            LOCK_AT_MOST_FOR
+        }
+
+        boolean hasOwnSession() {
+            return expiry == Expiry.LOCK_AT_MOST_FOR;
+        }
+    }
 
     /**
-     * The listeners of queues.
+     * Settings of all queue listeners.
      *
-     * @param autoStartup whether they start with the application
-     * @param shutdownTimeout how long methods may go on when the application ends, before they are interrupted
+     * @param autoStartup Whether listeners start with the application.
+     * @param shutdownTimeout Maximum time to wait for a stopping listener before it is interrupted.
      */
     record Listener(
             @DefaultValue("true") boolean autoStartup,
-            @DefaultValue("25s") Duration shutdownTimeout) {}
+            @DefaultValue("25s") Duration shutdownTimeout) {
+
+        Listener {
+            Assert.isTrue(
+                    !shutdownTimeout.isNegative(), "holdfast.client.listener.shutdown-timeout must not be negative");
+        }
+    }
+
+    /** Settings of one listener. A null component leaves the annotation's value or the global setting in effect. */
+    record ListenerOverrides(Integer concurrency, Integer batch, Boolean autoStartup) {
+
+        static final ListenerOverrides NONE = new ListenerOverrides(null, null, null);
+    }
 }

@@ -4,18 +4,18 @@ import java.util.List;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 import org.springframework.boot.ssl.SslBundle;
 
-/** Where the cluster is, and how to be let in. A bean of this type replaces the properties for it. */
+/** The details required to connect to a cluster. A bean of this type overrides the corresponding properties. */
 public interface HoldfastConnectionDetails extends ConnectionDetails {
 
-    /** The addresses of the nodes, such as http://10.0.0.1:8081. */
+    /** Returns the node URLs, such as {@code http://10.0.0.1:8081}. */
     List<String> nodes();
 
-    /** The API key, or null if the cluster asks for none. */
+    /** Returns the API key, or {@code null} if the cluster does not require one. */
     default String key() {
         return null;
     }
 
-    /** Whom to trust and which certificate to show, or null for what the JVM has. */
+    /** Returns the trust and key material for TLS, or {@code null} to use the JVM's defaults. */
     default SslBundle sslBundle() {
         return null;
     }

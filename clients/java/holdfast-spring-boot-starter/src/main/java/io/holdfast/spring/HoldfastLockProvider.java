@@ -11,32 +11,40 @@ import java.util.Set;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockingTaskExecutor;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The locks of ShedLock, which let a scheduled task run once in the cluster. A lock ends with {@code lockAtMostFor}, and much
- * sooner if the process dies: with its session. {@code lockAtLeastFor} is kept by the cluster, even then.
+ * A ShedLock provider backed by Holdfast locks.
+ *
+ * <p>A lock expires after {@code lockAtMostFor} or with the client's session, whichever comes first. For locks that
+ * outlast a crash or an outage, use a client with a long session TTL. The cluster enforces {@code lockAtLeastFor} even
+ * after the session has ended.
+ *
+ * <p>The loss of a lock is logged. If it occurs before {@code lockAtMostFor} has elapsed, a job that runs through {@code
+ * SchedulerLock} or a {@link LockingTaskExecutor} is also interrupted.
  */
 public final class HoldfastLockProvider implements ExtensibleLockProvider {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HoldfastLockProvider.class);
-
-    /** The longest lease there is. What may take longer ends with its session alone. */
+    /** The maximum lease. Longer locks have no lease and last until the session ends. */
     private static final Duration LEASE_MAX = Duration.ofDays(1);
 
-    /** A lease of nothing would be none. */
+    /** The minimum lease; the server treats zero as no lease. */
     private static final Duration LEASE_MIN = Duration.ofMillis(1);
 
     private final Locks locks;
     private final String prefix;
 
+    /** Creates a provider that uses job names as lock names. */
     public HoldfastLockProvider(Holdfast holdfast) {
         this(holdfast, "");
     }
 
-    /** @param prefix what to put before the names of the locks, so that other applications have others */
+    /**
+     * Creates a provider that prefixes its lock names.
+     *
+     * @param prefix separates these locks from those of other applications
+     */
     public HoldfastLockProvider(Holdfast holdfast, String prefix) {
         locks = holdfast.locks();
         this.prefix = prefix;
@@ -54,7 +62,11 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
         }
         try {
             return locks.tryAcquire(Set.of(prefix + configuration.getName()), options)
-                    .map(hold -> new TaskLock(configuration, hold, hasLease));
+                    .map(hold -> {
+                        var job = new JobExecution(configuration.getName());
+                        hold.onLost(job::onLost);
+                        return new TaskLock(configuration, hold, job, hasLease);
+                    });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -66,32 +78,35 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
         return time.compareTo(LEASE_MAX) > 0 ? LEASE_MAX : time.compareTo(LEASE_MIN) < 0 ? LEASE_MIN : time;
     }
 
-    private static void release(Hold hold) {
-        try {
-            hold.close();
-        } catch (GrantLostException e) {
-            LOG.warn("The task may have run elsewhere, too: {}", e.getMessage());
-        }
-    }
-
-    /** The lock of one run of a task. */
+    /** The lock for one execution of a job. */
     private static final class TaskLock extends AbstractSimpleLock {
 
         private final Hold hold;
+        private final JobExecution job;
         private final boolean hasLease;
 
-        TaskLock(LockConfiguration configuration, Hold hold, boolean hasLease) {
+        TaskLock(LockConfiguration configuration, Hold hold, JobExecution job, boolean hasLease) {
             super(configuration);
             this.hold = hold;
+            this.job = job;
             this.hasLease = hasLease;
         }
 
         @Override
         protected void doUnlock() {
-            release(hold);
+            job.finish();
+            release();
         }
 
-        /** The cluster extends leases only, so whoever had none gets one if others are to be kept out. */
+        private void release() {
+            try {
+                hold.close();
+            } catch (GrantLostException e) {
+                job.onLost(e.loss());
+            }
+        }
+
+        /** Only leases can be extended, so a lock without a lease gets one when a minimum hold is added. */
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration changed) {
             var atLeast = changed.getLockAtLeastFor();
@@ -102,9 +117,9 @@ public final class HoldfastLockProvider implements ExtensibleLockProvider {
                     hold.extend(lease(changed), atLeast);
                 }
             } catch (GrantLostException e) {
-                release(hold);
+                release();
             }
-            return hold.isHeld() ? Optional.of(new TaskLock(changed, hold, needsLease)) : Optional.empty();
+            return hold.isHeld() ? Optional.of(new TaskLock(changed, hold, job, needsLease)) : Optional.empty();
         }
     }
 }

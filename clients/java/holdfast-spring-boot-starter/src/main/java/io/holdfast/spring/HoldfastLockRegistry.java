@@ -1,19 +1,20 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.Locks;
 import java.time.Duration;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
-import org.springframework.util.Assert;
 
 /**
- * The locks of Spring Integration. A lock is held until it is unlocked or the process dies; only one with a time to live of
- * its own has to be renewed.
+ * A lock registry for Spring Integration 7. A lock is held until it is unlocked or the session ends. Only locks that
+ * were acquired with a time to live need renewal.
  *
- * <p>When a lock was lost, the first use of it by its thread says so: {@code tryLock} returns false, and the other methods
- * throw {@link java.util.ConcurrentModificationException}. After that, the thread can acquire it anew.
+ * <p>The loss of a lock is reported once to the owning thread: {@code tryLock} returns {@code false}, and the other
+ * methods throw {@link java.util.ConcurrentModificationException}. If only its time to live has expired, the thread can
+ * acquire the lock again immediately.
  */
 public final class HoldfastLockRegistry
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
@@ -21,40 +22,52 @@ public final class HoldfastLockRegistry
     private final Locks locks;
     private final LockNames names;
 
+    /** Creates a registry that uses keys as lock names. */
     public HoldfastLockRegistry(Holdfast holdfast) {
         this(holdfast, "");
     }
 
-    /** @param prefix what to put before the names of the locks, so that other applications have others */
+    /**
+     * Creates a registry that prefixes its lock names.
+     *
+     * @param prefix separates these locks from those of other applications
+     */
     public HoldfastLockRegistry(Holdfast holdfast, String prefix) {
         locks = holdfast.locks();
         names = new LockNames(prefix);
     }
 
-    /** @param lockKey any text */
+    /** Returns the lock for the given key, which must be a string. */
     @Override
     public DistributedLock obtain(Object lockKey) {
         return lock(lockKey);
     }
 
-    private RegistryLock lock(Object key) {
-        Assert.isInstanceOf(String.class, key, "the key of a lock has to be text: ");
-        return new RegistryLock(this, locks.lock(names.of((String) key)));
+    private TtlLock lock(Object key) {
+        return new TtlLock(this, locks.lock(names.of(key)));
     }
 
-    /** Makes the lock's time to live begin anew, if it has one. */
+    /** Restarts the lock's time to live, if it has one. */
     @Override
     public void renewLock(Object lockKey) {
         lock(lockKey).renew();
     }
 
-    /** Makes the lock last for so long from now on, and not shorter than before. */
+    /** Extends the lock to the given time from now. The remaining time is never shortened. */
     @Override
     public void renewLock(Object lockKey, Duration ttl) {
         lock(lockKey).extend(ttl);
     }
 
-    /** Does nothing: the registry keeps no locks, so there are no unused ones to forget. */
+    /** Does nothing, because this registry does not cache locks. */
     @Override
     public void expireUnusedOlderThan(long age) {}
+
+    /** Adds the interface that Spring Integration 6 lacks. */
+    private static final class TtlLock extends RegistryLock implements DistributedLock {
+
+        TtlLock(HoldfastLockRegistry registry, HoldfastLock lock) {
+            super(registry, lock);
+        }
+    }
 }

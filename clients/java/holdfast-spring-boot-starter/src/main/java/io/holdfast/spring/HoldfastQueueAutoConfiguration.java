@@ -1,33 +1,69 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
+import io.holdfast.spring.HoldfastClientProperties.ListenerOverrides;
 import io.micrometer.observation.ObservationRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.context.annotation.Bean;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
-/** Has the methods with {@link QueueListener} process messages. */
+/**
+ * Auto-configures queue listeners, declared queues and the {@link HoldfastTemplate}. The client and the JSON mapper are
+ * resolved on demand, so startup fails only if a feature that is in use lacks one of them.
+ */
 @AutoConfiguration(after = HoldfastAutoConfiguration.class)
-@ConditionalOnClass(JsonMapper.class)
-@ConditionalOnSingleCandidate(Holdfast.class)
+@ConditionalOnBean(Holdfast.class)
 @EnableConfigurationProperties(HoldfastClientProperties.class)
 public final class HoldfastQueueAutoConfiguration {
 
     @Bean
+    QueueResolver holdfastQueueResolver(
+            ObjectProvider<Holdfast> client,
+            HoldfastClientProperties properties,
+            ObjectProvider<QueueDeclaration> declarations,
+            Environment environment) {
+        rejectUnknown(environment, "holdfast.client.queues", Bindable.listOf(QueueProperties.class));
+        return new QueueResolver(client::getObject, properties, declarations);
+    }
+
+    @Bean
     QueueListeners holdfastQueueListeners(
             ConfigurableListableBeanFactory beans,
-            Holdfast holdfast,
-            ObjectProvider<JsonMapper> json,
+            QueueResolver queues,
             ObjectProvider<ObservationRegistry> observations,
-            HoldfastClientProperties properties) {
-        var mapper =
-                json.getIfUnique(() -> JsonMapper.builder().findAndAddModules().build());
+            HoldfastClientProperties properties,
+            Environment environment) {
+        rejectUnknown(environment, "holdfast.client.listeners", Bindable.mapOf(String.class, ListenerOverrides.class));
+        var scanner = new ListenerScanner(beans, queues, properties.listeners());
         var registry = observations.getIfUnique(() -> ObservationRegistry.NOOP);
-        return new QueueListeners(beans, holdfast, mapper, registry, properties.listener());
+        return new QueueListeners(scanner, queues, registry, properties);
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean(value = HoldfastTemplate.class, name = "holdfastTemplate")
+    HoldfastTemplate holdfastTemplate(
+            ConfigurableListableBeanFactory beans,
+            Holdfast client,
+            QueueResolver queues,
+            HoldfastClientProperties properties) {
+        return new ClientTemplate(queues, MessageMapper.of(beans), client.locks(), properties.namePrefix());
+    }
+
+    /** Fails on misspelled properties under the prefix, which Spring Boot would ignore. */
+    private static void rejectUnknown(Environment environment, String prefix, Bindable<?> type) {
+        var strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
+        Binder.get(environment).bind(prefix, type, strict);
     }
 }

@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -9,7 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Gives ShedLock its locks, unless the application has another provider of them. */
+/** Auto-configures a ShedLock provider unless the application defines one. */
 @AutoConfiguration(after = HoldfastAutoConfiguration.class)
 @ConditionalOnClass(LockProvider.class)
 @ConditionalOnSingleCandidate(Holdfast.class)
@@ -18,7 +19,9 @@ public final class HoldfastShedLockAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(LockProvider.class)
-    HoldfastLockProvider holdfastLockProvider(Holdfast holdfast, HoldfastClientProperties properties) {
-        return new HoldfastLockProvider(holdfast, properties.namePrefix());
+    HoldfastLockProvider holdfastLockProvider(
+            Holdfast holdfast, ObjectProvider<ClientFactory> factory, HoldfastClientProperties properties) {
+        var client = properties.shedlock().hasOwnSession() ? factory.getObject().shedLockClient() : holdfast;
+        return new HoldfastLockProvider(client, properties.namePrefix());
     }
 }

@@ -1,6 +1,5 @@
 package io.holdfast.spring;
 
-import io.holdfast.client.Content;
 import io.holdfast.client.ReceivedMessage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -15,57 +14,73 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Calls the method of a {@link QueueListener} with what it wants of a message, or with lists of that. */
+/** Converts messages to the parameter types of a {@link QueueListener} method and invokes it. */
 final class ListenerMethod {
+
+    /** Ends the resolution of recursive bounds such as {@code T extends Comparable<T>}. */
+    private static final int TYPE_DEPTH_MAX = 8;
 
     private final Object bean;
     private final Method method;
     private final boolean isBatch;
     private final List<Type> types;
-    private final JsonMapper json;
+    private final MessageMapper mapper;
 
-    /** @param isBatch whether it takes lists */
-    ListenerMethod(Object bean, Method declared, boolean isBatch, JsonMapper json) {
+    /** @param isBatch whether the parameters are lists with one element per message */
+    ListenerMethod(Object bean, ResolvableType beanType, Method declared, boolean isBatch, MessageMapper mapper) {
         this.bean = bean;
         this.isBatch = isBatch;
-        this.json = json;
+        this.mapper = mapper;
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
         var result = method.getReturnType();
         if (Future.class.isAssignableFrom(result)
                 || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
-                || AnnotatedElementUtils.hasAnnotation(declared, Async.class)) {
-            throw new IllegalStateException(
-                    "the queue listener " + declared
-                            + " returns before its work is done, and the message would be acknowledged; let it wait for the end");
+                || AnnotatedElementUtils.hasAnnotation(declared, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(beanType.toClass(), Async.class)) {
+            throw new IllegalStateException("the queue listener " + declared
+                    + " is asynchronous, so messages would be acknowledged too early; make it synchronous");
         }
-        types = Arrays.stream(method.getGenericParameterTypes())
+        var owner = beanType.as(declared.getDeclaringClass());
+        types = Arrays.stream(declared.getGenericParameterTypes())
+                .map(type -> resolve(ResolvableType.forType(type, owner), 0).getType())
                 .map(type -> isBatch ? elements(type, declared) : type)
                 .toList();
         long bodies =
                 types.stream().filter(type -> type != ReceivedMessage.class).count();
         if (bodies > 1 || types.size() > bodies + 1) {
             throw new IllegalStateException("the queue listener " + declared
-                    + " may have a parameter for the body and a ReceivedMessage, and no others");
+                    + " must have at most one body parameter and one ReceivedMessage parameter");
         }
+    }
+
+    /** Replaces the type variables of a generic bean class with their actual types. */
+    private static ResolvableType resolve(ResolvableType type, int depth) {
+        if (type.getComponentType().hasGenerics()) {
+            return type; // an array class would drop the type arguments of its elements
+        }
+        if (type.getType() instanceof Class || !type.hasGenerics() || depth == TYPE_DEPTH_MAX) {
+            return ResolvableType.forClass(type.toClass());
+        }
+        var arguments = Arrays.stream(type.getGenerics()).map(argument -> resolve(argument, depth + 1));
+        return ResolvableType.forClassWithGenerics(type.toClass(), arguments.toArray(ResolvableType[]::new));
     }
 
     private static Type elements(Type list, Method declared) {
         var type = ResolvableType.forType(list);
         if (type.resolve() != List.class || !type.hasGenerics()) {
             throw new IllegalStateException(
-                    "the queue listener " + declared + " gets several messages at a time, so it has to take lists");
+                    "the queue listener " + declared + " receives batches, so its parameters must be lists");
         }
         return type.getGeneric().getType();
     }
 
     /**
-     * @param messages one, unless the method takes lists
-     * @throws UnprocessableMessageException if a body is not what the method takes
-     * @throws Exception whatever the method throws
+     * Invokes the method and propagates any exception that it throws.
+     *
+     * @param messages exactly one message, unless this is a batch listener
+     * @throws UnprocessableMessageException if a body cannot be converted to the parameter type
      */
     void call(List<ReceivedMessage> messages) throws Exception {
         var arguments = new ArrayList<Object>();
@@ -81,24 +96,7 @@ final class ListenerMethod {
     }
 
     private Object value(ReceivedMessage message, Type type) {
-        return type == ReceivedMessage.class ? message : body(message.body(), type);
-    }
-
-    private Object body(Content body, Type type) {
-        if (type == Content.class) {
-            return body;
-        }
-        if (type == String.class) {
-            return body.text();
-        }
-        if (type == byte[].class) {
-            return body.bytes();
-        }
-        try {
-            return json.readValue(body.bytes(), json.constructType(type));
-        } catch (JacksonException e) {
-            throw new UnprocessableMessageException("the body is no " + type.getTypeName() + ": " + e.getMessage(), e);
-        }
+        return type == ReceivedMessage.class ? message : mapper.read(message.body(), type);
     }
 
     @Override

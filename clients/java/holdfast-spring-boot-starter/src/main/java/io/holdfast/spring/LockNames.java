@@ -3,11 +3,9 @@ package io.holdfast.spring;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.springframework.util.ClassUtils;
 
-/**
- * Makes names of locks from any text. What the cluster accepts as a name stays as it is; the rest becomes a part that people
- * can read, and a hash.
- */
+/** Maps arbitrary keys to lock names. A key that is not a valid name becomes a readable prefix and a hash. */
 final class LockNames {
 
     private static final int BYTES_MAX = 255;
@@ -23,7 +21,11 @@ final class LockNames {
         this.prefix = prefix;
     }
 
-    String of(String key) {
+    String of(Object lockKey) {
+        if (!(lockKey instanceof String key)) {
+            throw new IllegalArgumentException(
+                    "a lock key must be a String, but is " + ClassUtils.getDescriptiveType(lockKey));
+        }
         var name = prefix + key;
         boolean isName = name.getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX
                 && NAME.matcher(name).matches()

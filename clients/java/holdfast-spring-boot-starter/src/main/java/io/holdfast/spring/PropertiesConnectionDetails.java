@@ -5,7 +5,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
-/** The connection that the properties describe. */
+/** Connection details taken from the application properties. */
 record PropertiesConnectionDetails(HoldfastClientProperties properties, ObjectProvider<SslBundles> bundles)
         implements HoldfastConnectionDetails {
 

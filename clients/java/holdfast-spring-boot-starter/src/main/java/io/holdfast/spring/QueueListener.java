@@ -7,12 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Has a method of a bean process the messages of a queue, one at a time on each thread.
+ * Marks a method of a singleton bean as a consumer of a queue.
  *
- * <p>The method has one parameter for the body, which may be text, {@code byte[]}, a {@link io.holdfast.client.Content}, or
- * whatever can be made from JSON. It may also have a {@link io.holdfast.client.ReceivedMessage} for everything else. When it
- * returns, the message is acknowledged, after the end of the method's transaction, if it has one. When it throws, the message
- * comes again; see {@link RetryLaterException} and {@link UnprocessableMessageException} for other ends.
+ * <p>The method may declare a body parameter and a {@link io.holdfast.client.ReceivedMessage} parameter. The body can
+ * be a {@code String}, a {@code byte[]}, a {@link io.holdfast.client.Content} or any type that can be read from JSON.
+ * The message is acknowledged after the method has returned and its transaction, if any, has committed. If the method
+ * throws an exception, the message is redelivered.
+ *
+ * @see RetryLaterException
+ * @see UnprocessableMessageException
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -22,13 +25,19 @@ public @interface QueueListener {
     /** The name of the queue, or a placeholder such as {@code ${billing.queue}}. */
     String value();
 
-    /** How many calls of the method may run at the same time. */
+    /**
+     * The ID of this listener in the {@link QueueListenerRegistry} and in the properties under {@code
+     * holdfast.client.listeners}, which override {@link #concurrency} and {@link #batch}. Defaults to the queue name.
+     * Listeners with the same ID are configured, started and stopped together.
+     */
+    String id() default "";
+
+    /** The maximum number of concurrent invocations. */
     int concurrency() default 1;
 
     /**
-     * How many messages a call gets at most, from 1 to 100. With more than one, the method takes lists: of bodies, of {@link
-     * io.holdfast.client.ReceivedMessage}s, or both. If it throws, it gets the same messages again one by one, so that one
-     * that cannot be processed does not hinder the others.
+     * The maximum number of messages per invocation, from 1 to 100. If greater than 1, the parameters must be lists.
+     * When a batch fails, its messages are retried individually, so that one bad message does not fail the others.
      */
     int batch() default 1;
 }

@@ -1,123 +1,161 @@
 package io.holdfast.spring;
 
-import io.holdfast.client.Holdfast;
+import io.holdfast.spring.HoldfastClientProperties.ListenerOverrides;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.util.Assert;
 
-/** Finds the methods with {@link QueueListener}, and runs them from the start of the application to its end. */
-final class QueueListeners implements SmartInitializingSingleton, SmartLifecycle {
+/** Runs the worker threads of all queue listeners within the lifecycle of the application context. */
+final class QueueListeners
+        implements QueueListenerRegistry, SmartInitializingSingleton, SmartLifecycle, DisposableBean {
 
-    /** How long the end of the application waits for methods that were interrupted. */
-    private static final Duration CANCELLATION = Duration.ofSeconds(2);
+    /** The maximum time to wait for listeners after interrupting them. */
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The most that one request can receive. */
-    private static final int BATCH_MAX = 100;
-
-    private record Registration(String queue, int concurrency, int batch, ListenerMethod method) {}
-
-    private final ConfigurableListableBeanFactory beans;
-    private final Holdfast holdfast;
-    private final JsonMapper json;
+    private final ListenerScanner scanner;
+    private final QueueResolver queues;
     private final ObservationRegistry observations;
-    private final HoldfastClientProperties.Listener properties;
-    private final List<Registration> registrations = new ArrayList<>();
-    private final List<QueueWorker> workers = new ArrayList<>();
+    private final HoldfastClientProperties properties;
+    private final Map<String, List<ListenerEndpoint>> endpoints = new TreeMap<>();
+
+    /** Includes workers that are still stopping, so that a shutdown waits for them too. */
+    private final List<QueueWorker> workers = new CopyOnWriteArrayList<>();
+
+    private boolean isDestroyed;
 
     QueueListeners(
-            ConfigurableListableBeanFactory beans,
-            Holdfast holdfast,
-            JsonMapper json,
+            ListenerScanner scanner,
+            QueueResolver queues,
             ObservationRegistry observations,
-            HoldfastClientProperties.Listener properties) {
-        this.beans = beans;
-        this.holdfast = holdfast;
-        this.json = json;
+            HoldfastClientProperties properties) {
+        this.scanner = scanner;
+        this.queues = queues;
         this.observations = observations;
         this.properties = properties;
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        for (var name : beans.getBeanNamesForType(Object.class, false, false)) {
-            var type = ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
-            if (type != null && AnnotationUtils.isCandidateClass(type, QueueListener.class)) {
-                register(name, type);
-            }
+        register(scanner.scan());
+    }
+
+    private synchronized void register(List<ListenerEndpoint> found) {
+        for (var endpoint : found) {
+            endpoints.computeIfAbsent(endpoint.id(), id -> new ArrayList<>()).add(endpoint);
+        }
+        for (var id : properties.listeners().keySet()) {
+            Assert.state(
+                    endpoints.containsKey(id),
+                    () -> "holdfast.client.listeners." + id + " matches no queue listener; the IDs are " + ids());
         }
     }
 
-    private void register(String bean, Class<?> type) {
-        MethodIntrospector.MetadataLookup<QueueListener> lookup =
-                method -> AnnotatedElementUtils.findMergedAnnotation(method, QueueListener.class);
-        MethodIntrospector.selectMethods(type, lookup).forEach((method, listener) -> {
-            if (listener.concurrency() < 1) {
-                throw new IllegalStateException("the concurrency of " + method + " has to be 1 at least");
-            }
-            if (listener.batch() < 1 || listener.batch() > BATCH_MAX) {
-                throw new IllegalStateException("the batch of " + method + " has to be from 1 to " + BATCH_MAX);
-            }
-            registrations.add(new Registration(
-                    beans.resolveEmbeddedValue(listener.value()),
-                    listener.concurrency(),
-                    listener.batch(),
-                    new ListenerMethod(beans.getBean(bean), method, listener.batch() > 1, json)));
-        });
+    @Override
+    public synchronized Set<String> ids() {
+        return Collections.unmodifiableSet(new TreeSet<>(endpoints.keySet()));
+    }
+
+    private synchronized List<QueueWorker> workersOf(String id) {
+        Assert.isTrue(endpoints.containsKey(id), () -> "no queue listener has the ID " + id + "; the IDs are " + ids());
+        return workers.stream().filter(worker -> worker.listenerId().equals(id)).toList();
     }
 
     @Override
     public boolean isAutoStartup() {
-        return properties.autoStartup();
+        return properties.listener().autoStartup()
+                || properties.listeners().values().stream()
+                        .map(ListenerOverrides::autoStartup)
+                        .anyMatch(Boolean.TRUE::equals);
     }
 
     @Override
-    public synchronized void start() {
-        for (var registration : registrations) {
-            for (int number = 1; number <= registration.concurrency(); number++) {
-                workers.add(new QueueWorker(
-                        holdfast.queue(registration.queue()),
-                        registration.batch(),
-                        registration.method(),
-                        observations,
-                        number));
+    public void start() {
+        // If no listener starts automatically, the application itself has made this call.
+        boolean byDefault = properties.listener().autoStartup() || !isAutoStartup();
+        for (var id : ids()) {
+            var overrides = properties.listeners().getOrDefault(id, ListenerOverrides.NONE);
+            if (Objects.requireNonNullElse(overrides.autoStartup(), byDefault)) {
+                start(id);
             }
         }
-        workers.forEach(QueueWorker::start);
     }
 
-    /** Lets the methods that run finish, for some time, and then gives their messages back. */
     @Override
-    public synchronized void stop() {
-        workers.forEach(QueueWorker::stop);
+    public synchronized void start(String id) {
+        Assert.state(!isDestroyed, "cannot start a queue listener after the application context has been closed");
+        if (isRunning(id)) {
+            return;
+        }
+        workers.removeIf(worker -> !worker.isAlive());
+        var predecessors = workersOf(id);
+        for (var endpoint : endpoints.get(id)) {
+            for (int number = 1; number <= endpoint.concurrency(); number++) {
+                var worker = new QueueWorker(endpoint, queues, observations, number);
+                workers.add(worker);
+                worker.startAfter(predecessors);
+            }
+        }
+    }
+
+    @Override
+    public void stop() {
+        stop(List.copyOf(workers));
+    }
+
+    @Override
+    public void stop(String id) {
+        if (workers.stream().anyMatch(QueueWorker::isCurrentThread)) {
+            workersOf(id).forEach(QueueWorker::stop); // listeners that waited for each other would deadlock
+        } else {
+            stop(workersOf(id));
+        }
+    }
+
+    /** Must not hold the monitor: the listeners that it waits for may call this registry. */
+    private void stop(List<QueueWorker> stopping) {
+        stopping.forEach(QueueWorker::stop);
         try {
-            await(properties.shutdownTimeout());
-            workers.forEach(QueueWorker::cancel);
-            await(CANCELLATION);
+            await(stopping, properties.listener().shutdownTimeout());
+            stopping.forEach(QueueWorker::cancel);
+            await(stopping, CANCEL_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        workers.clear();
     }
 
-    private void await(Duration time) throws InterruptedException {
-        long end = System.nanoTime() + time.toNanos();
-        for (var worker : workers) {
-            worker.await(end);
+    private static void await(List<QueueWorker> stopping, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        for (var worker : stopping) {
+            worker.await(deadline);
         }
     }
 
     @Override
-    public synchronized boolean isRunning() {
-        return !workers.isEmpty();
+    public boolean isRunning() {
+        return workers.stream().anyMatch(worker -> worker.isAlive() && !worker.isCancelled());
+    }
+
+    @Override
+    public boolean isRunning(String id) {
+        return workersOf(id).stream().anyMatch(worker -> !worker.isStopping());
+    }
+
+    /** Stops listeners that were started during the shutdown, whose threads would keep the JVM alive. */
+    @Override
+    public synchronized void destroy() {
+        isDestroyed = true;
+        workers.forEach(QueueWorker::stop);
     }
 }

@@ -15,61 +15,95 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives messages on a thread of its own, and has a method process them. It takes none in advance, so that when it stops,
- * none is left behind.
+ * Receives messages on a dedicated thread and passes them to a listener. It does not prefetch, so no message remains in
+ * flight after it stops.
  */
 final class QueueWorker implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueWorker.class);
 
-    /** Short, so that it need not be interrupted: a message that was on its way would be hidden until its visibility ends. */
+    /** Short enough to wait out on stop. An interrupted poll could hide a message until its visibility timeout. */
     private static final Duration POLL = Duration.ofSeconds(2);
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+    private final String listenerId;
+    private final QueueResolver queues;
     private final MessageQueue queue;
     private final int batch;
     private final ListenerMethod method;
     private final ObservationRegistry observations;
     private final Thread thread;
-    /** Those of the last batch that another consumer has got. */
+    /** The messages of the current batch that were redelivered to another consumer. */
     private final Set<ReceivedMessage> lost = new HashSet<>();
 
+    private List<QueueWorker> predecessors = List.of();
     private List<ReceivedMessage> current = List.of();
     private volatile boolean isStopping;
     private volatile boolean isCancelled;
 
-    /** @param batch how many messages the method gets at most */
-    QueueWorker(MessageQueue queue, int batch, ListenerMethod method, ObservationRegistry observations, int number) {
-        this.queue = queue;
-        this.batch = batch;
-        this.method = method;
+    QueueWorker(ListenerEndpoint endpoint, QueueResolver queues, ObservationRegistry observations, int number) {
+        listenerId = endpoint.id();
+        queue = endpoint.queue();
+        batch = endpoint.batch();
+        method = endpoint.method();
+        this.queues = queues;
         this.observations = observations;
         thread = new Thread(this, queue.name() + "-" + number);
     }
 
-    void start() {
+    /** Starts receiving once the given workers have terminated, so that a restart never exceeds the concurrency. */
+    void startAfter(List<QueueWorker> stopping) {
+        predecessors = stopping;
         thread.start();
     }
 
-    /** Takes no further message. */
+    String listenerId() {
+        return listenerId;
+    }
+
+    boolean isAlive() {
+        return thread.isAlive();
+    }
+
+    boolean isCurrentThread() {
+        return thread == Thread.currentThread();
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    boolean isCancelled() {
+        return isCancelled;
+    }
+
+    /** Stops receiving after the current poll or invocation. */
     void stop() {
         isStopping = true;
     }
 
-    /** Interrupts the method, whose messages then go to others. */
+    /** Interrupts the listener and releases its messages. */
     void cancel() {
         isCancelled = true;
         thread.interrupt();
     }
 
-    /** Waits for the end of what it does, up to a moment on the clock of {@link System#nanoTime()}. */
+    /** Waits for the thread to terminate, at most until the given {@link System#nanoTime()}. */
     void await(long endNanos) throws InterruptedException {
         thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime())));
     }
 
     @Override
     public void run() {
+        try {
+            for (var predecessor : predecessors) {
+                predecessor.thread.join();
+            }
+        } catch (InterruptedException e) {
+            return; // cancelled
+        }
+        predecessors = List.of();
         while (!isStopping) {
             var messages = receive();
             synchronized (this) {
@@ -83,18 +117,19 @@ final class QueueWorker implements Runnable {
     private List<ReceivedMessage> receive() {
         try {
             try {
+                queues.createIfDeclared(queue);
                 return queue.receive(batch, POLL);
-            } catch (RuntimeException e) { // whatever it is, this thread goes on
-                LOG.warn("{} gets no messages, and tries again: {}", method, e.toString());
-                Thread.sleep(PAUSE.toMillis());
+            } catch (RuntimeException e) { // no failure may terminate the worker
+                LOG.warn("{} cannot receive messages and will retry: {}", method, e.toString());
+                Thread.sleep(RETRY_DELAY.toMillis());
             }
         } catch (InterruptedException e) {
-            LOG.debug("{} stops", method);
+            LOG.debug("{} was interrupted while polling", method);
         }
         return List.of();
     }
 
-    /** Has the method process messages together, and settles them; says whether it has succeeded. */
+    /** Invokes the listener and settles the messages. Returns whether all of them are known to have succeeded. */
     private boolean process(List<ReceivedMessage> messages) {
         if (isStopping || messages.isEmpty()) {
             messages.forEach(message -> settle(message, message::release));
@@ -107,30 +142,32 @@ final class QueueWorker implements Runnable {
         } catch (Throwable e) {
             problem = e;
         }
-        var mine = end();
+        var unsettled = end();
         if (problem == null) {
-            acknowledge(mine);
+            acknowledge(unsettled);
+        } else if (unsettled.isEmpty()) {
+            LOG.warn("{} threw an exception after {} had been settled or lost", method, messages, problem);
         } else if (messages.size() == 1 || isCancelled) {
-            for (var message : mine) {
-                settle(message, verdict(message, problem));
+            for (var message : unsettled) {
+                settle(message, settlement(message, problem));
             }
         } else {
             LOG.warn(
-                    "{} has failed to process {} messages together, and gets them one by one",
+                    "{} failed to process a batch of {} messages; retrying them individually",
                     method,
-                    mine.size(),
+                    unsettled.size(),
                     problem);
             processEach(messages);
         }
-        return problem == null;
+        return problem == null && unsettled.size() == messages.size();
     }
 
-    /** What follows a message in its group has to wait for it, if it failed or another consumer has got it. */
+    /** Retries a batch message by message. After a failure or loss, the later messages of that group are released. */
     private void processEach(List<ReceivedMessage> messages) {
         var failed = new HashSet<String>();
         for (var message : messages) {
             boolean isDone = false;
-            if (!isLost(message)) {
+            if (!isLost(message) && !message.isSettled()) {
                 if (failed.contains(message.group())) {
                     settle(message, message::release);
                 } else {
@@ -143,7 +180,7 @@ final class QueueWorker implements Runnable {
         }
     }
 
-    /** Goes on with the trace of the sender, if there is one message, and that is in its attributes. */
+    /** Creates the observation of an invocation. A single message continues the sender's trace. */
     private Observation observation(List<ReceivedMessage> messages) {
         var attributes = messages.size() == 1 ? messages.get(0).attributes() : Map.<String, String>of();
         var context = new ReceiverContext<ReceivedMessage>((carrier, name) -> attributes.get(name));
@@ -153,20 +190,20 @@ final class QueueWorker implements Runnable {
                 .lowCardinalityKeyValue("queue", queue.name());
     }
 
-    /** @param problem what the method has thrown */
-    private Runnable verdict(ReceivedMessage message, Throwable problem) {
+    /** Returns the action that settles a message after the listener has thrown the given exception. */
+    private Runnable settlement(ReceivedMessage message, Throwable problem) {
         if (isCancelled) {
-            // Whatever it has thrown may come from the interrupt.
+            // The exception may have been caused by the interrupt.
             return message::release;
         }
         if (problem instanceof RetryLaterException later) {
             return () -> message.fail(later.toString(), later.delay());
         }
         if (problem instanceof UnprocessableMessageException) {
-            LOG.warn("{} cannot process {}", method, message, problem);
+            LOG.warn("{} cannot process {}; moving it to the dead letters", method, message, problem);
             return () -> message.bury(problem.toString());
         }
-        LOG.warn("{} has failed to process {}", method, message, problem);
+        LOG.warn("{} failed to process {}", method, message, problem);
         return () -> message.fail(problem.toString());
     }
 
@@ -174,9 +211,9 @@ final class QueueWorker implements Runnable {
         current = messages;
     }
 
-    /** Interrupts the method, because another consumer has got one of its messages. */
+    /** Records that a message was redelivered to another consumer, and interrupts the listener if it is processing it. */
     private synchronized void abandon(ReceivedMessage message) {
-        LOG.warn("{} has lost {} to another consumer", method, message);
+        LOG.warn("{} lost {}: it was redelivered to another consumer", method, message);
         lost.add(message);
         if (current.contains(message)) {
             thread.interrupt();
@@ -187,12 +224,14 @@ final class QueueWorker implements Runnable {
         return lost.contains(message);
     }
 
-    /** Ends the time in which a loss interrupts this thread; returns the messages that it still has. */
+    /** Ends the invocation, after which a loss no longer interrupts. Returns the messages that remain to be settled. */
     private synchronized List<ReceivedMessage> end() {
-        var mine = current.stream().filter(message -> !lost.contains(message)).toList();
+        var unsettled = current.stream()
+                .filter(message -> !lost.contains(message) && !message.isSettled())
+                .toList();
         current = List.of();
         Thread.interrupted();
-        return mine;
+        return unsettled;
     }
 
     private void acknowledge(List<ReceivedMessage> messages) {
@@ -202,11 +241,14 @@ final class QueueWorker implements Runnable {
         }
         try {
             for (var stale : queue.acknowledge(messages)) {
-                LOG.warn("{} has lost {} to another consumer", method, stale);
+                LOG.warn("{} lost {}: it was redelivered to another consumer", method, stale);
             }
         } catch (RuntimeException e) {
             LOG.warn(
-                    "{} could not settle {} messages, which may come again: {}", method, messages.size(), e.toString());
+                    "{} could not settle {} messages, which may be redelivered: {}",
+                    method,
+                    messages.size(),
+                    e.toString());
         }
     }
 
@@ -214,7 +256,7 @@ final class QueueWorker implements Runnable {
         try {
             end.run();
         } catch (RuntimeException e) {
-            LOG.warn("{} could not settle {}, which may come again: {}", method, message, e.toString());
+            LOG.warn("{} could not settle {}, which may be redelivered: {}", method, message, e.toString());
         }
     }
 }

@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import org.springframework.integration.support.locks.DistributedLock;
+import java.util.concurrent.locks.Lock;
 
-/** A lock of the cluster that reports its loss as users of Spring Integration's registries expect it. */
-final class RegistryLock implements DistributedLock {
+/** Adapts a Holdfast lock to the way in which Spring Integration reports a lost lock. */
+class RegistryLock implements Lock {
 
-    private final HoldfastLockRegistry registry;
+    private final Object registry;
     private final HoldfastLock lock;
 
-    RegistryLock(HoldfastLockRegistry registry, HoldfastLock lock) {
+    RegistryLock(Object registry, HoldfastLock lock) {
         this.registry = registry;
         this.lock = lock;
     }
@@ -24,7 +24,6 @@ final class RegistryLock implements DistributedLock {
         reportingLoss(lock::lock);
     }
 
-    @Override
     public void lock(Duration ttl) {
         reportingLoss(() -> lock.lock(ttl));
     }
@@ -44,7 +43,6 @@ final class RegistryLock implements DistributedLock {
         return lock.tryLock(time, unit);
     }
 
-    @Override
     public boolean tryLock(Duration waitTime, Duration ttl) throws InterruptedException {
         return lock.tryLock(waitTime, ttl);
     }
@@ -67,7 +65,7 @@ final class RegistryLock implements DistributedLock {
         return lock.newCondition();
     }
 
-    /** All that a registry returns for one key are the same lock. */
+    /** Locks are equal if the same registry returned them for the same key. */
     @Override
     public boolean equals(Object other) {
         return other instanceof RegistryLock that
@@ -85,14 +83,14 @@ final class RegistryLock implements DistributedLock {
         return lock.toString();
     }
 
-    /** Something to do with the lock. */
-    private interface Use<E extends Exception> {
+    /** An operation on the lock. */
+    private interface Operation<E extends Exception> {
         void run() throws E;
     }
 
-    private static <E extends Exception> void reportingLoss(Use<E> use) throws E {
+    private static <E extends Exception> void reportingLoss(Operation<E> operation) throws E {
         try {
-            use.run();
+            operation.run();
         } catch (GrantLostException e) {
             throw new ConcurrentModificationException(e.getMessage(), e);
         }

@@ -3,7 +3,7 @@ package io.holdfast.spring;
 import java.time.Duration;
 import java.util.Objects;
 
-/** Thrown by a {@link QueueListener}: the message has failed, and comes again after a time that the listener knows best. */
+/** Thrown by a {@link QueueListener} to fail a message and have it redelivered after a specific delay. */
 public final class RetryLaterException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -12,10 +12,10 @@ public final class RetryLaterException extends RuntimeException {
 
     public RetryLaterException(String reason, Duration delay) {
         super(reason);
-        this.delay = Objects.requireNonNull(delay, "the delay is missing");
+        this.delay = Objects.requireNonNull(delay, "delay must not be null");
     }
 
-    /** After what time the message comes again. */
+    /** Returns the delay before redelivery. */
     public Duration delay() {
         return delay;
     }

@@ -1,6 +1,6 @@
 package io.holdfast.spring;
 
-/** Thrown by a {@link QueueListener}: nobody can process the message, so it becomes a dead letter at once. */
+/** Thrown by a {@link QueueListener} to make a message a dead letter without further retries. */
 public final class UnprocessableMessageException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

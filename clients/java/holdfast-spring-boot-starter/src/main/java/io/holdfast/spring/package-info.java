@@ -1,2 +1,2 @@
-/** Spring Boot configures the client, and what Spring, Spring Integration and ShedLock ask of a lock service, from here. */
+/** Spring Boot auto-configuration of the Holdfast client, with support for queues, caches, ShedLock and lock registries. */
 package io.holdfast.spring;

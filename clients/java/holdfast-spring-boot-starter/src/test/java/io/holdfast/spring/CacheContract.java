@@ -15,16 +15,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
+import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.NullValue;
 
-/** What Spring Framework asks of every cache, with two processes at a real cluster. */
+/** Tests the contract of Spring's cache interface with two clients of a real cluster. */
 abstract class CacheContract {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final String name = "contract-" + UUID.randomUUID();
     private Cache cache;
-    private Cache there;
+    private Cache remote;
 
     /** The clients of two processes. */
     abstract List<Holdfast> processes();
@@ -32,22 +33,22 @@ abstract class CacheContract {
     @BeforeEach
     void open() {
         cache = new HoldfastCacheManager(processes().get(0), "", MINUTE, List.of()).getCache(name);
-        there = new HoldfastCacheManager(processes().get(1), "", MINUTE, List.of()).getCache(name);
+        remote = new HoldfastCacheManager(processes().get(1), "", MINUTE, List.of()).getCache(name);
     }
 
     @Test
-    void hasItsName() {
+    void exposesNameAndNativeCache() {
         assertThat(cache.getName()).isEqualTo(name);
         assertThat(cache.getNativeCache()).isSameAs(cache.getNativeCache());
     }
 
     @Test
-    void keepsValues() {
+    void storedValueIsVisibleToAllClients() {
         assertThat(cache.get("a")).isNull();
         assertThat(cache.get("a", String.class)).isNull();
         assertThat(cache.get("a", Object.class)).isNull();
         cache.put("a", "value");
-        for (var reader : List.of(cache, there)) {
+        for (var reader : List.of(cache, remote)) {
             assertThat(reader.get("a").get()).isEqualTo("value");
             assertThat(reader.get("a", String.class)).isEqualTo("value");
             assertThat(reader.get("a", Object.class)).isEqualTo("value");
@@ -56,66 +57,74 @@ abstract class CacheContract {
     }
 
     @Test
-    void keepsThatThereIsNothing() {
+    void nullIsCached() {
         for (var nothing : new Object[] {null, NullValue.INSTANCE}) {
             cache.put("a", "value");
             cache.put("a", nothing);
-            assertThat(there.get("a")).isNotNull();
-            assertThat(there.get("a").get()).isNull();
-            assertThat(there.get("a", String.class)).isNull();
+            assertThat(remote.get("a")).isNotNull();
+            assertThat(remote.get("a").get()).isNull();
+            assertThat(remote.get("a", String.class)).isNull();
         }
     }
 
     @Test
-    void putsOnlyWhatIsAbsent() {
+    void putIfAbsentKeepsAnExistingValue() {
         assertThat(cache.putIfAbsent("a", "first")).isNull();
-        assertThat(there.putIfAbsent("a", "second").get()).isEqualTo("first");
+        assertThat(remote.putIfAbsent("a", "second").get()).isEqualTo("first");
         assertThat(cache.get("a").get()).isEqualTo("first");
         assertThat(cache.putIfAbsent("b", null)).isNull();
         assertThat(cache.putIfAbsent("b", "second").get()).isNull();
     }
 
     @Test
-    void evictsAndClears() {
-        cache.put("a", 1);
-        cache.put("b", 2);
-        there.evict("a");
-        assertThat(cache.get("a")).isNull();
-        assertThat(cache.get("b").get()).isEqualTo(2);
-        cache.evictIfPresent("b");
-        assertThat(there.get("b")).isNull();
-        cache.put("a", 1);
-        there.clear();
-        assertThat(cache.get("a")).isNull();
-        cache.put("a", 1);
-        cache.invalidate();
-        assertThat(there.get("a")).isNull();
+    void keyDoesNotReadTheValueOfAnotherKeyWithTheSameText() {
+        cache.put(new SimpleKey("a", "b"), "two arguments");
+        assertThat(remote.get("[\"a\",\"b\"]", () -> "one argument")).isEqualTo("one argument");
+        assertThat(cache.get(new SimpleKey("a", "b"))).isNull();
     }
 
     @Test
-    void loadsWhatIsMissing() {
+    void evictionAndClearAffectAllClients() {
+        cache.put("a", 1);
+        cache.put("b", 2);
+        remote.evict("a");
+        assertThat(cache.get("a")).isNull();
+        assertThat(cache.get("b").get()).isEqualTo(2);
+        assertThat(cache.evictIfPresent("b")).isTrue();
+        assertThat(cache.evictIfPresent("b")).isFalse();
+        assertThat(remote.get("b")).isNull();
+        cache.put("a", 1);
+        remote.clear();
+        assertThat(cache.get("a")).isNull();
+        cache.put("a", 1);
+        cache.invalidate();
+        assertThat(remote.get("a")).isNull();
+    }
+
+    @Test
+    void missingValueIsLoadedAndCached() {
         for (var value : new String[] {"value", null}) {
             cache.evict("a");
             String loaded = cache.get("a", () -> value);
             assertThat(loaded).isEqualTo(value);
-            assertThat(there.get("a").get()).isEqualTo(value);
-            String found = there.get("a", () -> {
-                throw new IllegalStateException("it is there");
+            assertThat(remote.get("a").get()).isEqualTo(value);
+            String found = remote.get("a", () -> {
+                throw new IllegalStateException("expected a hit");
             });
             assertThat(found).isEqualTo(value);
         }
     }
 
-    /** The next one loads at once, and need not wait for the end of a lease. */
+    /** The next caller does not have to wait for the lease to expire. */
     @Test
-    void reportsWhatALoaderThrows() {
+    void failedLoaderReleasesTheFillLease() {
         assertThatThrownBy(() -> cache.get("a", () -> {
                     throw new UnsupportedOperationException("test");
                 }))
                 .isInstanceOf(ValueRetrievalException.class)
                 .hasCauseInstanceOf(UnsupportedOperationException.class);
         long begin = System.nanoTime();
-        assertThat(there.get("a", () -> "value")).isEqualTo("value");
+        assertThat(remote.get("a", () -> "value")).isEqualTo("value");
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
     }
 
@@ -124,7 +133,7 @@ abstract class CacheContract {
         var loads = new AtomicInteger();
         var readers = new ArrayList<Callable<Integer>>();
         for (int number = 0; number < 10; number++) {
-            var reader = number % 2 == 0 ? cache : there;
+            var reader = number % 2 == 0 ? cache : remote;
             readers.add(() -> reader.get("a", () -> {
                 Thread.sleep(50);
                 return loads.incrementAndGet();

@@ -24,12 +24,12 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.interceptor.KeyGenerator;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
-/** What Spring Framework asks of its annotations, with this cache behind them. Keys are text, because others have to find them. */
+/** Tests Spring's caching annotations against a real cluster. */
 abstract class CachedMethodsContract {
 
     record Person(Long id, String name) {}
 
-    /** Each call that is not answered by the cache returns the next number. */
+    /** Each cache miss returns the next number. */
     static class Methods {
 
         private final AtomicLong calls = new AtomicLong();
@@ -207,7 +207,7 @@ abstract class CachedMethodsContract {
     }
 
     @Test
-    void callsAMethodOnce() {
+    void methodRunsOncePerKey() {
         assertThat(methods.plain("a")).isEqualTo(1).isEqualTo(methods.plain("a"));
         assertThat(methods.plain("b")).isEqualTo(2);
         assertThat(methods.plain(null)).isEqualTo(3).isEqualTo(methods.plain(null));
@@ -218,7 +218,7 @@ abstract class CachedMethodsContract {
     }
 
     @Test
-    void remembersThatThereIsNothing() {
+    void nullResultIsCached() {
         for (int time = 0; time < 2; time++) {
             assertThat(methods.nothing("a")).isNull();
             assertThat(methods.nothingOnce("b")).isNull();
@@ -228,7 +228,7 @@ abstract class CachedMethodsContract {
     }
 
     @Test
-    void cachesOnConditions() {
+    void conditionAndUnlessPreventCaching() {
         assertThat(methods.onlyThree(4)).isNotEqualTo(methods.onlyThree(4));
         assertThat(methods.onlyThree(3)).isEqualTo(methods.onlyThree(3));
         main.clear();
@@ -241,7 +241,7 @@ abstract class CachedMethodsContract {
     }
 
     @Test
-    void findsEntriesByKeysOfTheirOwn() {
+    void keyExpressionsAndGeneratorsSelectTheEntry() {
         assertThat(methods.byFirst(5, 1)).isEqualTo(methods.byFirst(5, 2)).isNotEqualTo(methods.byFirst(1, 5));
         assertThat(methods.byName("a")).isEqualTo(methods.byName("b"));
         assertThat(main.get("byName")).isNotNull();
@@ -250,7 +250,7 @@ abstract class CachedMethodsContract {
     }
 
     @Test
-    void passesOnWhatAMethodThrows() {
+    void methodExceptionIsPropagated() {
         assertThatThrownBy(() -> methods.fails("a"))
                 .isInstanceOf(IOException.class)
                 .hasMessage("a");
@@ -260,7 +260,7 @@ abstract class CachedMethodsContract {
     }
 
     @Test
-    void cachesWhatComesLater() {
+    void resultOfAFutureIsCached() {
         assertThat(methods.later("a").join()).isEqualTo(1);
         assertThat(methods.later("a").join()).isEqualTo(1);
         assertThat(methods.laterOnce("b").join()).isEqualTo(2);

@@ -27,14 +27,14 @@ class ComposeConnectionDetailsFactoryTest {
     }
 
     @Test
-    void connectsToWhatItsImageSaysIsHoldfast() {
+    void onlyHoldfastImagesProvideConnectionDetails() {
         assertThat(details("registry.example.com/holdfast:0.1.0").nodes()).containsExactly("http://127.0.0.1:32768");
         assertThat(details("postgres")).isNull();
     }
 
     @Test
     @SuppressWarnings("rawtypes")
-    void isFoundBySpringBoot() {
+    void factoryIsRegisteredWithSpringBoot() {
         assertThat(SpringFactoriesLoader.forDefaultResourceLocation().load(ConnectionDetailsFactory.class))
                 .hasAtLeastOneElementOfType(ComposeConnectionDetailsFactory.class);
     }

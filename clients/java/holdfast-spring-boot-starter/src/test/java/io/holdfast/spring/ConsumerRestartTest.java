@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Consumers that stop in the middle of their work. With {@code -Dholdfast.soak=true}, many more. */
+/** Restarts consumers under load. {@code -Dholdfast.soak=true} increases the messages and restarts. */
 @Isolated("it needs both cores")
 class ConsumerRestartTest {
 
@@ -46,9 +46,9 @@ class ConsumerRestartTest {
                 Bookkeeper.class, "--holdfast.client.nodes=" + server.addresses()[0], "--spring.main.banner-mode=off");
     }
 
-    /** Nothing is left behind that others would have to wait for. */
+    /** No message may remain in flight after a shutdown. */
     @Test
-    void booksEachInvoiceOnceOverRestarts() throws Exception {
+    void eachMessageIsProcessedOnceAcrossRestarts() throws Exception {
         try (var server = new ServerCluster(1);
                 var holdfast = server.client().build()) {
             var queue = holdfast.queue("invoices");

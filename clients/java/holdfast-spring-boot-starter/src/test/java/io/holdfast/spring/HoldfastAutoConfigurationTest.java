@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.ClusterStatus;
 import io.holdfast.client.FakeNode;
+import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Holdfast;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,7 +27,7 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** The client that an application gets, by its properties. */
+/** Tests how properties configure the client. */
 class HoldfastAutoConfigurationTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -47,7 +50,7 @@ class HoldfastAutoConfigurationTest {
     }
 
     @Test
-    void makesAClientThatClosesWithTheContext() {
+    void clientConnectsLazilyAndClosesWithTheContext() {
         application
                 .withPropertyValues(nodes(), "spring.application.name=billing", "holdfast.client.key=hf_1_x")
                 .run(context -> {
@@ -61,7 +64,7 @@ class HoldfastAutoConfigurationTest {
     }
 
     @Test
-    void describesTheSessionAsConfigured() {
+    void sessionUsesTheConfiguredProperties() {
         application
                 .withPropertyValues(
                         nodes(),
@@ -76,7 +79,7 @@ class HoldfastAutoConfigurationTest {
     }
 
     @Test
-    void goesToTheNextNode() throws IOException {
+    void clientSkipsAnUnreachableNode() throws IOException {
         try (var gone = new FakeNode()) {
             gone.close();
             application
@@ -92,21 +95,56 @@ class HoldfastAutoConfigurationTest {
     }
 
     @Test
-    void namesThePropertyThatIsMissingOrWrong() {
+    void missingOrInvalidNodesFailStartupWithThePropertyName() {
         application.run(context -> assertThat(context.getStartupFailure())
                 .rootCause()
                 .isInstanceOf(InvalidConfigurationPropertyValueException.class)
                 .hasMessageContaining("holdfast.client.nodes")
-                .hasMessageContaining("name the nodes of the cluster"));
+                .hasMessageContaining("list the nodes of the cluster"));
         application
                 .withPropertyValues("holdfast.client.nodes=127.0.0.1:8081")
                 .run(context -> assertThat(context.getStartupFailure())
                         .hasStackTraceContaining("holdfast.client.nodes")
-                        .hasStackTraceContaining("write http://HOST:PORT"));
+                        .hasStackTraceContaining("http://HOST:PORT"));
     }
 
     @Test
-    void leavesTheClientOfTheApplicationAlone() {
+    void invalidDurationsFailStartupWithThePropertyName() {
+        for (var name : List.of(
+                "session.ttl", "session.lock-delay", "request-limit", "cache-request-limit", "shutdown-timeout")) {
+            var property = "holdfast.client." + name;
+            Applications.assertStartupFails(application.withPropertyValues(nodes(), property + "=-1s"), property);
+        }
+    }
+
+    @Test
+    void metersCountLocksAndSessions() {
+        application.withPropertyValues(nodes()).run(context -> {
+            var registry = new SimpleMeterRegistry();
+            context.getBean(MeterBinder.class).bindTo(registry);
+            var locks = context.getBean(Holdfast.class).locks();
+            List.of("a", "b", "c", "d").forEach(name -> locks.lock(name).lock());
+            locks.lock("a").unlock();
+            node.on("/acquire", Answer.problem(409, "lock-held"));
+            assertThat(locks.lock("e").tryLock()).isFalse();
+            assertThat(registry.getMeters())
+                    .extracting(meter -> meter.getId().getName().replace("holdfast.client.", "") + "="
+                            + (int) meter.measure().iterator().next().getValue())
+                    .containsExactlyInAnyOrder(
+                            "locks.held=3",
+                            "locks.acquired=4",
+                            "locks.failed=1",
+                            "locks.lost=0",
+                            "locks.wait=5",
+                            "locks.hold=1",
+                            "sessions.active=1",
+                            "sessions.opened=1",
+                            "sessions.lost=0");
+        });
+    }
+
+    @Test
+    void userDefinedClientTakesPrecedence() {
         application
                 .withBean("own", Holdfast.class, () -> Holdfast.connect(node.address()))
                 .run(context ->
@@ -124,7 +162,7 @@ class HoldfastAutoConfigurationTest {
     }
 
     @Test
-    void trustsWhomTheSslBundleTrusts(@TempDir Path directory) throws Exception {
+    void clientUsesTheTrustStoreOfTheSslBundle(@TempDir Path directory) throws Exception {
         var store = directory.resolve("node.p12");
         try (var secured = new FakeNode(certificate(store))) {
             application

@@ -1,69 +1,50 @@
 package io.holdfast.spring;
 
+import static io.holdfast.spring.SingleEntryNode.ENTRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Holdfast;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.holdfast.client.HoldfastException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
-/** What Spring expects of a cache. */
+/** Tests the requests of a cache against a fake node. */
 class HoldfastCacheTest {
 
-    private static final String ENTRY = "/api/v1/caches/billing-users/entries/ann";
-
-    private final AtomicReference<byte[]> stored = new AtomicReference<>();
     private final AtomicInteger loads = new AtomicInteger();
+    private SingleEntryNode server;
     private FakeNode node;
     private Holdfast holdfast;
     private Cache cache;
 
     @BeforeEach
     void start() throws IOException {
-        node = new FakeNode();
-        node.on("GET " + ENTRY, call -> stored.get() == null ? missing() : found());
-        node.on("PUT " + ENTRY, call -> {
-            boolean refused = !call.header("If-None-Match").isEmpty() && stored.get() != null;
-            if (!refused) {
-                stored.set(call.body());
-            }
-            return refused ? Answer.problem(412, "version-differs") : found();
-        });
-        node.on("DELETE " + ENTRY, call -> {
-            stored.set(null);
-            return null;
-        });
+        server = new SingleEntryNode();
+        node = server.node;
         holdfast = Holdfast.connect(node.address());
         cache = new HoldfastCacheManager(holdfast, "billing-", Duration.ofMinutes(5), List.of("io.holdfast"))
                 .getCache("users");
-    }
-
-    private static Answer missing() {
-        return Answer.problem(404, "entry-unknown").with("Fill-Lease", "3.2.f; ttl=10");
-    }
-
-    private Answer found() {
-        return new Answer(200, Map.of("Content-Type", "application/json", "ETag", "\"13\""), stored.get(), 0);
     }
 
     @AfterEach
@@ -77,17 +58,17 @@ class HoldfastCacheTest {
     }
 
     @Test
-    void createsItselfAgainIfSomebodyHasDeletedIt() {
+    void deletedCacheIsRecreated() {
         cache.put("ann", "Ann");
         var gone = new AtomicBoolean(true);
-        node.on("GET " + ENTRY, call -> gone.getAndSet(false) ? Answer.problem(404, "cache-unknown") : found());
+        node.on("GET " + ENTRY, call -> gone.getAndSet(false) ? Answer.problem(404, "cache-unknown") : server.found());
 
         assertThat(cache.get("ann", String.class)).isEqualTo("Ann");
         assertThat(node.calls("PUT /api/v1/caches/billing-users")).hasSize(2);
     }
 
     @Test
-    void createsItselfWhenItIsFirstUsed() {
+    void cacheIsCreatedOnFirstUse() {
         assertThat(node.calls).isEmpty();
         assertThat(cache.get("ann")).isNull();
         assertThat(cache.get("ann", String.class)).isNull();
@@ -98,7 +79,7 @@ class HoldfastCacheTest {
     }
 
     @Test
-    void keepsValuesAndTheirAbsence() {
+    void storesValuesAndNullWithTheTagThatClearPurges() {
         cache.put("ann", 5L);
         assertThat(cache.get("ann", Long.class)).isEqualTo(5L);
         assertThatThrownBy(() -> cache.get("ann", String.class)).isInstanceOf(IllegalStateException.class);
@@ -114,14 +95,14 @@ class HoldfastCacheTest {
     }
 
     @Test
-    void loadsWhatIsMissing() {
+    void missingValueIsLoadedUnderAFillLease() {
         assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
         assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
         assertThat(node.calls("PUT " + ENTRY).get(0).header("Fill-Lease")).isEqualTo("3.2.f");
     }
 
     @Test
-    void reportsALoaderThatFails() {
+    void loaderExceptionIsWrapped() {
         assertThatThrownBy(() -> cache.get("ann", () -> {
                     throw new IOException("no database");
                 }))
@@ -130,12 +111,12 @@ class HoldfastCacheTest {
     }
 
     @Test
-    void replacesWhatItCannotRead() {
-        stored.set("{\"@class\":\"com.example.Gone\"}".getBytes());
+    void unreadableEntryIsReplaced() {
+        server.stored.set("{\"@class\":\"com.example.Gone\"}".getBytes());
         assertThat(cache.get("ann")).isNull();
         assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
         assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
-        stored.set("?".getBytes());
+        server.stored.set("?".getBytes());
         assertThat(cache.putIfAbsent("ann", "Bob")).isNull();
         assertThat(cache.putIfAbsent("ann", "Eve").get()).isEqualTo("Bob");
     }
@@ -147,44 +128,78 @@ class HoldfastCacheTest {
         assertThat(Thread.interrupted()).isTrue();
     }
 
-    @EnableCaching
-    static class Caching {}
-
-    private static double count(MeterRegistry meters, String name, String result) {
-        return meters.get(name)
-                .tags("cache", "users", "result", result)
-                .functionCounter()
-                .count();
+    @Test
+    void valueThatTheClusterRejectsAsTooLargeEvictsThePreviousValue() {
+        cache.put("ann", "previous");
+        node.on("PUT " + ENTRY, Answer.problem(413, "body-too-large"));
+        cache.put("ann", "large");
+        assertThat(cache.get("ann", this::load)).isEqualTo("Ann 1");
     }
 
     @Test
-    void isThereOnlyIfAskedFor() {
-        var application = new ApplicationContextRunner()
-                .withConfiguration(AutoConfigurations.of(
-                        HoldfastAutoConfiguration.class,
-                        HoldfastCacheAutoConfiguration.class,
-                        CacheAutoConfiguration.class))
-                .withUserConfiguration(Caching.class)
-                .withPropertyValues("holdfast.client.nodes=" + node.address());
-        application.run(context ->
-                assertThat(context.getBean(CacheManager.class)).isInstanceOf(ConcurrentMapCacheManager.class));
-        var asking = application.withPropertyValues("holdfast.client.cache.enabled=true");
-        asking.run(context -> assertThat(context.getBean(CacheManager.class)).isInstanceOf(HoldfastCacheManager.class));
-        var meters = new SimpleMeterRegistry();
-        asking.withBean(MeterRegistry.class, () -> meters).run(context -> {
-            var cache = context.getBean(CacheManager.class).getCache("users");
-            node.on("GET /api/v1/caches/users/entries/ann", Answer.problem(404, "entry-unknown"));
-            node.on(
-                    "PUT /api/v1/caches/users/entries/ann",
-                    Answer.json(201, Map.of()).with("ETag", "\"13\""));
-            cache.get("ann");
-            cache.put("ann", "Ann");
-            assertThat(count(meters, "cache.gets", "miss")).isEqualTo(1);
-            assertThat(count(meters, "cache.gets", "hit")).isZero();
-            assertThat(meters.get("cache.puts").functionCounter().count()).isEqualTo(1);
+    void uncacheableClassIsReportedOnce() {
+        var warnings = new CopyOnWriteArrayList<String>();
+        var appender = new AppenderBase<ILoggingEvent>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                warnings.add(event.getFormattedMessage());
+            }
+        };
+        // SLF4J returns a substitute while another test initializes it.
+        var logger =
+                (Logger) await().until(() -> LoggerFactory.getLogger(HoldfastCache.class), Logger.class::isInstance);
+        appender.start();
+        logger.addAppender(appender);
+        cache.put("ann", SimpleKey.EMPTY);
+        cache.put("ann", SimpleKey.EMPTY);
+        logger.detachAppender(appender);
+        assertThat(warnings)
+                .filteredOn(text -> text.contains("SimpleKey"))
+                .singleElement()
+                .asString()
+                .contains("Cache users", "key ann", "holdfast.client.cache.packages");
+    }
+
+    @Test
+    void writesOnAReactorThreadDoNotBlockAndKeepTheirOrder() {
+        var gate = new CompletableFuture<Void>();
+        node.on("PUT " + ENTRY, call -> {
+            gate.join();
+            server.stored.set(call.body());
+            return server.found();
         });
-        asking.withBean("own", CacheManager.class, ConcurrentMapCacheManager::new)
-                .run(context ->
-                        assertThat(context).hasSingleBean(CacheManager.class).hasBean("own"));
+        Runnable writes = () -> {
+            cache.put("ann", "first");
+            cache.evict("ann");
+            cache.clear();
+            cache.put("ann", "last");
+        };
+        Mono.fromRunnable(writes).subscribeOn(Schedulers.parallel()).block(Duration.ofSeconds(30));
+        var read = cache.retrieve("ann");
+        gate.complete(null);
+
+        assertThat(((Cache.ValueWrapper) read.join()).get()).isEqualTo("last");
+        assertThat(node.calls).extracting(FakeNode.Call::method).endsWith("PUT", "DELETE", "POST", "PUT", "GET");
+    }
+
+    @Test
+    void operationsFailFastAfterTheFirstFailure() {
+        var limit = Duration.ofMillis(500);
+        node.on("", call -> Answer.NONE);
+        try (var client = Holdfast.builder()
+                .nodes(node.address())
+                .cacheRequestLimit(limit)
+                .build()) {
+            var unavailable = HoldfastCacheManager.builder(client).build().getCache("unavailable");
+            assertThatThrownBy(() -> unavailable.get("ann")).isInstanceOf(HoldfastException.class);
+            long start = System.nanoTime();
+            for (int i = 0; i < 20; i++) {
+                assertThatThrownBy(() -> unavailable.put("ann", "Ann")).isInstanceOf(HoldfastException.class);
+                assertThatThrownBy(() -> unavailable.get("ann", this::load)).isInstanceOf(HoldfastException.class);
+                assertThatThrownBy(unavailable.retrieve("ann", CompletableFuture::new)::join)
+                        .hasCauseInstanceOf(HoldfastException.class);
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(limit.multipliedBy(15));
+        }
     }
 }

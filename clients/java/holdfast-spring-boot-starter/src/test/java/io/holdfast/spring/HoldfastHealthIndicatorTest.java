@@ -19,7 +19,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-/** What Actuator reports of the cluster, if it is there. */
+/** Tests the health indicator for Spring Boot 4. */
 class HoldfastHealthIndicatorTest {
 
     private FakeNode node;
@@ -44,7 +44,7 @@ class HoldfastHealthIndicatorTest {
     }
 
     @Test
-    void isUpWhileTheClusterHasALeader() {
+    void healthIsUpOnlyWhileTheClusterHasALeader() {
         application.run(context -> {
             var health = indicator(context).health();
             assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -55,17 +55,17 @@ class HoldfastHealthIndicatorTest {
     }
 
     @Test
-    void isDownIfNoNodeAnswers() {
+    void healthIsDownIfNoNodeResponds() {
         application.run(context -> {
             node.close();
             var health = indicator(context).health();
             assertThat(health.getStatus()).isEqualTo(Status.DOWN);
-            assertThat(health.getDetails().get("error").toString()).contains("had no result in time");
+            assertThat(health.getDetails().get("error").toString()).contains("ClusterUnavailableException");
         });
     }
 
     @Test
-    void reportsEachClient() {
+    void eachClientHasAnIndicator() {
         application
                 .withBean("first", Holdfast.class, () -> Holdfast.connect(node.address()))
                 .withBean("second", Holdfast.class, () -> Holdfast.connect(node.address()))
@@ -75,7 +75,7 @@ class HoldfastHealthIndicatorTest {
     }
 
     @Test
-    void standsBack() {
+    void indicatorBacksOffIfDisabledUnsupportedOrReplaced() {
         application
                 .withPropertyValues("management.health.holdfast.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(HealthContributor.class));

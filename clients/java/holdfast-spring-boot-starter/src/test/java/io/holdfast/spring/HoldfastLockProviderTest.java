@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** What a scheduled task asks of the cluster. {@link ServerTest} has ShedLock's own tests. */
+/** Tests the provider against a fake node. {@link ServerTest} runs ShedLock's test kit. */
 class HoldfastLockProviderTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -49,14 +49,14 @@ class HoldfastLockProviderTest {
     }
 
     @Test
-    void leavesBothTimesToTheCluster() {
+    void lockDurationsBecomeLeaseAndMinimumHold() {
         lock(MINUTE, Duration.ofSeconds(5)).unlock();
         assertThat(acquisition()).contains("\"lease\":\"60000ms\"", "\"minHold\":\"5000ms\"");
         assertThat(node.calls("/report/release")).hasSize(1);
     }
 
     @Test
-    void asksForNoLeaseLongerThanThereIs() {
+    void lockLongerThanADayHasNoLease() {
         var lock = lock(Duration.ofDays(2), Duration.ZERO);
         assertThat(acquisition()).doesNotContain("lease", "minHold");
         assertThat(lock.extend(Duration.ofDays(2), Duration.ZERO)).isPresent();
@@ -64,13 +64,13 @@ class HoldfastLockProviderTest {
     }
 
     @Test
-    void holdsForAMomentIfThatIsAll() {
+    void zeroDurationUsesTheMinimumLease() {
         lock(Duration.ZERO, Duration.ZERO);
         assertThat(acquisition()).contains("\"lease\":\"1ms\"");
     }
 
     @Test
-    void letsTheTaskEndWhoseLockWasLost() {
+    void lostLockUnlocksWithoutErrorAndCannotBeExtended() {
         var lock = lock(MINUTE, Duration.ZERO);
         node.on("/release", Answer.problem(409, "lock-lost"));
         lock.unlock();
@@ -80,7 +80,7 @@ class HoldfastLockProviderTest {
     }
 
     @Test
-    void leavesWhatAnExtensionAddsToTheCluster() {
+    void extensionSendsLeaseAndMinimumHold() {
         var extended = lock(MINUTE, Duration.ZERO).extend(MINUTE, Duration.ofSeconds(5));
         assertThat(node.calls("/report/extend").get(0).text())
                 .contains("\"lease\":\"60000ms\"", "\"minHold\":\"5000ms\"");
@@ -89,14 +89,14 @@ class HoldfastLockProviderTest {
     }
 
     @Test
-    void keepsOthersOutAfterAnExtensionWithoutALimit() {
+    void addingAMinimumHoldToAnUnlimitedLockUsesTheMaximumLease() {
         lock(Duration.ofDays(2), Duration.ZERO).extend(Duration.ofDays(2), Duration.ofSeconds(5));
         assertThat(node.calls("/report/extend").get(0).text())
                 .contains("\"lease\":\"86400000ms\"", "\"minHold\":\"5000ms\"");
     }
 
     @Test
-    void skipsTheTaskWhenInterrupted() {
+    void interruptedThreadDoesNotAcquireTheLock() {
         var configuration = new LockConfiguration(Instant.now(), "report", MINUTE, Duration.ZERO);
         Thread.currentThread().interrupt();
         var lock = new HoldfastLockProvider(holdfast).lock(configuration);
@@ -105,7 +105,7 @@ class HoldfastLockProviderTest {
     }
 
     @Test
-    void isThereUnlessTheApplicationHasAnother() {
+    void providerIsConfiguredUnlessTheApplicationDefinesOne() {
         var application = new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(HoldfastAutoConfiguration.class, HoldfastShedLockAutoConfiguration.class))

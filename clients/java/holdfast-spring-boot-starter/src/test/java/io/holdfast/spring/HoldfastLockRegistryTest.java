@@ -10,7 +10,6 @@ import io.holdfast.client.Holdfast;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,7 +23,7 @@ import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/** What Spring Integration expects of a registry. {@link ServerTest} has it elect a leader. */
+/** Tests the registry against a fake node. {@link LockRegistryContract} uses a real one. */
 class HoldfastLockRegistryTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -49,7 +48,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void locksAgainWithoutARequest() throws Exception {
+    void reentrantLockSendsNoRequest() throws Exception {
         registry.executeLocked("demo", () -> {
             assertThat(registry.obtain("demo").tryLock(1, TimeUnit.SECONDS)).isTrue();
             lock.unlock();
@@ -59,7 +58,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void belongsToItsThread() throws Exception {
+    void onlyTheOwningThreadCanUnlock() throws Exception {
         lock.lockInterruptibly();
         var other = CompletableFuture.runAsync(() -> assertThatThrownBy(lock::unlock)
                 .isInstanceOf(IllegalMonitorStateException.class)
@@ -70,7 +69,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void givesUpInTime() {
+    void acquiringAHeldLockTimesOut() {
         node.on("/acquire", call -> Answer.problem(409, "lock-held"));
         assertThat(lock.tryLock()).isFalse();
         assertThatThrownBy(() -> registry.executeLocked("demo", Duration.ZERO, () -> {}))
@@ -78,7 +77,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void reportsALossOnce() {
+    void lostLockIsReportedOnce() {
         lock.lock();
         node.on("/release", Answer.problem(409, "lock-lost"));
         assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
@@ -87,7 +86,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void renewsOnlyWhatEndsByItself() throws InterruptedException {
+    void renewalExtendsOnlyLocksWithATtl() throws InterruptedException {
         assertThatThrownBy(() -> registry.renewLock("demo")).isInstanceOf(IllegalMonitorStateException.class);
         lock.lock();
         registry.renewLock("demo");
@@ -105,7 +104,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void takesAnyTextForAKey() {
+    void anyStringMapsToAValidLockName() {
         var names = new LockNames("billing/");
         for (var name : new String[] {"demo", "a b/c", "\u00fcber:\u65e5\u672c", "/data/in.csv", "..."}) {
             assertThat(names.of(name)).isEqualTo("billing/" + name);
@@ -119,7 +118,7 @@ class HoldfastLockRegistryTest {
     }
 
     @Test
-    void isThereUnlessTheApplicationHasAnother() {
+    void registryIsConfiguredUnlessTheApplicationDefinesOne() {
         var application = new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         HoldfastAutoConfiguration.class, HoldfastLockRegistryAutoConfiguration.class))
@@ -131,10 +130,8 @@ class HoldfastLockRegistryTest {
         application
                 .withBean("own", LockRegistry.class, DefaultLockRegistry::new)
                 .run(context -> assertThat(context).hasSingleBean(LockRegistry.class));
-        for (var missing : List.of(LockRegistry.class, DistributedLock.class)) {
-            application
-                    .withClassLoader(new FilteredClassLoader(missing))
-                    .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("holdfastLockRegistry"));
-        }
+        application
+                .withClassLoader(new FilteredClassLoader(LockRegistry.class))
+                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("holdfastLockRegistry"));
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** What becomes of messages that a listener gets together. */
+/** Tests how the messages of a batch listener are settled. */
 @Timeout(60)
 class QueueBatchesTest {
 
@@ -56,7 +56,7 @@ class QueueBatchesTest {
         node.close();
     }
 
-    /** Hands these out once; each is its own receipt. */
+    /** Delivers these bodies once. Each receipt is "r" followed by the body. */
     private void hasMessages(String group, Object... bodies) {
         var messages = Stream.of(bodies).map(body -> message(group, body)).toList();
         var given = new LinkedBlockingQueue<>(List.of(Answer.json(200, Map.of("messages", messages))));
@@ -90,7 +90,7 @@ class QueueBatchesTest {
     }
 
     @Test
-    void acknowledgesThemTogether() {
+    void batchIsAcknowledgedInOneRequest() {
         hasMessages("", 1, 2, 3);
         application.run(context -> {
             assertThat(listener.seen.take()).containsExactly(1, 2, 3);
@@ -101,7 +101,7 @@ class QueueBatchesTest {
     }
 
     @Test
-    void findsTheOneThatCannotBeProcessed() {
+    void failedBatchIsRetriedMessageByMessage() {
         hasMessages("", 1, 2, "two", 3);
         listener.work = numbers -> {
             if (numbers.contains(2)) {
@@ -111,14 +111,14 @@ class QueueBatchesTest {
         application.run(context -> {
             assertThat(settled("DELETE /api/v1/queues/numbers/receipts/r1")).isEmpty();
             assertThat(settled("/receipts/r2/fail")).contains("no 2");
-            assertThat(settled("/receipts/rtwo/dead")).contains("the body is no");
+            assertThat(settled("/receipts/rtwo/dead")).contains("cannot convert the body");
             assertThat(settled("DELETE /api/v1/queues/numbers/receipts/r3")).isEmpty();
             assertThat(listener.seen).containsExactly(List.of(1), List.of(2), List.of(3));
         });
     }
 
     @Test
-    void keepsTheOrderOfAGroupWhenOneFails() {
+    void failureReleasesLaterMessagesOfTheGroup() {
         hasMessages("ann", 1, 2, 3);
         listener.work = numbers -> {
             if (numbers.contains(2)) {
@@ -140,9 +140,9 @@ class QueueBatchesTest {
     }
 
     @Test
-    void refusesAMethodThatTakesNoLists() {
+    void batchListenerWithoutListParametersFailsStartup() {
         application
                 .withBean(Single.class)
-                .run(context -> assertThat(context.getStartupFailure()).hasMessageContaining("it has to take lists"));
+                .run(context -> assertThat(context.getStartupFailure()).hasMessageContaining("must be lists"));
     }
 }

@@ -31,13 +31,13 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** What becomes of a message, by what its listener does. */
+/** Tests how listeners are invoked and their messages settled. */
 @Timeout(60)
 class QueueListenersTest {
 
     record Order(String customer, int amount) {}
 
-    /** Each method does what the test of its queue needs. */
+    /** One listener and queue for each scenario. */
     static class Listeners {
 
         final BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
@@ -69,9 +69,14 @@ class QueueListenersTest {
             throw new RetryLaterException("the printer is busy", Duration.ofMinutes(1));
         }
 
-        @QueueListener("hopeless")
+        @QueueListener("unprocessable")
         void refuse(byte[] body) {
             throw new UnprocessableMessageException("not an order");
+        }
+
+        @QueueListener("manual")
+        void settle(ReceivedMessage message) {
+            message.fail("not today");
         }
 
         @QueueListener("long")
@@ -108,7 +113,7 @@ class QueueListenersTest {
         return queues.computeIfAbsent(name, missing -> new LinkedBlockingQueue<>());
     }
 
-    /** Gives the next message of the queue, whose receipt is the queue's name. */
+    /** Delivers the next message of the queue, with the queue name as its receipt. */
     private Answer receive(Call call) {
         var name = call.target().replaceAll(".*/queues/(.*)/receive", "$1");
         Object body;
@@ -146,7 +151,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void passesOnWhatTheMethodTakes() {
+    void bodyIsConvertedToTheParameterType() {
         application.run(context -> {
             queue("sales").add(Map.of("customer", "Ann", "amount", 3));
             assertThat(listeners.seen.take()).isEqualTo(new Order("Ann", 3));
@@ -161,22 +166,22 @@ class QueueListenersTest {
     }
 
     @Test
-    void settlesByWhatTheMethodThrows() {
+    void exceptionTypeDeterminesTheSettlement() {
         application.run(context -> {
             queue("failing").add("");
             queue("later").add("");
-            queue("hopeless").add("");
+            queue("unprocessable").add("");
             queue("sales").add("no JSON");
             assertThat(settled("failing", "/fail").text()).contains("java.io.IOException: xxx");
             assertThat(settled("failing", "/fail").text().length()).isLessThan(300);
             assertThat(settled("later", "/fail").text()).contains("the printer is busy", "\"delay\":\"60000ms\"");
-            assertThat(settled("hopeless", "/dead").text()).contains("not an order");
-            assertThat(settled("sales", "/dead").text()).contains("the body is no");
+            assertThat(settled("unprocessable", "/dead").text()).contains("not an order");
+            assertThat(settled("sales", "/dead").text()).contains("cannot convert the body");
         });
     }
 
     @Test
-    void reportsEachMessageWithTheTraceOfItsSender() {
+    void processingContinuesTheTraceOfTheSender() {
         var observed = new LinkedBlockingQueue<String>();
         var observations = ObservationRegistry.create();
         observations.observationConfig().observationHandler(new ObservationHandler<ReceiverContext<Object>>() {
@@ -201,7 +206,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void sendsTheTraceWithAMessage() {
+    void sendPropagatesTheTrace() {
         var observed = new LinkedBlockingQueue<String>();
         var observations = ObservationRegistry.create();
         observations.observationConfig().observationHandler(new ObservationHandler<SenderContext<Object>>() {
@@ -228,7 +233,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void keepsAMessageWhileItIsProcessed() {
+    void visibilityIsExtendedDuringProcessing() {
         application.run(context -> {
             queue("long").add("");
             assertThat(settled("long", "").method()).isEqualTo("PATCH");
@@ -239,7 +244,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void interruptsAMethodThatHasLostItsMessage() {
+    void listenerIsInterruptedWhenItsMessageIsRedelivered() {
         application.run(context -> {
             node.on("PATCH /api/v1/queues/long/receipts/long", Answer.problem(410, "stale-receipt"));
             queue("long").add("");
@@ -255,7 +260,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void letsMethodsEndWithTheApplication() {
+    void shutdownWaitsForRunningListeners() {
         application.run(context -> {
             queue("long").add("");
             assertThat(listeners.seen.take()).isEqualTo("begun");
@@ -266,7 +271,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void givesBackWhatTakesTooLong() {
+    void shutdownTimeoutReleasesTheMessage() {
         application
                 .withPropertyValues("holdfast.client.listener.shutdown-timeout=100ms")
                 .run(context -> {
@@ -278,7 +283,7 @@ class QueueListenersTest {
     }
 
     @Test
-    void startsLaterIfAskedTo() {
+    void listenersCanBeStartedManually() {
         application
                 .withPropertyValues("holdfast.client.listener.auto-startup=false")
                 .run(context -> {
@@ -288,13 +293,22 @@ class QueueListenersTest {
                 });
     }
 
-    static class Wrong {
+    @Test
+    void messageSettledByTheListenerIsNotAcknowledged() {
+        application.run(context -> {
+            queue("manual").add("");
+            assertThat(settled("manual", "/fail").text()).contains("not today");
+        });
+        assertThat(node.calls("DELETE /api/v1/queues/manual/receipts/manual")).isEmpty();
+    }
+
+    static class TwoBodies {
 
         @QueueListener("orders")
         void order(String customer, int amount) {}
     }
 
-    static class Early {
+    static class ReturnsFuture {
 
         @QueueListener("orders")
         CompletableFuture<Void> order(String customer) {
@@ -303,18 +317,17 @@ class QueueListenersTest {
     }
 
     @Test
-    void refusesAMethodThatReturnsBeforeItsWorkIsDone() {
+    void asynchronousListenerFailsStartup() {
         application
-                .withBean(Early.class)
-                .run(context -> assertThat(context.getStartupFailure())
-                        .hasMessageContaining("returns before its work is done"));
+                .withBean(ReturnsFuture.class)
+                .run(context -> assertThat(context.getStartupFailure()).hasMessageContaining("is asynchronous"));
     }
 
     @Test
-    void refusesAMethodThatItCannotCall() {
+    void listenerWithTwoBodyParametersFailsStartup() {
         application
-                .withBean(Wrong.class)
-                .run(context -> assertThat(context.getStartupFailure())
-                        .hasMessageContaining("may have a parameter for the body and a ReceivedMessage"));
+                .withBean(TwoBodies.class)
+                .run(context ->
+                        assertThat(context.getStartupFailure()).hasMessageContaining("at most one body parameter"));
     }
 }

@@ -14,14 +14,18 @@ import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 
-/** The adapters against a real node. */
+/** Tests the adapters against a real node. The lock tests use short leases, so they run last and one at a time. */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Execution(ExecutionMode.CONCURRENT)
 class ServerTest {
 
@@ -39,15 +43,26 @@ class ServerTest {
     @AfterAll
     static void stop() {
         if (server != null) {
-            holdfast.close();
-            other.close();
+            holdfast.close(Duration.ZERO);
+            other.close(Duration.ZERO);
             server.close();
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.CONCURRENT)
+    class Queues extends QueueContract {
+
+        @Override
+        ServerCluster server() {
+            return server;
         }
     }
 
     /** The tests that ShedLock publishes for its providers. */
     @Nested
-    @Execution(ExecutionMode.CONCURRENT)
+    @Order(Integer.MAX_VALUE)
+    @Execution(ExecutionMode.SAME_THREAD)
     class ShedLockContract extends AbstractExtensibleLockProviderIntegrationTest {
 
         @Override
@@ -76,9 +91,10 @@ class ServerTest {
         }
     }
 
-    /** The cases of the tests of Spring Integration, for the registry of locks. */
+    /** The scenarios of Spring Integration's lock registry tests. */
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
+    @Order(Integer.MAX_VALUE)
     class LockRegistries extends LockRegistryContract {
 
         @Override
@@ -87,7 +103,7 @@ class ServerTest {
         }
     }
 
-    /** The cases of the tests of Spring Framework, for caches and for the annotations. */
+    /** The scenarios of Spring Framework's tests of caches and cache annotations. */
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class Caches extends CacheContract {
@@ -108,6 +124,36 @@ class ServerTest {
         }
     }
 
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class CachedResults extends CachedResultsContract {
+
+        @Override
+        Holdfast holdfast() {
+            return holdfast;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class CacheTransactions extends CacheTransactionContract {
+
+        @Override
+        Holdfast holdfast() {
+            return holdfast;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class CacheUpgrade extends CacheUpgradeContract {
+
+        @Override
+        Holdfast holdfast() {
+            return holdfast;
+        }
+    }
+
     private static LockRegistryLeaderInitiator candidate(Holdfast holdfast) {
         var initiator = new LockRegistryLeaderInitiator(new HoldfastLockRegistry(holdfast));
         initiator.setLeaderEventPublisher(new DefaultLeaderEventPublisher(event -> {}));
@@ -116,7 +162,7 @@ class ServerTest {
     }
 
     @Test
-    void electsALeaderBySpringIntegration() {
+    void leaderInitiatorElectsOneLeaderAtATime() {
         var first = candidate(holdfast);
         await().until(() -> first.getContext().isLeader());
         var second = candidate(other);

@@ -5,7 +5,7 @@ import java.util.List;
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionDetailsFactory;
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionSource;
 
-/** Connects an application to the container that is marked with {@code @ServiceConnection}. */
+/** Provides the connection details of a container annotated with {@code @ServiceConnection}. */
 final class HoldfastContainerConnectionDetailsFactory
         extends ContainerConnectionDetailsFactory<HoldfastContainer, HoldfastConnectionDetails> {
 

@@ -1,2 +1,2 @@
-/** A node of Holdfast in a container, for tests. */
+/** Testcontainers support for Holdfast. */
 package io.holdfast.testcontainers;

@@ -16,7 +16,7 @@ import org.springframework.boot.testcontainers.service.connection.ServiceConnect
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.annotation.DirtiesContext;
 
-/** An application that says nowhere where the cluster is, against the node of a container. */
+/** Tests an application that is connected only through {@code @ServiceConnection}. */
 @EnabledIf("io.holdfast.testcontainers.ServerImage#isExpected")
 @DirtiesContext
 @SpringBootTest
@@ -36,7 +36,7 @@ class HoldfastContainerTest {
     static class Application {}
 
     @Test
-    void isUsableAtOnce(@Autowired Holdfast client) throws InterruptedException {
+    void startedContainerServesLocksQueuesAndCaches(@Autowired Holdfast client) throws InterruptedException {
         var lock = client.locks().lock("demo");
         assertThat(lock.tryLock()).isTrue();
         lock.unlock();

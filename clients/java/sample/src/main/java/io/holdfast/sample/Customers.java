@@ -7,13 +7,13 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.stereotype.Component;
 
-/** The customers, read from a database once for all instances. */
+/** Looks up customers through a cache that all instances share. */
 @Component
 class Customers {
 
     record Customer(long id, String name) {}
 
-    /** Stands for a database. */
+    /** Simulates a database. */
     private final Map<Long, String> database = new ConcurrentHashMap<>(Map.of(1L, "Ann", 2L, "Bob", 3L, "Cem"));
 
     Set<Long> ids() {

@@ -1,4 +1,4 @@
 package io.holdfast.sample;
 
-/** What a customer owes, as it goes through the queue. */
+/** The message body: an amount that a customer owes. */
 record Invoice(long customer, long cents) {}

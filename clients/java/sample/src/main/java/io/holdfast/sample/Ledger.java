@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** Stands for a database that refuses writes under an old token, and takes each message once. */
+/** Simulates a database that rejects stale fencing tokens and ignores duplicate messages. */
 @Component
 class Ledger {
 
@@ -19,7 +19,7 @@ class Ledger {
         entries.putIfAbsent(id, customer.name() + " owes " + cents + " cents");
     }
 
-    /** By the ids of their messages. */
+    /** Returns the entries by message ID. */
     synchronized Map<String, String> entries() {
         return Map.copyOf(entries);
     }

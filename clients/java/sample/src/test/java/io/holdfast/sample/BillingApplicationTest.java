@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.holdfast.client.ServerCluster;
 import io.holdfast.sample.Customers.Customer;
 import io.holdfast.spring.HoldfastConnectionDetails;
+import io.holdfast.spring.QueueListenerRegistry;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,13 +23,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.annotation.DirtiesContext;
 
-/** Two instances of the service at one node. */
+/** Runs two instances of the service against one node. */
 @SpringBootTest(properties = {"logging.level.root=warn", "spring.main.banner-mode=off"})
 @Import(BillingApplicationTest.Cluster.class)
 @DirtiesContext
 class BillingApplicationTest {
 
-    /** Has no annotation, or the other instance would find it, too. */
+    /** Not annotated, so that the second instance's component scan does not find it. */
     static class Cluster {
 
         @Bean
@@ -81,9 +82,18 @@ class BillingApplicationTest {
                 .containsExactlyInAnyOrder("Ann owes 4900 cents", "Bob owes 4900 cents", "Cem owes 4900 cents");
     }
 
-    /** Each instance has a database of its own here, which shows where a name comes from. */
     @Test
-    void readsACustomerOnceForAll() {
+    void maintenanceWindowPausesBooking(
+            @Autowired MaintenanceWindow window, @Autowired QueueListenerRegistry listeners) {
+        window.begin();
+        assertThat(listeners.isRunning("invoices")).isFalse();
+        window.end();
+        assertThat(listeners.isRunning("invoices")).isTrue();
+    }
+
+    /** Each instance has its own database, so the name shows which instance loaded the customer. */
+    @Test
+    void instancesShareCachedCustomers() {
         var elsewhere = other.getBean(Customers.class);
         elsewhere.rename(7, "Eve");
         customers.rename(7, "Dan");

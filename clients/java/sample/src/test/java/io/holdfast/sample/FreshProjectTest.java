@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody else's project, with what {@code install} has put into a local repository. */
+/** Builds an independent project against the artifacts that {@code install} puts into a local repository. */
 class FreshProjectTest {
 
     private static final Path ROOT = Path.of(System.getProperty("holdfast.root"));
@@ -21,7 +21,7 @@ class FreshProjectTest {
     private Path directory;
 
     @Test
-    void hasAJobThatRunsOnceInTheCluster() throws Exception {
+    void newProjectRunsALockedJobOnce() throws Exception {
         var clients = Files.createDirectory(directory.resolve("clients"));
         var pom = Files.readString(ROOT.resolve("clients/java/pom.xml"));
         Files.writeString(
@@ -32,7 +32,7 @@ class FreshProjectTest {
         }
         copy(ROOT.resolve("clients/java/sample/src/test/fresh"), directory.resolve("fresh"));
 
-        maven("clients", "install", "-DskipTests", "-Dspotless.check.skip=true");
+        maven("clients", "install", "-DskipTests", "-Dspotless.check.skip=true", "-P!api-compatibility");
         try (var node = new ServerCluster(1)) {
             maven("fresh", "test", "-Dholdfast.client.nodes=" + node.addresses()[0]);
         }
@@ -50,7 +50,7 @@ class FreshProjectTest {
         }
     }
 
-    /** Runs Maven with an empty local repository, behind which is that of this machine, so that nothing is downloaded again. */
+    /** Runs Maven with an empty local repository that falls back to the user's, to avoid downloads. */
     private void maven(String project, String... arguments) throws Exception {
         var windows = System.getProperty("os.name").startsWith("Windows");
         var machine = System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");

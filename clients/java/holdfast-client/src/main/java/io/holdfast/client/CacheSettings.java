@@ -1,0 +1,79 @@
+package io.holdfast.client;
+
+import java.time.Duration;
+
+/**
+ * The settings of a cache. Instances are immutable; each method returns a modified copy. The server supplies the
+ * defaults and validates the values.
+ */
+public final class CacheSettings {
+
+    /** The backing store of a cache. */
+    public enum Backing {
+        /** Entries are stored only in the cluster. */
+        NONE,
+        /** Entries are also written to Redis, and misses are looked up there. */
+        REDIS
+    }
+
+    final Settings values;
+
+    private CacheSettings(Settings values) {
+        this.values = values;
+    }
+
+    /** Returns the default settings. */
+    public static CacheSettings defaults() {
+        return new CacheSettings(Settings.NONE);
+    }
+
+    /** Sets the default time to live of entries. With zero, the default, they never expire. */
+    public CacheSettings ttl(Duration time) {
+        return new CacheSettings(values.with("ttl", time));
+    }
+
+    /** Sets the size above which entries are evicted. The default is 1 GiB. */
+    public CacheSettings maxBytes(long bytes) {
+        return new CacheSettings(values.with("maxBytes", bytes));
+    }
+
+    /** Sets how long an expired entry is still returned, marked as stale, while one caller reloads it. */
+    public CacheSettings staleWhileRevalidate(Duration time) {
+        return new CacheSettings(values.with("staleWhileRevalidate", time));
+    }
+
+    /** Sets how long an expired entry is kept for HTTP clients that accept stale content. */
+    public CacheSettings staleIfError(Duration time) {
+        return new CacheSettings(values.with("staleIfError", time));
+    }
+
+    /** Shortens each time to live at random by up to the given percentage, from 0 to 50. */
+    public CacheSettings jitter(int percent) {
+        return new CacheSettings(values.with("jitter", percent));
+    }
+
+    /** Sets how long the absence of a value is cached. The default is 1 minute. */
+    public CacheSettings negativeTtl(Duration time) {
+        return new CacheSettings(values.with("negativeTtl", time));
+    }
+
+    /** Sets the backing store, which cannot be changed later. The default is {@link Backing#NONE}. */
+    public CacheSettings backing(Backing store) {
+        return new CacheSettings(values.with("backing", store));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CacheSettings settings && values.equals(settings.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return values.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "CacheSettings" + values.members();
+    }
+}

@@ -1,0 +1,142 @@
+package io.holdfast.client;
+
+import java.time.Duration;
+
+/**
+ * The settings of a queue. Instances are immutable; each method returns a modified copy. The server supplies the
+ * defaults and validates the values.
+ */
+public final class QueueSettings {
+
+    /** The action taken when a message expires. */
+    public enum OnExpiry {
+        /** The message is deleted. */
+        DROP,
+        /** The message becomes a dead letter. */
+        BURY
+    }
+
+    /** The effect of a failed message on the rest of its group. */
+    public enum OnFailure {
+        /** Later messages wait for its redelivery. */
+        BLOCK,
+        /** Later messages may overtake it. */
+        SKIP,
+        /** All messages of the group become dead letters. */
+        BURY_GROUP
+    }
+
+    /** How long a deduplication id is remembered. */
+    public enum DeduplicationMode {
+        /** For the deduplication window. */
+        WINDOW,
+        /** Until its message is acknowledged, cancelled, purged, expired or dead. */
+        PENDING
+    }
+
+    final Settings values;
+
+    private QueueSettings(Settings values) {
+        this.values = values;
+    }
+
+    /** Returns the default settings. */
+    public static QueueSettings defaults() {
+        return new QueueSettings(Settings.NONE);
+    }
+
+    /** Sets the number of shards, which cannot be changed later. The default of 1 keeps all messages in order. */
+    public QueueSettings shards(int count) {
+        return new QueueSettings(values.with("shards", count));
+    }
+
+    /** Uses one shard per data group of the cluster. */
+    public QueueSettings autoShards() {
+        return new QueueSettings(values.with("shards", "auto"));
+    }
+
+    /** Sets how long a received message is hidden from other consumers. The default is 30 seconds. */
+    public QueueSettings visibility(Duration time) {
+        return new QueueSettings(values.with("visibility", time));
+    }
+
+    /** Sets the number of failures after which a message becomes a dead letter. The default is 5. */
+    public QueueSettings failuresMax(int count) {
+        return new QueueSettings(values.with("failuresMax", count));
+    }
+
+    /** Sets the number of deliveries after which a message becomes a dead letter. The default is 100. */
+    public QueueSettings attemptsMax(int count) {
+        return new QueueSettings(values.with("attemptsMax", count));
+    }
+
+    /** Sets the redelivery delay after the first failure; it doubles with each one. The default is 1 second. */
+    public QueueSettings backoff(Duration time) {
+        return new QueueSettings(values.with("backoff", time));
+    }
+
+    /** Sets the maximum redelivery delay. The default is 5 minutes. */
+    public QueueSettings backoffMax(Duration time) {
+        return new QueueSettings(values.with("backoffMax", time));
+    }
+
+    /** Sets the time to live of messages. With zero, the default, they never expire. */
+    public QueueSettings ttl(Duration time) {
+        return new QueueSettings(values.with("ttl", time));
+    }
+
+    /** Sets the action for expired messages. The default is {@link OnExpiry#DROP}. */
+    public QueueSettings onExpiry(OnExpiry action) {
+        return new QueueSettings(values.with("onExpiry", action));
+    }
+
+    /** Sets the deduplication window. The default is 10 minutes. */
+    public QueueSettings deduplication(Duration time) {
+        return new QueueSettings(values.with("deduplication", time));
+    }
+
+    /** Sets how long deduplication ids are remembered. The default is {@link DeduplicationMode#WINDOW}. */
+    public QueueSettings deduplicationMode(DeduplicationMode mode) {
+        return new QueueSettings(values.with("deduplicationMode", mode));
+    }
+
+    /** Sets the maximum number of messages, including dead letters. */
+    public QueueSettings messagesMax(long count) {
+        return new QueueSettings(values.with("messagesMax", count));
+    }
+
+    /** Sets the maximum total size of the messages. */
+    public QueueSettings bytesMax(long bytes) {
+        return new QueueSettings(values.with("bytesMax", bytes));
+    }
+
+    /** Sets the maximum number of messages that are received but not yet settled. */
+    public QueueSettings inFlightMax(int count) {
+        return new QueueSettings(values.with("inFlightMax", count));
+    }
+
+    /** Sets the effect of a failed message on its group. The default is {@link OnFailure#BLOCK}. */
+    public QueueSettings onFailure(OnFailure action) {
+        return new QueueSettings(values.with("onFailure", action));
+    }
+
+    /** Sets how long dead letters are kept. With zero, the default, they are kept indefinitely. */
+    public QueueSettings keepDead(Duration time) {
+        return new QueueSettings(values.with("keepDead", time));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof QueueSettings settings && values.equals(settings.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return values.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "QueueSettings" + values.members();
+    }
+}

@@ -1,0 +1,86 @@
+package io.holdfast.client;
+
+import static io.holdfast.client.Waits.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.holdfast.client.FakeNode.Answer;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests which node receives a request. The follower is listed first. */
+@Timeout(60)
+class RoutingTest {
+
+    private FakeNode follower;
+    private FakeNode leader;
+    private Nodes nodes;
+    private ClusterClient cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        follower = new FakeNode();
+        leader = new FakeNode();
+        nodes = new Nodes(List.of(URI.create(follower.address()), URI.create(leader.address())));
+        cluster = new ClusterClient(nodes, null, null, Duration.ofMinutes(5));
+        cluster.send(Request.get("/start"));
+        eventually(() -> nodes.all.stream().allMatch(node -> node.health == Nodes.Health.READY));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+        follower.close();
+        leader.close();
+    }
+
+    private boolean changeReaches(FakeNode node) {
+        return cluster.send(Request.post("/change", Map.of()))
+                .header("Holdfast-Node")
+                .equals(node.address());
+    }
+
+    private boolean readReaches(FakeNode node) {
+        return cluster.send(Request.get("/read")).header("Holdfast-Node").equals(node.address());
+    }
+
+    @Test
+    void changesGoToTheLeaderThatAFollowerNames() {
+        follower.on("/change", call -> Answer.json(200, Map.of()).with("Holdfast-Leader", leader.address()));
+        eventually(() -> IntStream.range(0, 20).allMatch(round -> changeReaches(leader)));
+    }
+
+    @Test
+    void readsAvoidAFrozenNodeUntilItRecovers() {
+        eventually(() -> readReaches(follower));
+        eventually(() -> readReaches(leader));
+        follower.freeze();
+        eventually(nodes.all.get(0)::hasFailed);
+        for (var period = Wait.of(Duration.ofSeconds(4)); !period.isOver(); Waits.sleep(100)) {
+            assertTrue(readReaches(leader));
+        }
+        follower.thaw();
+        eventually(() -> readReaches(follower));
+    }
+
+    @Test
+    void longPollLeavesAFrozenNodeBeforeItsTimeout() {
+        follower.freeze();
+        var reply = cluster.send(Request.get("/poll").toLeader().held(Duration.ofMinutes(5)));
+        assertEquals(leader.address(), reply.header("Holdfast-Node"));
+    }
+
+    @Test
+    void nodeThatIsShuttingDownIsAvoided() {
+        follower.on("", call -> Answer.json(200, Map.of()).with("Connection", "close"));
+        eventually(() -> changeReaches(leader));
+    }
+}

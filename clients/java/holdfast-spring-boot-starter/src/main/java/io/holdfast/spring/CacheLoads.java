@@ -1,0 +1,187 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.CacheEntry;
+import io.holdfast.client.CacheLookup;
+import io.holdfast.client.Content;
+import io.holdfast.client.FillLease;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Loads the missing values of one cache under fill leases, so that one caller in the cluster loads a value and an eviction
+ * during the load prevents it from being cached.
+ */
+final class CacheLoads {
+
+    private static final long MIN_POLL_MILLIS = 10;
+    private static final long MAX_POLL_MILLIS = 500;
+
+    private final CacheStore store;
+    private final CacheExecutors executors;
+
+    /** The asynchronous loads in this process by slot. Each future completes when its load has ended. */
+    private final Map<String, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+
+    CacheLoads(CacheStore store, CacheExecutors executors) {
+        this.store = store;
+        this.executors = executors;
+    }
+
+    /** Returns the cached or loaded value. An unusable entry is discarded once; if it reappears, the cache is bypassed. */
+    Object get(CacheKey key, ResolvableType type, Supplier<?> loader) {
+        var load = new BlockingLoad(key, loader);
+        for (boolean mayDiscard = true; ; mayDiscard = false) {
+            var entry = load.run();
+            if (load.isLoaded) {
+                return load.value;
+            }
+            var hit = store.format.decode(key, entry, type);
+            if (hit != null) {
+                store.hits.increment();
+                return hit.get();
+            }
+            if (!mayDiscard) {
+                store.misses.increment();
+                return loader.get();
+            }
+            store.discard(key, entry);
+        }
+    }
+
+    /** Like {@link #get}, but occupies no thread while the value is being loaded. */
+    CompletableFuture<Object> retrieve(
+            CacheKey key, ResolvableType type, Supplier<? extends CompletableFuture<?>> loader) {
+        var load = new AsyncLoad(key, type, loader);
+        load.poll(CompletableFuture.completedFuture(null));
+        return load.result;
+    }
+
+    /** Makes the client release the fill lease without writing. */
+    private static final class UncacheableException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private final class BlockingLoad {
+
+        private final CacheKey key;
+        private final Supplier<?> loader;
+        private boolean isLoaded;
+        private Object value;
+
+        BlockingLoad(CacheKey key, Supplier<?> loader) {
+            this.key = key;
+            this.loader = loader;
+        }
+
+        /** Returns the entry found or loads the value. */
+        Content run() {
+            try {
+                var entry = store.getOrLoad(key, this::load);
+                if (isLoaded) {
+                    store.puts.increment();
+                }
+                return entry;
+            } catch (UncacheableException e) {
+                return null;
+            }
+        }
+
+        private Content load() {
+            store.misses.increment();
+            value = loader.get();
+            isLoaded = true;
+            var content = store.format.encode(key, value);
+            if (content == null) {
+                throw new UncacheableException();
+            }
+            return content;
+        }
+    }
+
+    /** The steps of an asynchronous load run one after another, on changing threads. */
+    private final class AsyncLoad {
+
+        private final CompletableFuture<Object> result = new CompletableFuture<>();
+        private final CacheKey key;
+        private final ResolvableType type;
+        private final Supplier<? extends CompletableFuture<?>> loader;
+        private boolean mayDiscard = true;
+        private long pollMillis = MIN_POLL_MILLIS;
+
+        AsyncLoad(CacheKey key, ResolvableType type, Supplier<? extends CompletableFuture<?>> loader) {
+            this.key = key;
+            this.type = type;
+            this.loader = loader;
+        }
+
+        void poll(CompletableFuture<?> after) {
+            then(after.thenApplyAsync(unused -> store.getOrLease(key), executors.requests), this::proceed);
+        }
+
+        private void proceed(CacheLookup lookup) {
+            if (lookup.lease().isPresent()) {
+                fill(lookup.lease().get());
+            } else if (lookup.entry().isPresent() || lookup.isAbsent()) {
+                use(lookup.entry().map(CacheEntry::value).orElse(null));
+            } else {
+                poll(nextPoll());
+            }
+        }
+
+        /** A waiter reads the entry again and does not share the running load, whose result may have been evicted. */
+        private CompletableFuture<Void> nextPoll() {
+            var local = running.get(key.slot());
+            pollMillis = local == null ? Math.min(2 * pollMillis, MAX_POLL_MILLIS) : MAX_POLL_MILLIS;
+            var signal = local == null ? new CompletableFuture<Void>() : local.copy();
+            return signal.completeOnTimeout(null, pollMillis, TimeUnit.MILLISECONDS);
+        }
+
+        private void use(Content entry) {
+            var hit = store.format.decode(key, entry, type);
+            if (hit != null) {
+                store.hits.increment();
+                result.complete(hit.get());
+            } else if (mayDiscard) {
+                mayDiscard = false;
+                poll(CompletableFuture.runAsync(() -> store.discard(key, entry), executors.requests));
+            } else {
+                then(load(), result::complete);
+            }
+        }
+
+        private void fill(FillLease lease) {
+            var ended = new CompletableFuture<Void>();
+            running.put(key.slot(), ended);
+            var filled = load().whenCompleteAsync(
+                            (value, failure) ->
+                                    store.fill(key, lease, failure == null ? store.format.encode(key, value) : null),
+                            executors.requests);
+            filled.whenComplete((value, failure) -> {
+                running.remove(key.slot(), ended);
+                ended.complete(null);
+            });
+            then(filled, result::complete);
+        }
+
+        private CompletableFuture<?> load() {
+            store.misses.increment();
+            return CompletableFuture.completedFuture(null)
+                    .thenCompose(unused -> loader.get().<Object>thenApply(value -> value));
+        }
+
+        private <T> void then(CompletableFuture<T> step, Consumer<? super T> next) {
+            executors
+                    .onCallbackThread(step)
+                    .thenAcceptAsync(next, executors.callbacks)
+                    .exceptionally(failure -> {
+                        result.completeExceptionally(failure);
+                        return null;
+                    });
+        }
+    }
+}

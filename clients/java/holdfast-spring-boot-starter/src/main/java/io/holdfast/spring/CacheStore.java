@@ -1,0 +1,174 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.CacheEntry;
+import io.holdfast.client.CacheLookup;
+import io.holdfast.client.Content;
+import io.holdfast.client.EntryOptions;
+import io.holdfast.client.FillLease;
+import io.holdfast.client.HoldfastException;
+import io.holdfast.client.SharedCache;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/** Sends the requests of one Spring cache to the cluster. All methods that send a request block. */
+final class CacheStore {
+
+    /** Marks the entries of the starter, so that clearing needs no administrative permission and keeps other entries. */
+    private static final String TAG = "spring";
+
+    private static final Duration PLACEHOLDER_TTL = Duration.ofMinutes(5);
+
+    final SharedCache cache;
+    final CacheEntryFormat format;
+    final LongAdder hits = new LongAdder();
+    final LongAdder misses = new LongAdder();
+    final LongAdder puts = new LongAdder();
+
+    private final Map<String, ?> settings;
+    private final EntryOptions options;
+    private volatile boolean isCreated;
+
+    /**
+     * @param initialTtl the time to live of the cache if it must be created, or null for the cluster's default
+     * @param entryTtl the time to live of each entry, or null for that of the cache
+     */
+    CacheStore(SharedCache cache, CacheEntryFormat format, Duration initialTtl, Duration entryTtl) {
+        this.cache = cache;
+        this.format = format;
+        settings = initialTtl == null ? Map.of() : Map.of("ttl", initialTtl.toMillis() + "ms");
+        var tagged = EntryOptions.defaults().tags(TAG);
+        options = entryTtl == null ? tagged : tagged.ttl(entryTtl);
+    }
+
+    /** Creates the cache on first use, so that the application starts without the cluster, and again if it was deleted. */
+    private <T> T call(Supplier<T> request) {
+        boolean wasCreated = isCreated;
+        if (!wasCreated) {
+            cache.createIfMissing(settings);
+            isCreated = true;
+        }
+        try {
+            return request.get();
+        } catch (HoldfastException e) {
+            if (!wasCreated || !e.code().equals("cache-unknown")) {
+                throw e;
+            }
+            isCreated = false;
+            return call(request);
+        }
+    }
+
+    private void run(Runnable request) {
+        call(() -> {
+            request.run();
+            return null;
+        });
+    }
+
+    /** Returns the entry in the key's slot if it is fresh. */
+    Optional<CacheEntry> get(CacheKey key) {
+        return getIncludingStale(key).filter(entry -> !entry.isStale());
+    }
+
+    Optional<CacheEntry> getIncludingStale(CacheKey key) {
+        return call(() -> cache.get(key.slot()));
+    }
+
+    /** Returns the entry in the key's slot, loading it under a fill lease if necessary; null if it is marked as absent. */
+    Content getOrLoad(CacheKey key, Supplier<Content> loader) {
+        return call(() -> {
+            try {
+                return cache.get(key.slot(), options, loader::get);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return loader.get();
+            } catch (RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IllegalStateException("unexpected checked exception", e);
+            }
+        });
+    }
+
+    CacheLookup getOrLease(CacheKey key) {
+        return call(() -> cache.getOrLease(key.slot()));
+    }
+
+    /** Stores a loaded value, or releases the lease if the content is null. A failure is only logged. */
+    void fill(CacheKey key, FillLease lease, Content content) {
+        try {
+            if (content == null) {
+                lease.release();
+            } else if (lease.fill(content, options)) {
+                puts.increment();
+            }
+        } catch (HoldfastException e) {
+            warnNotStored(key, e);
+        }
+    }
+
+    /** Deletes an unusable entry unless it has been replaced, so that the next read obtains a fill lease. */
+    void discard(CacheKey key, Content unusable) {
+        if (unusable == null) {
+            write(key, null);
+            return;
+        }
+        getIncludingStale(key)
+                .filter(entry -> Arrays.equals(entry.value().bytes(), unusable.bytes()))
+                .ifPresent(entry -> cache.delete(key.slot(), entry.version()));
+    }
+
+    /** Writes an entry. If the content is null or too large, deletes the previous entry instead. */
+    void write(CacheKey key, Content content) {
+        boolean isStored = content != null
+                && store(key, () -> {
+                    cache.put(key.slot(), content, options);
+                    return true;
+                });
+        if (!isStored) {
+            run(() -> cache.delete(key.slot()));
+        }
+    }
+
+    boolean putIfAbsent(CacheKey key, Content content) {
+        return store(key, () -> cache.putIfAbsent(key.slot(), content, options));
+    }
+
+    /** Writes a placeholder and returns its version. Any later write or eviction makes {@link #replace} fail. */
+    long reserve(CacheKey key) {
+        return call(() -> cache.put(key.slot(), CacheEntryFormat.PLACEHOLDER, options.ttl(PLACEHOLDER_TTL)));
+    }
+
+    boolean replace(CacheKey key, long version, Content content) {
+        return store(key, () -> cache.replace(key.slot(), version, content, options));
+    }
+
+    private boolean store(CacheKey key, Supplier<Boolean> write) {
+        try {
+            boolean isStored = call(write);
+            if (isStored) {
+                puts.increment();
+            }
+            return isStored;
+        } catch (HoldfastException e) {
+            if (e.status() != HttpURLConnection.HTTP_ENTITY_TOO_LARGE) {
+                throw e;
+            }
+            warnNotStored(key, e);
+            return false;
+        }
+    }
+
+    private void warnNotStored(CacheKey key, HoldfastException cause) {
+        format.warnOnce("could not store a value because of " + cause.code(), key, cause);
+    }
+
+    void clear() {
+        run(() -> cache.purge(TAG));
+    }
+}

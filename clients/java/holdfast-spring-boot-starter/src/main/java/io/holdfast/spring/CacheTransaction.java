@@ -1,0 +1,151 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.CacheEntry;
+import io.holdfast.client.Content;
+import io.holdfast.client.HoldfastException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The changes of one transaction to one cache, which are applied after the commit. This class is loaded only if the cache
+ * manager is transaction-aware.
+ */
+final class CacheTransaction implements TransactionSynchronization {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HoldfastCache.class);
+
+    /**
+     * @param content the new entry, or null for an eviction
+     * @param version the version that the entry must still have, or null for an unconditional write
+     */
+    private record Change(CacheKey key, Content content, Long version) {}
+
+    private final CacheStore store;
+    private final Map<String, Change> changes = new LinkedHashMap<>();
+    private boolean isCleared;
+
+    private CacheTransaction(CacheStore store) {
+        this.store = store;
+    }
+
+    /** Returns the changes of the current thread's transaction, or null if there is no transaction. */
+    static CacheTransaction current(CacheStore store) {
+        if (!TransactionSynchronizationManager.isSynchronizationActive()
+                || !TransactionSynchronizationManager.isActualTransactionActive()) {
+            return null;
+        }
+        for (var registered : TransactionSynchronizationManager.getSynchronizations()) {
+            if (registered instanceof CacheTransaction transaction && transaction.store == store) {
+                return transaction;
+            }
+        }
+        var transaction = new CacheTransaction(store);
+        TransactionSynchronizationManager.registerSynchronization(transaction);
+        return transaction;
+    }
+
+    boolean isReadOnly() {
+        return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+    }
+
+    /** Tests whether this transaction has written or evicted the key, and must therefore ignore the entry in the cluster. */
+    boolean hasChanged(CacheKey key) {
+        var change = changes.get(key.slot());
+        return isCleared || (change != null && change.version() == null);
+    }
+
+    /** Returns the entry that this transaction has written, or null if there is none. */
+    Content get(CacheKey key) {
+        var change = changes.get(key.slot());
+        return change == null ? null : change.content();
+    }
+
+    /** Records a write, or an eviction if the content is null. */
+    void write(CacheKey key, Content content) {
+        changes.put(key.slot(), new Change(key, content, null));
+    }
+
+    /** Records a loaded value, which is stored only if the entry still has the given version. */
+    void fill(CacheKey key, Content content, long version) {
+        if (content != null && !hasChanged(key)) {
+            changes.put(key.slot(), new Change(key, content, version));
+        }
+    }
+
+    /** Returns the value that this transaction has loaded to replace the entry, or else the entry's own. */
+    Content withFill(CacheKey key, CacheEntry entry) {
+        var change = changes.get(key.slot());
+        return change != null && Objects.equals(change.version(), entry.version()) ? change.content() : entry.value();
+    }
+
+    void clear() {
+        changes.clear();
+        isCleared = true;
+    }
+
+    /** Runs first, so that other callbacks, which may notify other processes, find the cache up to date. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void savepointRollback(Object savepoint) {
+        convertToEvictions();
+    }
+
+    @Override
+    public void afterCommit() {
+        apply();
+    }
+
+    /** Handles an unknown outcome, and the changes that other {@code afterCommit} callbacks have made. */
+    @Override
+    public void afterCompletion(int status) {
+        if (status == STATUS_UNKNOWN) {
+            convertToEvictions();
+        }
+        if (status != STATUS_ROLLED_BACK) {
+            apply();
+        }
+    }
+
+    private void convertToEvictions() {
+        changes.replaceAll((slot, change) -> new Change(change.key(), null, null));
+    }
+
+    private void apply() {
+        if (isCleared) {
+            logFailure("all keys", store::clear);
+        }
+        changes.forEach((slot, change) -> logFailure("key " + slot, () -> apply(change)));
+        changes.clear();
+        isCleared = false;
+    }
+
+    private void apply(Change change) {
+        if (change.version() == null) {
+            store.write(change.key(), change.content());
+        } else {
+            store.replace(change.key(), change.version(), change.content());
+        }
+    }
+
+    /** An exception would skip the remaining changes and make a committed transaction appear to have failed. */
+    private void logFailure(String keys, Runnable write) {
+        try {
+            write.run();
+        } catch (HoldfastException e) {
+            LOG.error(
+                    "Cache {} may be stale for {} because a write failed after a transaction: {}",
+                    store.cache.name(),
+                    keys,
+                    e.getMessage());
+        }
+    }
+}

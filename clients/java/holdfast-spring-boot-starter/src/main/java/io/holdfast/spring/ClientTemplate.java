@@ -1,0 +1,53 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.HoldfastLock;
+import io.holdfast.client.Locks;
+import io.holdfast.client.Message;
+import io.holdfast.client.MessageQueue;
+import java.util.Collection;
+import java.util.List;
+import org.springframework.util.Assert;
+
+/** The auto-configured {@link HoldfastTemplate}. */
+final class ClientTemplate implements HoldfastTemplate {
+
+    private final QueueResolver queues;
+    private final MessageMapper mapper;
+    private final Locks locks;
+    private final String lockPrefix;
+
+    ClientTemplate(QueueResolver queues, MessageMapper mapper, Locks locks, String lockPrefix) {
+        this.queues = queues;
+        this.mapper = mapper;
+        this.locks = locks;
+        this.lockPrefix = lockPrefix;
+    }
+
+    @Override
+    public String send(String queue, Object body) {
+        return open(queue).send(message(body));
+    }
+
+    @Override
+    public List<String> sendAll(String queue, Collection<?> bodies) {
+        return open(queue).sendAll(bodies.stream().map(this::message).toList());
+    }
+
+    private MessageQueue open(String name) {
+        var queue = queues.resolve(name);
+        queues.createIfDeclared(queue);
+        return queue;
+    }
+
+    @Override
+    public Message message(Object body) {
+        Assert.notNull(body, "the message body must not be null");
+        return body instanceof Message message ? message : Message.of(mapper.write(body));
+    }
+
+    @Override
+    public HoldfastLock lock(String name) {
+        Assert.hasText(name, "the lock name must not be empty");
+        return locks.lock(lockPrefix + name);
+    }
+}

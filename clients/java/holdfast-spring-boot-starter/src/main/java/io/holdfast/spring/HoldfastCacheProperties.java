@@ -1,0 +1,75 @@
+package io.holdfast.spring;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+
+/**
+ * The properties of cached methods.
+ *
+ * @param enabled whether the results of cached methods are stored in the cluster
+ * @param ttl the time to live of caches that the application creates; existing caches keep theirs; 0 for no expiry
+ * @param packages the packages whose classes may be cached, in addition to those of the application
+ * @param transactionAware whether puts and evictions in a transaction are deferred until it has committed
+ * @param defaults the options of all caches
+ * @param caches the options of individual caches by name, which override the defaults
+ */
+@ConfigurationProperties(HoldfastCacheProperties.PREFIX)
+record HoldfastCacheProperties(
+        @DefaultValue("false") boolean enabled,
+        @DefaultValue("1h") Duration ttl,
+        @DefaultValue List<String> packages,
+        @DefaultValue("false") boolean transactionAware,
+        @DefaultValue Options defaults,
+        @DefaultValue Map<String, Options> caches) {
+
+    static final String PREFIX = "holdfast.client.cache";
+
+    HoldfastCacheProperties {
+        CacheOptions.checkTtl(ttl);
+    }
+
+    /**
+     * The options of a cache.
+     *
+     * @param ttl the time to live of each entry written; 0 for no expiry; by default that of the cache in the cluster
+     * @param cacheNullValues whether null results are cached; true by default
+     * @param codec the name of a CacheCodec bean that replaces the default codec
+     */
+    record Options(Duration ttl, Boolean cacheNullValues, String codec) {
+
+        Options {
+            if (ttl != null) {
+                CacheOptions.checkTtl(ttl);
+            }
+        }
+
+        private CacheOptions override(CacheOptions inherited, String path, BeanFactory beans) {
+            var options = ttl == null ? inherited : inherited.ttl(ttl);
+            if (cacheNullValues != null) {
+                options = options.cacheNullValues(cacheNullValues);
+            }
+            if (codec == null) {
+                return options;
+            }
+            if (beans.containsBean(codec) && beans.getBean(codec) instanceof CacheCodec bean) {
+                return options.codec(bean);
+            }
+            throw new InvalidConfigurationPropertyValueException(
+                    PREFIX + path + ".codec", codec, "must be the name of a CacheCodec bean");
+        }
+    }
+
+    void applyTo(HoldfastCacheManager.Builder builder, BeanFactory beans) {
+        var inherited = defaults.override(CacheOptions.defaults(), ".defaults", beans);
+        builder.initialTtl(ttl)
+                .packages(packages)
+                .transactionAware(transactionAware)
+                .defaults(inherited);
+        caches.forEach((name, options) -> builder.cache(name, options.override(inherited, ".caches." + name, beans)));
+    }
+}

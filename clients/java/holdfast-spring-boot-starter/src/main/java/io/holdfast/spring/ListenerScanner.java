@@ -1,0 +1,85 @@
+package io.holdfast.spring;
+
+import io.holdfast.spring.HoldfastClientProperties.ListenerOverrides;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Finds and validates the {@link QueueListener} methods of all beans. */
+final class ListenerScanner {
+
+    private final ConfigurableListableBeanFactory beans;
+    private final QueueResolver queues;
+    private final Supplier<MessageMapper> mapper;
+    private final Map<String, ListenerOverrides> overrides;
+
+    ListenerScanner(
+            ConfigurableListableBeanFactory beans, QueueResolver queues, Map<String, ListenerOverrides> overrides) {
+        this.beans = beans;
+        this.queues = queues;
+        this.overrides = overrides;
+        mapper = SingletonSupplier.of(() -> MessageMapper.of(beans));
+    }
+
+    List<ListenerEndpoint> scan() {
+        MethodIntrospector.MetadataLookup<QueueListener> lookup =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, QueueListener.class);
+        var endpoints = new ArrayList<ListenerEndpoint>();
+        for (var name : beans.getBeanNamesForType(Object.class, true, false)) {
+            var type = ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
+            if (type != null && AnnotationUtils.isCandidateClass(type, QueueListener.class)) {
+                MethodIntrospector.selectMethods(type, lookup)
+                        .forEach((method, listener) -> endpoints.add(endpoint(name, type, method, listener)));
+            }
+        }
+        return endpoints;
+    }
+
+    private ListenerEndpoint endpoint(String bean, Class<?> type, Method method, QueueListener listener) {
+        if (!beans.isSingleton(bean)) {
+            throw new IllegalStateException(
+                    "bean '" + bean + "' must be a singleton, because it has the queue listener " + method);
+        }
+        var queue = resolve(listener.value(), method);
+        var id = listener.id().isEmpty() ? queue : resolve(listener.id(), method);
+        var settings = overrides.getOrDefault(id, ListenerOverrides.NONE);
+        int concurrency = Objects.requireNonNullElse(settings.concurrency(), listener.concurrency());
+        int batch = Objects.requireNonNullElse(settings.batch(), listener.batch());
+        // Only the annotation decides whether a List parameter is a batch or a single JSON array.
+        boolean isBatch = listener.batch() > 1;
+        if (batch > 1 && !isBatch) {
+            throw new IllegalStateException("holdfast.client.listeners." + id
+                    + ".batch requires a batch listener; set batch in the annotation of " + method);
+        }
+        var invoker = new ListenerMethod(beans.getBean(bean), genericType(bean, type), method, isBatch, mapper.get());
+        return new ListenerEndpoint(id, queues.resolve(queue), concurrency, batch, invoker);
+    }
+
+    private String resolve(String text, Method method) {
+        var value = beans.resolveEmbeddedValue(text);
+        if (value == null || value.isBlank() || value.contains("${")) {
+            throw new IllegalStateException(
+                    "'" + text + "' on the queue listener " + method + " is empty or refers to an undefined property");
+        }
+        return value;
+    }
+
+    /** The type arguments of a bean such as {@code new Importer<Order>()} are known only from its factory method. */
+    private ResolvableType genericType(String bean, Class<?> type) {
+        var declared = beans.containsBeanDefinition(bean)
+                ? beans.getMergedBeanDefinition(bean).getResolvableType()
+                : ResolvableType.NONE;
+        return declared.resolve() == type ? declared : ResolvableType.forClass(type);
+    }
+}

@@ -1,0 +1,53 @@
+package io.holdfast.spring;
+
+import io.holdfast.client.QueueSettings;
+import java.time.Duration;
+import org.springframework.util.Assert;
+import org.springframework.util.unit.DataSize;
+
+/** An element of {@code holdfast.client.queues}. A null setting stands for the server's default. */
+record QueueProperties(
+        String name,
+        String shards,
+        Duration visibility,
+        Integer failuresMax,
+        Integer attemptsMax,
+        Duration backoff,
+        Duration backoffMax,
+        Duration ttl,
+        QueueSettings.OnExpiry onExpiry,
+        Duration deduplication,
+        QueueSettings.DeduplicationMode deduplicationMode,
+        Long messagesMax,
+        DataSize bytesMax,
+        Integer inFlightMax,
+        QueueSettings.OnFailure onFailure,
+        Duration keepDead) {
+
+    QueueProperties {
+        Assert.hasText(name, "each element of holdfast.client.queues must have a name");
+        Assert.isTrue(shards == null || shards.matches("auto|\\d{1,9}"), "shards must be a number or 'auto'");
+    }
+
+    QueueDeclaration toDeclaration() {
+        var settings = QueueSettings.defaults();
+        if (shards != null) {
+            settings = shards.equals("auto") ? settings.autoShards() : settings.shards(Integer.parseInt(shards));
+        }
+        settings = visibility == null ? settings : settings.visibility(visibility);
+        settings = failuresMax == null ? settings : settings.failuresMax(failuresMax);
+        settings = attemptsMax == null ? settings : settings.attemptsMax(attemptsMax);
+        settings = backoff == null ? settings : settings.backoff(backoff);
+        settings = backoffMax == null ? settings : settings.backoffMax(backoffMax);
+        settings = ttl == null ? settings : settings.ttl(ttl);
+        settings = onExpiry == null ? settings : settings.onExpiry(onExpiry);
+        settings = deduplication == null ? settings : settings.deduplication(deduplication);
+        settings = deduplicationMode == null ? settings : settings.deduplicationMode(deduplicationMode);
+        settings = messagesMax == null ? settings : settings.messagesMax(messagesMax);
+        settings = bytesMax == null ? settings : settings.bytesMax(bytesMax.toBytes());
+        settings = inFlightMax == null ? settings : settings.inFlightMax(inFlightMax);
+        settings = onFailure == null ? settings : settings.onFailure(onFailure);
+        settings = keepDead == null ? settings : settings.keepDead(keepDead);
+        return new QueueDeclaration(name, settings);
+    }
+}
