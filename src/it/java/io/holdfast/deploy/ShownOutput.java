@@ -26,13 +26,14 @@ final class ShownOutput {
             Pattern.compile("(?i).*(session|token|ticket|receipt|version|birth|fence|millis|bytes"
                     + "|cluster|leader|node|home|group|term|index)s?|id|lag|position|detail|title");
 
-    /** Text that differs between clusters: numbers, node roles, and the groups that a node leads. */
+    /** Text that differs between clusters: numbers, message ids, node roles, and the groups that a node leads. */
     private static final List<Pattern> VARYING_TEXT = List.of(
             Pattern.compile("(?<=:[0-9]{4,5} )(?:-|(?:coordination|data-\\d)(?: data-\\d)*)(?= |$)"),
             Pattern.compile("\\b(?:coordination|data-\\d)\\b"),
             Pattern.compile("\\b(?:leader|follower)\\b"),
             Pattern.compile("\\bdetail=\\w+"),
             Pattern.compile("(?<=^Fill-Lease: )[0-9a-z.]+"),
+            Pattern.compile("(?<=\\b[0-9]-)[0-9a-f]+\\b"),
             Pattern.compile("\\b[0-9][0-9a-f.]*|\\bn[1-9]\\b"));
 
     private static final int LONG = 8;

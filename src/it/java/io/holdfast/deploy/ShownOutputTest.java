@@ -49,6 +49,12 @@ class ShownOutputTest {
     }
 
     @Test
+    void messageNumberMayBeginWithALetter() {
+        assertThat(output.differences("0-800 ready", "0-a400 ready")).isEmpty();
+        assertThat(output.differences("0-800 ready", "0-a400 dead")).hasSize(1);
+    }
+
+    @Test
     void actualIdsAreSubstitutedIntoLaterCommands() {
         output.differences(
                 "{\"session\":\"e99ea0ea2c793bd2\",\"token\":\"1\",\"ticket\":\"3\"}",
