@@ -42,7 +42,7 @@ class BenchmarkIT {
                         "--warmup",
                         "1s",
                         "--measure",
-                        "2s",
+                        "4s", // longer than a stall of a busy machine: a run without any cycle is invalid
                         "--out",
                         result.toString())
                 .redirectErrorStream(true)

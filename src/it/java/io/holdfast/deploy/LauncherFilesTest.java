@@ -147,7 +147,7 @@ class LauncherFilesTest {
         launcher.set("STUB_ASSEMBLY", "broken");
         succeeded("up", "--nodes", "1");
         succeeded("down");
-        Eventually.until(() -> Files.exists(home.resolve(".holdfast/aot-cache/exit")));
+        awaitAssembly();
 
         succeeded("up");
 
@@ -157,7 +157,7 @@ class LauncherFilesTest {
     /** On a slow machine, writing the AOT recording may take longer than the launcher's shutdown timeout. */
     @Test
     void nodeKilledDuringAotRecordingRestartsWithoutACache() throws IOException {
-        launcher.set("STUB_NODE", "slow");
+        launcher.set("STUB_NODE", "stuck");
         launcher.set("HOLDFAST_DOWN_SECONDS", "1");
         succeeded("up", "--nodes", "1");
         assertThat(succeeded("down")).contains("n1 has not stopped within 1 s: killing it");
@@ -168,7 +168,7 @@ class LauncherFilesTest {
     }
 
     private void awaitAssembly() {
-        Eventually.until(() -> Files.exists(home.resolve(".holdfast/aot-cache/exit")));
+        Eventually.until(() -> home.resolve(".holdfast/aot-cache/exit").toFile().length() > 0);
     }
 
     private String cacheOf(String node) throws IOException {

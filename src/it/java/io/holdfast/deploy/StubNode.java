@@ -14,21 +14,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Replaces the server in tests of the launcher. It begins to answer the launcher's requests one second after startup,
+ * Replaces the server in tests of the launcher. It begins to answer the launcher's requests shortly after startup,
  * and prints the AOT cache option and the data group count that it was given. It also replaces the JVM that records
  * classes and assembles the AOT cache. Environment variables select a fault:
  *
  * <ul>
  * <li>{@code STUB_NODE=another}: another cluster is using the node's port
  * <li>{@code STUB_NODE=slow}: shutdown takes several seconds
+ * <li>{@code STUB_NODE=stuck}: shutdown takes minutes
  * <li>{@code STUB_ASSEMBLY=slow}: assembling the cache takes minutes
  * <li>{@code STUB_ASSEMBLY=broken}: assembling the cache fails
  * </ul>
  */
 final class StubNode {
 
-    private static final int START_MILLIS = 1_000;
-    private static final long ASSEMBLY_MILLIS = 120_000;
+    private static final int START_MILLIS = 200;
+    private static final long SLOW_MILLIS = 3_000;
+    private static final long STUCK_MILLIS = 120_000;
     private static final String AOT_OPTION = "-XX:AOT";
     private static final String CACHE = "-XX:AOTCache=";
     private static final String RECORD = "-XX:AOTConfiguration=";
@@ -43,7 +45,9 @@ final class StubNode {
         }
         boolean another = "another".equals(System.getenv("STUB_NODE"));
         if ("slow".equals(System.getenv("STUB_NODE"))) {
-            Runtime.getRuntime().addShutdownHook(new Thread(StubNode::takeTime));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(SLOW_MILLIS)));
+        } else if ("stuck".equals(System.getenv("STUB_NODE"))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(STUCK_MILLIS)));
         }
         var node = option("--holdfast.node.id=", arguments);
         var address = new InetSocketAddress(
@@ -70,15 +74,15 @@ final class StubNode {
                 {"groups":[{"group":"coordination","role":"%s","term":1,"commitIndex":7,"lag":0,"peers":[{"role":"none"}]}]}""".formatted(node.equals("n1") ? "LEADER" : "FOLLOWER")));
         server.start();
         if (another) {
-            Thread.sleep(2L * START_MILLIS);
+            Thread.sleep(SLOW_MILLIS);
             System.out.println("the port is taken");
             System.exit(1);
         }
     }
 
-    private static void takeTime() {
+    private static void takeTime(long millis) {
         try {
-            Thread.sleep(3L * START_MILLIS);
+            Thread.sleep(millis);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -87,7 +91,7 @@ final class StubNode {
     private static void assemble(Path record, Path cache) throws IOException, InterruptedException {
         var fault = System.getenv("STUB_ASSEMBLY");
         if ("slow".equals(fault)) {
-            Thread.sleep(ASSEMBLY_MILLIS);
+            Thread.sleep(STUCK_MILLIS);
         }
         if ("broken".equals(fault)) {
             System.exit(1);

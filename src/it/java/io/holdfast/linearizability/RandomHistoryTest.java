@@ -12,6 +12,7 @@ import io.holdfast.linearizability.LockOutput.Released;
 import io.holdfast.linearizability.LockOutput.Seen;
 import io.holdfast.linearizability.Verdict.Linearizable;
 import io.holdfast.linearizability.Verdict.Violation;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,11 +37,14 @@ class RandomHistoryTest {
     void largeMultiLockHistoryIsVerifiedWithinTheTimeLimit(long seed) {
         var history = SimulatedLocks.history(seed, CLIENTS, MANY_LOCKS, 25_000);
 
-        var startNanos = System.nanoTime();
+        // CPU time does not depend on the load of the machine.
+        var threads = ManagementFactory.getThreadMXBean();
+        var startNanos = threads.getCurrentThreadCpuTime();
         var verdict = check(history);
 
         assertThat(verdict).as("seed %d", seed).isInstanceOf(Linearizable.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(5));
+        assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - startNanos))
+                .isLessThan(Duration.ofSeconds(5));
     }
 
     @ParameterizedTest
