@@ -2,14 +2,14 @@ package io.holdfast.deploy;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.testing.Eventually;
+import io.holdfast.web.Http;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,16 +60,12 @@ final class Browser implements AutoCloseable {
     private final AtomicInteger ids = new AtomicInteger();
     private final WebSocket page;
 
-    private Browser(Process process, String address) throws Exception {
+    private Browser(Process process, String address) {
         this.process = process;
-        var pages = client.send(
-                HttpRequest.newBuilder(URI.create("http://" + address + "/json/list"))
-                        .build(),
-                BodyHandlers.ofString());
-        var url = JsonMapper.shared()
-                .readTree(pages.body())
-                .at("/0/webSocketDebuggerUrl")
-                .asString();
+        var devTools = new Http(URI.create("http://" + address).getPort());
+        // The browser listens before it has opened its first page.
+        Eventually.until(() -> pageUrl(devTools).isPresent(), "the browser has no page");
+        var url = pageUrl(devTools).orElseThrow();
         page = client.newWebSocketBuilder()
                 .buildAsync(URI.create(url), new Listening())
                 .join();
@@ -77,6 +73,15 @@ final class Browser implements AutoCloseable {
         call("Page.enable", Map.of());
         call("Runtime.enable", Map.of());
         call("Log.enable", Map.of());
+    }
+
+    private static Optional<String> pageUrl(Http devTools) {
+        return devTools.get("/json/list")
+                .json()
+                .valueStream()
+                .filter(target -> target.path("type").asString().equals("page"))
+                .map(target -> target.path("webSocketDebuggerUrl").asString())
+                .findFirst();
     }
 
     /** The path of an installed browser, if any. */
@@ -167,8 +172,10 @@ final class Browser implements AutoCloseable {
         return List.copyOf(errors);
     }
 
-    /** Clears the recorded URLs and errors. */
-    void forget() {
+    /** Leaves the current page, which would otherwise keep polling, and clears the recorded URLs and errors. */
+    void reset() {
+        open("about:blank");
+        Eventually.until(() -> run("return location.href;").asString("").equals("about:blank"));
         requested.clear();
         errors.clear();
     }

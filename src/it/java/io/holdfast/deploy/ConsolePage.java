@@ -42,6 +42,12 @@ final class ConsolePage {
     /** Opens a page by its URL fragment, and waits until it shows all the given texts. */
     void open(String path, String... texts) {
         browser.open(origin + "/console/#/" + path);
+        // The previous page, which may have the same texts, is shown until the module of the next one has loaded.
+        run("""
+                const {app} = await import(new URL('state.js', location.href));
+                const wanted = decodeURIComponent(%s.split('?')[0]);
+                await until(() => [app.place.page, ...app.place.names].join('/') === wanted
+                  && (app.data !== undefined || app.error));""".formatted(json(path)));
         await(texts);
     }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
@@ -26,7 +27,7 @@ class DocumentedCommandsIT {
 
     /** Read-only commands. They are retried, because an earlier command may not have taken effect yet. */
     private static final Pattern READS =
-            Pattern.compile("(?s)\\./holdfast (?:status|mirror$).*|curl (?!.*(?: --json| -X| -d)).*");
+            Pattern.compile("(?s)\\./holdfast (?:status|doctor|up\\b|mirror$).*|curl (?!.*(?: --json| -X| -d)).*");
 
     private static final Duration EFFECT_MAX = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 500;
@@ -46,18 +47,17 @@ class DocumentedCommandsIT {
     }
 
     @TestFactory
-    List<DynamicContainer> documentedCommandsProduceTheDocumentedOutput() throws IOException {
-        return DocumentedCommands.byPage().entrySet().stream()
-                .map(page -> {
-                    var output = new ShownOutput();
-                    return DynamicContainer.dynamicContainer(
-                            page.getKey().toString(),
-                            page.getValue().stream()
-                                    .filter(DocumentedCommands::runs)
-                                    .map(example ->
-                                            DynamicTest.dynamicTest(example.title(), () -> check(example, output))));
-                })
-                .toList();
+    Stream<DynamicContainer> documentedCommandsProduceTheDocumentedOutput() throws IOException {
+        // The stream is lazy: a page's tests are created after those of the previous page have run.
+        return DocumentedCommands.byPage().entrySet().stream().map(page -> {
+            SharedCluster.awaitStable();
+            var output = new ShownOutput();
+            return DynamicContainer.dynamicContainer(
+                    page.getKey().toString(),
+                    page.getValue().stream()
+                            .filter(DocumentedCommands::runs)
+                            .map(example -> DynamicTest.dynamicTest(example.title(), () -> check(example, output))));
+        });
     }
 
     private static void check(ShellExample example, ShownOutput output) throws InterruptedException {

@@ -6,11 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.util.FileSystemUtils;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Generates clients from the OpenAPI document, compiles them, and runs them against a follower. Skipped unless Maven
@@ -172,17 +167,7 @@ class GeneratedClientsIT {
     }
 
     /** A follower of the cluster. */
-    private static String follower() throws Exception {
-        var launcher = SharedCluster.launcher();
-        try (var client = HttpClient.newHttpClient()) {
-            var first = "http://127.0.0.1:" + launcher.httpPort(1);
-            var cluster = JsonMapper.shared()
-                    .readTree(client.send(
-                                    HttpRequest.newBuilder(URI.create(first + "/api/v1/cluster"))
-                                            .build(),
-                                    BodyHandlers.ofString())
-                            .body());
-            return cluster.path("leader").asString().equals("n1") ? "http://127.0.0.1:" + launcher.httpPort(2) : first;
-        }
+    private static String follower() {
+        return "http://127.0.0.1:" + SharedCluster.launcher().httpPort(SharedCluster.follower());
     }
 }

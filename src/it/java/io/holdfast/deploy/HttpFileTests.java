@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicContainer;
@@ -20,9 +22,12 @@ import org.junit.jupiter.api.DynamicTest;
  */
 final class HttpFileTests {
 
-    private static final int POLLS_MAX = 100;
+    private static final Duration RETRY_LIMIT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 200;
     private static final String NO_LEADER = "\"code\":\"no-leader\"";
+
+    /** URLs whose reads are not linearizable: they show the local view of a node. */
+    private static final Pattern LOCAL_VIEW = Pattern.compile("/(?:cluster|events|actuator|readyz)\\b");
 
     private final Launcher launcher;
     private final Corrections corrections;
@@ -56,14 +61,20 @@ final class HttpFileTests {
             return DynamicContainer.dynamicContainer(
                     name,
                     file.examples().stream()
-                            .map(example -> test(client, corrections.apply(name + ": " + example.title(), example))));
+                            .map(example -> test(
+                                    client,
+                                    corrections.apply(name + ": " + example.title(), example),
+                                    example.equals(file.examples().getFirst()))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private DynamicTest test(ExampleClient client, HttpExample example) {
+    private DynamicTest test(ExampleClient client, HttpExample example, boolean isFirst) {
         return DynamicTest.dynamicTest(example.title(), () -> {
+            if (isFirst) {
+                SharedCluster.awaitStable(); // the previous file may have restarted a node
+            }
             assertThat(example.expectations())
                     .as("every example must have an expectation")
                     .isNotEmpty();
@@ -78,14 +89,18 @@ final class HttpFileTests {
     }
 
     /**
-     * Retries while the effect of a command is still propagating, or while there is no leader. Nothing was changed in
-     * those cases, so any client would retry too.
+     * Retries while the effect of a command is still propagating, a node's local view lags, or there is no leader.
+     * Nothing was changed in those cases, so any client would retry too.
      */
     private static List<String> answered(ExampleClient client, HttpExample example)
             throws IOException, InterruptedException {
         var wrong = client.run(example);
-        for (int looks = 1; looks < POLLS_MAX && !wrong.isEmpty(); looks++) {
-            if (example.after().isEmpty() && wrong.stream().noneMatch(line -> line.contains(NO_LEADER))) {
+        boolean mayLag = !example.after().isEmpty()
+                || (example.method().equals("GET")
+                        && LOCAL_VIEW.matcher(example.url()).find());
+        long deadline = System.nanoTime() + RETRY_LIMIT.toNanos();
+        while (!wrong.isEmpty() && System.nanoTime() - deadline < 0) {
+            if (!mayLag && wrong.stream().noneMatch(line -> line.contains(NO_LEADER))) {
                 return wrong;
             }
             Thread.sleep(POLL_MILLIS);

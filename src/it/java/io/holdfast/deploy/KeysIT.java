@@ -34,6 +34,7 @@ class KeysIT {
     static void up() throws IOException {
         launcher = new Launcher(home);
         launcher.takePackagedJar();
+        launcher.useLongTimeouts();
         launcher.set("HOLDFAST_SECURITY_AUTHENTICATION", "required");
         succeeded(launcher.run(LONG, "up"));
     }

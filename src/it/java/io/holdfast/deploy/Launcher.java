@@ -22,6 +22,16 @@ import org.springframework.util.FileSystemUtils;
 /** A copy of the launcher script with its own directory and ports, isolated from other clusters. */
 final class Launcher {
 
+    /**
+     * Server settings for clusters whose clients do not retry. A node that a busy machine delays for a few seconds
+     * keeps its leadership, and requests wait for an election instead of failing.
+     */
+    static final Map<String, String> LONG_TIMEOUTS = Map.of(
+            "HOLDFAST_RAFT_ELECTION_TIMEOUT_MIN", "3s",
+            "HOLDFAST_RAFT_ELECTION_TIMEOUT_MAX", "4s",
+            "HOLDFAST_RAFT_READ_TIMEOUT", "6s",
+            "HOLDFAST_LEADER_WAIT", "8s");
+
     private static final int PORTS = 10;
     private static final int LAST_BASE = Ports.FIRST + Ports.COUNT - PORTS;
     /** The base port depends on the process id, so that concurrent test runs rarely pick the same free ports. */
@@ -85,6 +95,10 @@ final class Launcher {
 
     void set(String variable, String value) {
         environment.put(variable, value);
+    }
+
+    void useLongTimeouts() {
+        environment.putAll(LONG_TIMEOUTS);
     }
 
     int httpPort(int node) {

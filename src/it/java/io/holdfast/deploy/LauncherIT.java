@@ -2,6 +2,7 @@ package io.holdfast.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ class LauncherIT {
     void copy() throws IOException {
         launcher = new Launcher(home);
         launcher.takePackagedJar();
+        launcher.useLongTimeouts();
     }
 
     @AfterEach
@@ -38,7 +40,8 @@ class LauncherIT {
     @Test
     void clusterStartsAndRecoversFromNodeFailures() {
         String up = succeeded(launcher.run(LONG, "up"));
-        assertThat(up).contains("Started n1 n2 n3", "Holdfast is up.", "leads; 3 of 3 nodes up");
+        assertThat(up).contains("Started n1 n2 n3", "Holdfast is up.", "3 of 3 nodes up");
+        awaitHealthyStatus();
 
         runSuggestedCommands(up);
         aLockIsHeldWhileACommandRuns();
@@ -52,7 +55,7 @@ class LauncherIT {
         assertThat(succeeded(launcher.run(SHORT, "wipe", "n2"))).startsWith("Deleted the data of n2.");
         assertThat(launcher.run(SHORT, "wipe", "2").output()).contains("n2 has no data.");
         assertThat(succeeded(launcher.run(LONG, "start", "n2"))).contains("Started n2; it has caught up.");
-        assertThat(succeeded(launcher.run(SHORT, "status"))).contains("3 of 3 nodes up");
+        awaitHealthyStatus();
 
         assertThat(succeeded(launcher.run(LONG, "stop", "n3"))).startsWith("Stopped n3.");
         assertThat(succeeded(launcher.run(LONG, "stop", "n1"))).startsWith("Stopped n1.");
@@ -67,6 +70,16 @@ class LauncherIT {
         assertThat(succeeded(launcher.run(SHORT, "down"))).contains("Nothing is running");
         succeeded(launcher.run(SHORT, "clean"));
         assertThat(home.resolve(".holdfast")).doesNotExist();
+    }
+
+    /** {@code status} reports no leader if the leader takes over two seconds to respond, as a cold JVM may. */
+    private void awaitHealthyStatus() {
+        Eventually.until(
+                () -> {
+                    var status = launcher.run(SHORT, "status");
+                    return status.exitCode() == 0 && status.output().contains("leads; 3 of 3 nodes up");
+                },
+                () -> launcher.run(SHORT, "status").output());
     }
 
     /** Runs the shell commands that {@code up} prints. */
@@ -102,15 +115,11 @@ class LauncherIT {
         assertThat(nested.exitCode()).as(nested.output()).isEqualTo(75);
         assertThat(nested.output()).contains("job is held by first").doesNotContain("not here");
 
-        var waits = launcher.run(
-                SHORT,
-                "lock",
-                "job",
-                "--",
-                "bash",
-                "-c",
-                "./holdfast lock job --wait 20s -- echo then & sleep 3; echo now; sleep 1");
-        assertThat(waits.output()).contains("now");
+        // The holder exits once there is a waiter, and cat exits once the waiter has exited too.
+        var waits = launcher.shell(SHORT, """
+                ./holdfast lock job -- bash -c './holdfast lock job --owner next --wait 1m -- echo then &
+                  until ./holdfast why job | grep "next waits"; do sleep 0.2; done; echo now' | cat""");
+        assertThat(waits.output().lines()).containsSubsequence("now", "then");
         var free = succeeded(launcher.run(SHORT, "lock", "job", "--wait", "20s", "--", "echo", "free"));
         assertThat(free).contains("free");
 

@@ -196,7 +196,7 @@ class ProxyIT {
             for (var at : proxyRoutes()
                     .filter(proxyRoute -> !proxyRoute.prefix().isEmpty())
                     .toList()) {
-                browser.forget();
+                browser.reset();
                 var page = new ConsolePage(browser, at.origin());
                 page.open("cluster", " leads");
                 browser.open(at.origin() + "/swagger-ui.html");

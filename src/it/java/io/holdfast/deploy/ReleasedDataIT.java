@@ -93,6 +93,7 @@ class ReleasedDataIT {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         command.environment().keySet().removeIf(name -> name.startsWith("HOLDFAST_"));
+        command.environment().putAll(Launcher.LONG_TIMEOUTS);
         command.environment().putAll(environment);
         command.environment().put("JAVA_HOME", System.getProperty("java.home"));
         command.environment().put("HOLDFAST_JAVA_OPTS", options);

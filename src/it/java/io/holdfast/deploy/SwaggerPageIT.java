@@ -3,10 +3,6 @@ package io.holdfast.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -14,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests Swagger UI on a follower in a browser: it lists all operations, executes one, and contacts no other host.
@@ -47,7 +42,7 @@ class SwaggerPageIT {
 
     @Test
     void swaggerUiExecutesAnOperationOnAFollower() throws Exception {
-        int follower = follower();
+        int follower = SharedCluster.follower();
         var origin = "http://127.0.0.1:" + SharedCluster.launcher().httpPort(follower);
 
         try (var browser = Browser.start(Browser.installed().orElseThrow(), profile)) {
@@ -85,17 +80,6 @@ class SwaggerPageIT {
                             || url.startsWith("data:")
                             || url.startsWith("blob:")
                             || url.equals("about:blank"));
-        }
-    }
-
-    private static int follower() throws Exception {
-        try (var client = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(
-                    URI.create("http://127.0.0.1:" + SharedCluster.launcher().httpPort(1) + "/api/v1/cluster"));
-            var cluster = JsonMapper.shared()
-                    .readTree(client.send(request.build(), BodyHandlers.ofString())
-                            .body());
-            return cluster.path("leader").asString().equals("n1") ? 2 : 1;
         }
     }
 }
