@@ -17,8 +17,6 @@ import java.util.concurrent.Executors;
 /** A fake server for testing the fixture: starts instantly, reports n1 as the leader, and calls a peer on request. */
 final class FakeNode {
 
-    private static final int CALL_LIMIT_MILLIS = 300;
-
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, Integer> peerPorts = new LinkedHashMap<>();
 
@@ -56,8 +54,8 @@ final class FakeNode {
         http.createContext("/call/", exchange -> answer(exchange, call(exchange) ? 200 : 504, "{}"));
         http.createContext("/api/", this::lead);
         http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        http.start();
         System.out.println(name() + " is up");
+        http.start();
     }
 
     private String name() {
@@ -84,11 +82,12 @@ final class FakeNode {
         answer(exchange, 307, "{\"code\":\"not-leader\"}");
     }
 
+    /** The path ends with the peer's name, and the query is the timeout in milliseconds. */
     private boolean call(HttpExchange exchange) {
         var path = exchange.getRequestURI().getPath();
         try (var peer = new Socket(
                 InetAddress.getLoopbackAddress(), peerPorts.get(path.substring(path.lastIndexOf('/') + 1)))) {
-            peer.setSoTimeout(CALL_LIMIT_MILLIS);
+            peer.setSoTimeout(Integer.parseInt(exchange.getRequestURI().getQuery()));
             peer.getOutputStream().write(1);
             return peer.getInputStream().read() == 1;
         } catch (IOException _) {

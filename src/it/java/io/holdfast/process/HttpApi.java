@@ -28,7 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class HttpApi implements AutoCloseable {
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final int REDIRECTS_MAX = 4;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -47,7 +46,7 @@ final class HttpApi implements AutoCloseable {
         this.access = access;
         this.client = access.client()
                 .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECT_TIMEOUT)
+                .connectTimeout(limit)
                 .executor(Executors.newVirtualThreadPerTaskExecutor())
                 .build();
     }

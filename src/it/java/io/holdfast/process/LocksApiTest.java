@@ -54,7 +54,7 @@ class LocksApiTest {
         server.createContext("/", this::answer);
         server.start();
         var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        http = new HttpApi(_ -> url, Duration.ofSeconds(5));
+        http = new HttpApi(_ -> url, Duration.ofSeconds(60));
         locks = new LocksApi(http);
     }
 

@@ -41,6 +41,7 @@ final class ProcessCluster implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TERMINATE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final Path DIRECTORIES = Path.of("target", "processes");
     private static final Path FAILURES = Path.of("target", "process-failures");
@@ -308,12 +309,16 @@ final class ProcessCluster implements AutoCloseable {
         return found.get();
     }
 
-    /** The response of {@code /actuator/raft}. */
+    /** The response of {@code /actuator/raft}. Retries, because a busy node can miss the short timeout of a probe. */
     JsonNode status(String node) {
-        return switch (looks.get(node, "/actuator/raft")) {
-            case Answered answered when answered.status() == 200 -> answered.body();
-            case Reply other -> throw new NoSuchElementException(node + " does not report its status: " + other);
-        };
+        return Await.until(STATUS_TIMEOUT, node + " to report its status", () -> statusIfAny(node), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private Optional<JsonNode> statusIfAny(String node) {
+        return looks.get(node, "/actuator/raft") instanceof Answered answered && answered.status() == 200
+                ? Optional.of(answered.body())
+                : Optional.empty();
     }
 
     RaftView view(String node) {
@@ -469,7 +474,7 @@ final class ProcessCluster implements AutoCloseable {
 
     private Optional<RaftView> viewIfAny(String node) {
         try {
-            return Optional.of(view(node));
+            return statusIfAny(node).map(RaftView::of);
         } catch (NoSuchElementException _) {
             return Optional.empty();
         }

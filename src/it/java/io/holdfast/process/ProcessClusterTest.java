@@ -8,6 +8,8 @@ import io.holdfast.process.Reply.Answered;
 import io.holdfast.process.Reply.Unavailable;
 import io.holdfast.process.Reply.Unknown;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,11 +33,18 @@ class ProcessClusterTest {
     private static final int KILLED = 128 + 9;
     private static final int TERMINATED = 128 + 15;
     private static final int DAMAGED = 74;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** How long a call that must not arrive is awaited. */
+    private static final Duration SILENCE = Duration.ofMillis(300);
 
     @TempDir
     static Path directory;
 
     private static Path jar;
+
+    /** Reserves a port on which nothing listens. */
+    private final Socket closedPort = new Socket();
 
     private ProcessCluster cluster;
     private HttpApi http;
@@ -55,14 +64,16 @@ class ProcessClusterTest {
     }
 
     @BeforeEach
-    void open() {
+    void open() throws IOException {
+        closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
         var plan = new ClusterPlan("fake", 2, jar, List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"), Map.of());
-        cluster = ProcessCluster.open(plan.with("leader.url", "http://127.0.0.1:1"));
-        http = new HttpApi(cluster::url, Duration.ofSeconds(1));
+        cluster = ProcessCluster.open(plan.with("leader.url", "http://127.0.0.1:" + closedPort.getLocalPort()));
+        http = new HttpApi(cluster::url, TIMEOUT);
     }
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
+        closedPort.close();
         http.close();
         cluster.close();
         assertThat(cluster.directory()).doesNotExist();
@@ -106,11 +117,16 @@ class ProcessClusterTest {
 
     @Test
     void pausedNodeHangsUntilItIsResumed() {
-        cluster.pause("n1");
+        try (var hasty = new HttpApi(cluster::url, Duration.ofSeconds(1))) {
+            // Connect first, because a timeout while connecting is not an unknown outcome.
+            Await.until(TIMEOUT, "a connection", () -> hasty.get("n1", "/actuator/raft"), Answered.class::isInstance);
+            cluster.pause("n1");
 
-        assertThat(http.post("n1", "/api/anything", Map.of(), "k1")).isInstanceOf(Unknown.class);
-        assertThat(http.get("n1", "/actuator/raft")).isInstanceOf(Unavailable.class);
-        assertThat(cluster.views()).extracting(RaftView::node).containsExactly("n2");
+            assertThat(hasty.post("n1", "/api/anything", Map.of(), "k1")).isInstanceOf(Unknown.class);
+            assertThat(hasty.get("n1", "/actuator/raft")).isInstanceOf(Unavailable.class);
+        }
+        var views = Await.until(TIMEOUT, "a view", cluster::views, seen -> !seen.isEmpty());
+        assertThat(views).extracting(RaftView::node).containsExactly("n2");
 
         cluster.resume("n1");
         cluster.awaitReady();
@@ -194,7 +210,7 @@ class ProcessClusterTest {
     }
 
     private void assertCalls(String from, String to, boolean arrives) {
-        var reply = http.get(from, "/call/" + to);
+        var reply = http.get(from, "/call/" + to + "?" + (arrives ? TIMEOUT : SILENCE).toMillis());
 
         assertThat(reply instanceof Answered)
                 .as("%s calls %s: %s", from, to, reply)

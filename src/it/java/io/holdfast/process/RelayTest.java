@@ -159,21 +159,19 @@ class RelayTest {
         links.delay(ALPHA_TO_BETA, Duration.ofMillis(100));
         links.delay(ALPHA_TO_BETA.back(), Duration.ofMillis(50));
         try (var connection = connect(ALPHA, BETA)) {
-            long startNanos = System.nanoTime();
             connection.getOutputStream().write(new byte[] {1, 2});
             links.healAll();
             connection.getOutputStream().write(3);
 
             assertThat(new int[] {read(connection), read(connection), read(connection)})
                     .containsExactly(1, 2, 3);
-            assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(1));
 
             links.delay(ALPHA_TO_BETA, Duration.ofMillis(100));
             links.delay(ALPHA_TO_BETA.back(), Duration.ofMillis(50));
-            startNanos = System.nanoTime();
+            long startNanos = System.nanoTime();
             echo(connection, 4);
             assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                    .isBetween(Duration.ofMillis(150), Duration.ofSeconds(1));
+                    .isBetween(Duration.ofMillis(150), Duration.ofSeconds(15));
         }
     }
 

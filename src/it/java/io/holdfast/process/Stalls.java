@@ -20,6 +20,9 @@ final class Stalls implements AutoCloseable {
     /** Shorter delays are within timer precision. */
     private static final long LATE_NANOS_MIN = 1_000_000;
 
+    /** The minimum election timeout less the heartbeat interval. */
+    private static final Duration ELECTION_MARGIN = Duration.ofMillis(250);
+
     private record Stall(ServiceGap during, long lostNanos) {}
 
     private final ThreadMXBean processors = ManagementFactory.getThreadMXBean();
@@ -62,6 +65,11 @@ final class Stalls implements AutoCloseable {
                 .mapToLong(stall -> lostWithin(time, stall))
                 .max()
                 .orElse(0));
+    }
+
+    /** Whether a stall within this interval was long enough to cause an election with the default timeouts. */
+    boolean couldCauseElection(ServiceGap time) {
+        return worst(time).compareTo(ELECTION_MARGIN) >= 0;
     }
 
     private static long lostWithin(ServiceGap time, Stall stall) {

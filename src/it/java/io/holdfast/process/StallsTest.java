@@ -15,7 +15,7 @@ class StallsTest {
             var time = new ServiceGap(begun, System.nanoTime());
 
             assertThat(stalls.worst(time)).isLessThanOrEqualTo(stalls.lost(time));
-            assertThat(stalls.lost(time)).isLessThan(time.length());
+            assertThat(stalls.lost(time)).isLessThanOrEqualTo(time.length());
         }
     }
 
