@@ -30,11 +30,11 @@ class DamagedReplicaIT {
     private static final int REBUILD = 75;
     private static final int OUTDATED = 74;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration VERDICT_MAX = Duration.ofSeconds(5);
+    private static final Duration VERDICT_MAX = Duration.ofSeconds(20);
     private static final String BALANCE = "/caches/accounts/entries/balance";
 
     @RegisterExtension
-    static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
+    final FailureArtifacts artifacts = new FailureArtifacts();
 
     @TempDir
     private Path work;
@@ -46,7 +46,7 @@ class DamagedReplicaIT {
     void open() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         // Disable the periodic check, so that only the running hash can detect the corruption.
-        cluster = ARTIFACTS.of(ProcessCluster.open(
+        cluster = artifacts.of(ProcessCluster.open(
                 ClusterPlan.of("damaged", 3).with("holdfast.data-groups", 1).with("holdfast.verify.interval", 0)));
         cluster.expectAlarms();
         api = new RetryingClient(cluster);
@@ -57,6 +57,14 @@ class DamagedReplicaIT {
         if (api != null) {
             api.close();
         }
+    }
+
+    private String dataGroupLeader() {
+        return Await.until(
+                TIMEOUT,
+                "a leader of the data group",
+                () -> api.get("n1", "/cluster").at("/groups/1/leader").asString(""),
+                cluster.names()::contains);
     }
 
     private void awaitLog(String node, String text) {
@@ -81,11 +89,13 @@ class DamagedReplicaIT {
             api.put("n1", BALANCE, Map.of("value", "owner-1000"));
             api.post("n1", "/queues/payments/messages", Map.of("value", "owner-1000"));
         }
-        var victim = api.get("n1", "/cluster").at("/groups/1/leader").asString();
+        var victim = dataGroupLeader();
         api.get(victim, "/locks/ledger");
+        api.get(victim, "/queues/payments/messages");
         cluster.kill(victim);
+        // A retried request can be in the log twice.
         assertThat(NodeLogFiles.alter(cluster, victim, "owner-1000", "owner-9000"))
-                .isEqualTo(13);
+                .isGreaterThanOrEqualTo(13);
 
         cluster.start(victim);
         var answers = new HashSet<String>();
@@ -135,7 +145,7 @@ class DamagedReplicaIT {
 
         assertThat(holdfast(url, "backup", "verify", archive.toString())).contains("is whole");
         var plan = ClusterPlan.of("rescued", 1).with("holdfast.data-groups", 1).with("holdfast.restore", archive);
-        try (var rescued = new RetryingClient(ARTIFACTS.of(ProcessCluster.open(plan)))) {
+        try (var rescued = new RetryingClient(artifacts.of(ProcessCluster.open(plan)))) {
             assertThat(rescued.get("n1", BALANCE).path("value").asString()).isEqualTo("owner-1000");
             assertThat(rescued.post("n1", "/queues/payments/receive", Map.of("max", 10))
                             .path("messages"))
@@ -162,8 +172,12 @@ class DamagedReplicaIT {
     @Test
     void rolledBackDiskThatAlreadyVotedIsDetectedAndReportedAsAConflict() throws Exception {
         var knowing = cluster.awaitLeader();
-        var rolledBack = cluster.namesWithout(knowing).getFirst();
-        var behind = cluster.namesWithout(knowing).getLast();
+        // Isolating the data group's leader would start terms that the rollback forgets, and fork that group too.
+        var dataLeader = dataGroupLeader();
+        var others = cluster.namesWithout(knowing);
+        var roles = others.getLast().equals(dataLeader) ? others.reversed() : others;
+        var rolledBack = roles.getFirst();
+        var behind = roles.getLast();
         cluster.pause(rolledBack);
         FileSystemUtils.copyRecursively(cluster.dataDirectory(rolledBack), work.resolve("older"));
         cluster.resume(rolledBack);

@@ -23,6 +23,7 @@ final class NodeLogFiles {
 
     private static final int HEADER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 4;
+    private static final int MARKER_SLOT_BYTES = 4_096;
 
     private final Path group;
 
@@ -77,12 +78,32 @@ final class NodeLogFiles {
                 .toList();
     }
 
-    /** The first index that is still in the log. */
+    /** The first index that is still in the log. A running node may be between two segments, and have none open. */
     long logStart() {
-        var closed = closedSegments();
-        return closed.isEmpty()
-                ? numberIn(openSegment(), "log_inprogress_(\\d+)")
-                : numberIn(closed.getFirst(), "log_(\\d+)-.*");
+        return listed(group.resolve("current"), "log_*").stream()
+                .mapToLong(file -> numberIn(file, "log_(?:inprogress_)?(\\d+).*"))
+                .min()
+                .orElse(0);
+    }
+
+    /** Whether the log ends with a record in an open segment that is marked as acknowledged, and is in no snapshot. */
+    boolean endsWithRequiredRecord() {
+        var open = listed(group.resolve("current"), "log_inprogress_*");
+        if (open.isEmpty() || open.getFirst().toFile().length() < HEADER_BYTES) {
+            return false;
+        }
+        int count = records(openSegment()).size();
+        long last = numberIn(openSegment(), "log_inprogress_(\\d+)") + count - 1;
+        return count > 0
+                && last == durableIndex()
+                && snapshots().stream().allMatch(file -> numberIn(file, "snapshot\\.\\d+_(\\d+)") < last);
+    }
+
+    /** The marker has two slots, each with a sequence number and an index; the later one counts. */
+    private long durableIndex() {
+        var marker = ByteBuffer.wrap(read(group.getParent().resolveSibling("durable-coordination")));
+        int slot = marker.getLong(MARKER_SLOT_BYTES) > marker.getLong(0) ? MARKER_SLOT_BYTES : 0;
+        return marker.getLong(slot + Long.BYTES);
     }
 
     static List<Span> records(Path segment) {

@@ -30,8 +30,8 @@ class StorageDamageIT {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
     private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** An upper bound on how far the acknowledgement marker lags behind the log. */
-    private static final Duration MARKER_DISTANCE = Duration.ofSeconds(1);
+    /** How long a node gets to update its files before more is written. */
+    private static final Duration SETTLING = Duration.ofSeconds(1);
 
     private static final Duration LEADERLESS = Duration.ofSeconds(8);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -89,7 +89,7 @@ class StorageDamageIT {
 
     @Test
     void unacknowledgedTornRecordIsTruncated() {
-        cluster.kill(follower);
+        killFollowerAfterARequiredRecord();
         NodeLogFiles.tear(files().openSegment());
 
         cluster.start(follower);
@@ -101,12 +101,7 @@ class StorageDamageIT {
 
     @Test
     void aFlippedBitInAnAcknowledgedRecordIsRefused() {
-        writeUntil("entries after the snapshot", () -> {
-            var view = cluster.view(follower);
-            return view.appliedIndex() > view.snapshotIndex() + 3;
-        });
-        LockSupport.parkNanos(MARKER_DISTANCE.toNanos());
-        cluster.kill(follower);
+        killFollowerAfterARequiredRecord();
         var segment = files().openSegment();
         NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getLast().middle());
 
@@ -120,22 +115,31 @@ class StorageDamageIT {
         var before = Files.readAllBytes(marker);
         heldLocks.take(5);
         awaitCaughtUp(cluster.view(cluster.awaitLeader()).commitIndex());
-        cluster.kill(follower);
+        killFollowerAfterARequiredRecord();
         Files.write(marker, before);
         var segment = files().openSegment();
         NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getLast().middle());
 
         cluster.start(follower);
+        var log = Await.until(
+                START_TIMEOUT,
+                follower + " to find out that its disk is outdated",
+                () -> cluster.logs(follower),
+                text -> text.contains("this disk is outdated"));
+        assertThat(log).contains("torn tail cut off");
+        if (!log.contains("joins with an empty disk")) {
+            // A node whose peers answer too late for its startup check exits, and rejoins when it is restarted.
+            assertThat(cluster.awaitExit(follower, START_TIMEOUT)).isEqualTo(REFUSED);
+            cluster.start(follower);
+        }
         cluster.awaitReady(follower, START_TIMEOUT);
-
-        assertThat(cluster.logs(follower)).contains("torn tail cut off").contains("this disk is outdated");
         assertFollowerIsIntact();
     }
 
     @Test
     void aFlippedBitInAClosedSegmentIsRefused() {
-        writeUntil("a closed segment", () -> !files().closedSegments().isEmpty());
-        cluster.kill(follower);
+        BooleanSupplier hasClosedSegment = () -> !files().closedSegments().isEmpty();
+        writeUntil("a closed segment", () -> hasClosedSegment.getAsBoolean() && killFollowerIf(hasClosedSegment));
         var segment = files().closedSegments().getLast();
         NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getFirst().middle());
 
@@ -167,8 +171,7 @@ class StorageDamageIT {
     /** A joining node receives a snapshot, and has no earlier data. */
     @Test
     void damagedSnapshotWithoutAFallbackPreventsStartup() {
-        var leader = NodeLogFiles.of(cluster, cluster.awaitLeader());
-        writeUntil("a log that no longer goes back to the beginning", () -> leader.logStart() > 0);
+        writeUntilPurgedPast(0);
         cluster.kill(follower);
         cluster.wipe(follower);
         cluster.start(follower);
@@ -184,12 +187,9 @@ class StorageDamageIT {
 
     @Test
     void aFollowerFarBehindCatchesUpBySnapshot() {
-        var leader = cluster.awaitLeader();
         cluster.stop(follower);
-        long end = cluster.view(leader).commitIndex();
-        writeUntil(
-                "the log to be purged past " + end,
-                () -> NodeLogFiles.of(cluster, leader).logStart() > end);
+        long end = cluster.view(cluster.awaitLeader()).commitIndex();
+        writeUntilPurgedPast(end);
 
         cluster.start(follower);
         cluster.awaitReady(follower, START_TIMEOUT);
@@ -220,8 +220,8 @@ class StorageDamageIT {
                 START_TIMEOUT,
                 follower + " to be a member",
                 () -> cluster.view(cluster.awaitLeader()),
-                seen -> seen.peers().size() == 3);
-        assertThat(leader.peers()).extracting(RaftView.PeerView::peer).contains(view.peer());
+                seen -> seen.peers().size() == 3
+                        && seen.peers().stream().anyMatch(one -> one.peer().equals(view.peer())));
         assertThat(leader.peers()).extracting(RaftView.PeerView::peer).doesNotContain(follower);
         Await.until(
                 START_TIMEOUT,
@@ -238,6 +238,7 @@ class StorageDamageIT {
     @Test
     void wipedNodeDoesNotElectACandidateThatLacksCommittedEntries() {
         var leader = cluster.awaitLeader();
+        follower = cluster.namesWithout(leader).getFirst();
         var ignorant = cluster.namesWithout(leader).getLast();
         cluster.kill(ignorant);
         heldLocks.take(5);
@@ -284,6 +285,35 @@ class StorageDamageIT {
 
     private void assertFollowerIsIntact() {
         heldLocks.assertAllReportedBy(follower);
+    }
+
+    private void killFollowerAfterARequiredRecord() {
+        writeUntil("an acknowledged record after the snapshot", () -> {
+            for (long end = System.nanoTime() + SETTLING.toNanos(); System.nanoTime() < end; ) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                if (killFollowerIf(() -> files().endsWithRequiredRecord())) {
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
+
+    /** Checks while the node is paused, because it appends, takes snapshots and purges even without requests. */
+    private boolean killFollowerIf(BooleanSupplier hasWantedFiles) {
+        cluster.pause(follower);
+        if (hasWantedFiles.getAsBoolean()) {
+            cluster.kill(follower);
+            return true;
+        }
+        cluster.resume(follower);
+        return false;
+    }
+
+    /** Either of the other nodes may lead when the follower returns. */
+    private void writeUntilPurgedPast(long index) {
+        writeUntil("a log that is purged past " + index, () -> cluster.namesWithout(follower).stream()
+                .allMatch(node -> NodeLogFiles.of(cluster, node).logStart() > index));
     }
 
     private static void writeUntil(String wanted, BooleanSupplier isThere) {
