@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,8 +174,15 @@ class ClusterBackupIT {
         try (var client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(cluster.url(node).resolve("/api/v1/backup"))
                     .build();
-            assertThat(client.send(request, BodyHandlers.ofFile(archive)).statusCode())
-                    .isEqualTo(200);
+            long end = System.nanoTime() + TIMEOUT.toNanos();
+            var response = client.send(request, BodyHandlers.ofByteArray());
+            // A backup needs a leader in every group.
+            while ((response.statusCode() == 503 || response.statusCode() == 504) && System.nanoTime() < end) {
+                Thread.sleep(200);
+                response = client.send(request, BodyHandlers.ofByteArray());
+            }
+            assertThat(response.statusCode()).isEqualTo(200);
+            Files.write(archive, response.body());
         }
     }
 

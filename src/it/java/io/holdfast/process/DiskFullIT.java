@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +81,7 @@ class DiskFullIT {
     @Test
     void clusterStaysAvailableAndLosesNothingWhenOneDiskFills() throws IOException, InterruptedException {
         var jobs = new QueueJobs(http, QUEUE);
-        jobs.define(Map.of("shards", 3));
+        jobs.define(3);
         var sent = new ArrayList<String>();
         for (int batch = 0; batch < BATCHES_MAX && cluster.isRunning("n3"); batch++) {
             sent.addAll(jobs.send(1, BATCH, PADDING));

@@ -7,6 +7,7 @@ import io.holdfast.web.RawClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -25,10 +26,14 @@ class GoneClientIT {
     private static final String[] FORWARD = {"Holdfast-Routing", "forward"};
     private static final Duration CLAIM = Duration.ofSeconds(2);
 
+    /** For a client that stays connected, and must not lose its grant to a delay. */
+    private static final Duration LONG_CLAIM = Duration.ofSeconds(60);
+
     /** The extra delay allowed on a busy machine before a grant passes to the next waiter. */
     private static final Duration LATE_MAX = Duration.ofSeconds(10);
 
-    private static final Duration THROUGH_MAX = Duration.ofSeconds(3);
+    /** A release that was queued behind the waiters would take as long as their poll, which is a minute. */
+    private static final Duration THROUGH_MAX = Duration.ofSeconds(15);
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
@@ -58,13 +63,13 @@ class GoneClientIT {
         var http = new Http(port(leader));
         var lock = "/api/v1/locks/gone-" + way;
         var holder = acquire(http, lock, "alice", "0s");
-        var asked = asks("worker", session(http), "5m");
+        var asked = asks("worker", session(http), "5m", CLAIM);
 
         if (way == WaitKind.POLLING_A_FOLLOWER) {
-            var ticket = http.post(lock + "/acquire?poll=0s", asked).string("ticket");
-            goWhileWaiting(follower, "GET", "/api/v1/tickets/" + ticket + "?wait=30s", "", FORWARD);
+            var ticket = post(http, lock + "/acquire?poll=0s", asked).string("ticket");
+            goWhileWaiting(follower, lock, "GET", "/api/v1/tickets/" + ticket + "?wait=30s", "");
         } else {
-            goWhileWaiting(way == WaitKind.FORWARDED ? follower : leader, "POST", lock + "/acquire", asked, FORWARD);
+            goWhileWaiting(way == WaitKind.FORWARDED ? follower : leader, lock, "POST", lock + "/acquire", asked);
             awaitWaiter(http, lock);
         }
         release(http, lock, holder);
@@ -78,10 +83,11 @@ class GoneClientIT {
     }
 
     /** Disconnects after the request has had time to arrive and start waiting. */
-    private static void goWhileWaiting(String node, String method, String path, String json, String... headers)
+    private static void goWhileWaiting(String node, String lock, String method, String path, String json)
             throws IOException, InterruptedException {
         try (var client = new RawClient(port(node))) {
-            client.send(method, path, json, headers);
+            client.send(method, path, json, FORWARD);
+            awaitWaiter(new Http(port(node)), lock);
             Thread.sleep(1_000);
         }
     }
@@ -90,7 +96,7 @@ class GoneClientIT {
         Await.until(
                 Duration.ofSeconds(60),
                 "the worker to wait",
-                () -> http.get(lock).json().path("waiterCount").asInt(),
+                () -> http.get(lock).json().path("waiterCount").asInt(0),
                 count -> count == 1);
     }
 
@@ -103,13 +109,13 @@ class GoneClientIT {
         var http = new Http(port(follower));
         var lock = "/api/v1/locks/awaited";
         var session = session(http);
-        var held = http.post(lock + "/acquire", asks("alice", session, "0s"), FORWARD);
+        var held = post(http, lock + "/acquire", asks("alice", session, "0s", LONG_CLAIM));
         var waiting = new ArrayList<RawClient>();
         try {
             for (int i = 0; i < 12; i++) {
                 var client = new RawClient(port(follower));
                 waiting.add(client);
-                client.send("POST", lock + "/acquire?poll=60s", asks("worker-" + i, session, "5m"), FORWARD);
+                client.send("POST", lock + "/acquire?poll=60s", asks("worker-" + i, session, "5m", CLAIM), FORWARD);
             }
             cluster.kill(killed);
             cluster.awaitLeaderOtherThan(killed);
@@ -136,24 +142,34 @@ class GoneClientIT {
         return cluster.url(node).getPort();
     }
 
-    private static String session(Http http) {
-        return http.post("/api/v1/sessions", "{\"ttl\":\"10m\"}", FORWARD).string("session");
+    /** Forwards and retries, because the leader may change at any time. */
+    private static Http.Answer post(Http http, String path, String json) {
+        var key = UUID.randomUUID().toString();
+        return Await.until(
+                Duration.ofSeconds(60),
+                path + " to be answered",
+                () -> http.post(path, json, "Holdfast-Routing", "forward", "Idempotency-Key", key),
+                answer -> answer.status() != 503 && answer.status() != 504);
     }
 
-    private static String asks(String owner, String session, String timeout) {
+    private static String session(Http http) {
+        return post(http, "/api/v1/sessions", "{\"ttl\":\"10m\"}").string("session");
+    }
+
+    private static String asks(String owner, String session, String timeout, Duration claim) {
         return "{\"owner\":\"%s\",\"session\":\"%s\",\"wait\":\"%s\",\"claim\":\"%ds\"}"
-                .formatted(owner, session, timeout, CLAIM.toSeconds());
+                .formatted(owner, session, timeout, claim.toSeconds());
     }
 
     private static Http.Answer acquire(Http http, String lock, String owner, String timeout) {
-        return http.post(lock + "/acquire?poll=60s", asks(owner, session(http), timeout));
+        return post(http, lock + "/acquire?poll=60s", asks(owner, session(http), timeout, LONG_CLAIM));
     }
 
     private static void release(Http http, String lock, Http.Answer held) {
-        var answer = http.post(
+        var answer = post(
+                http,
                 lock + "/release",
-                "{\"session\":\"%s\",\"token\":\"%s\"}".formatted(held.string("session"), held.string("token")),
-                FORWARD);
+                "{\"session\":\"%s\",\"token\":\"%s\"}".formatted(held.string("session"), held.string("token")));
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
     }
 }

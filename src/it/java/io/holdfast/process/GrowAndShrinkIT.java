@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -94,10 +93,15 @@ class GrowAndShrinkIT {
                     cluster.awaitReady(victim);
                     active.add(victim);
                 }
-                assertThat(standings().values()).containsExactly("VOTER", "VOTER", "VOTER");
+                Await.until(
+                        TIMEOUT,
+                        "three voters",
+                        () -> List.copyOf(standings().values()),
+                        List.of("VOTER", "VOTER", "VOTER")::equals);
 
                 cluster.join("n4");
-                remove(awaitMove(move -> move.had() > 0).destination());
+                awaitSecondMoveTo("n4");
+                remove("n4");
                 awaitEven();
 
                 assertThat(clients.audit()).isEmpty();
@@ -114,14 +118,14 @@ class GrowAndShrinkIT {
             http = api;
             try (var clients = new MixedClients(http, "move", () -> active).start(3, 5, 5)) {
                 cluster.join("n4");
-                var destination = awaitMove(_ -> true).destination();
+                var destination = awaitMove().destination();
                 cluster.kill(destination);
                 cluster.start(destination);
                 awaitVoter("n4");
                 awaitEven();
 
                 cluster.join("n5");
-                var leader = awaitMove(_ -> true).leader();
+                var leader = awaitMove().leader();
                 active.remove(leader);
                 cluster.kill(leader);
                 awaitVoter("n5");
@@ -240,28 +244,33 @@ class GrowAndShrinkIT {
      * A data group that is being moved.
      *
      * @param destination a node that is assigned the group, but is not a member yet
-     * @param had the number of other groups on the destination
      */
-    private record Move(String destination, long had, String leader) {}
+    private record Move(String destination, String leader) {}
 
     /** Returns as soon as a data group has a leader and is assigned to a node that is not yet a member. */
-    private Move awaitMove(Predicate<Move> isWanted) {
+    private Move awaitMove() {
         var seen = new AtomicReference<Move>();
         Await.until(TIMEOUT, "a data group to move", this::clusters, all -> {
             all.forEach(body -> body.path("groups").forEach(group -> {
                 var coming = new ArrayList<>(names(group.path("allotted")));
                 coming.removeAll(names(group.path("nodes")));
                 if (!coming.isEmpty() && group.path("leader").isString()) {
-                    var destination = coming.getFirst();
-                    long had = members(body.path("groups")).values().stream()
-                            .filter(nodes -> nodes.contains(destination))
-                            .count();
-                    seen.set(new Move(destination, had, group.path("leader").asString()));
+                    seen.set(new Move(coming.getFirst(), group.path("leader").asString()));
                 }
             }));
-            return seen.get() != null && isWanted.test(seen.get());
+            return seen.get() != null;
         });
         return seen.get();
+    }
+
+    /** Also returns if that move is already complete, because it may begin and end between two polls. */
+    private void awaitSecondMoveTo(String node) {
+        Await.until(TIMEOUT, "a second data group to move to " + node, this::clusters, all -> all.stream()
+                .map(body -> members(body.path("groups")).values())
+                .anyMatch(settled -> {
+                    long has = settled.stream().filter(nodes -> nodes.contains(node)).count();
+                    return has > 1 || (has == 1 && settled.size() < GROUPS);
+                }));
     }
 
     /** The members of each data group, excluding moves in progress. */

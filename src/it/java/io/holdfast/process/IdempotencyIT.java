@@ -124,6 +124,7 @@ class IdempotencyIT {
                 inject.accept(leader);
                 cluster.awaitLeaderOtherThan(leader);
                 heal.accept(leader);
+                Await.until(TIMEOUT, "attempts whose answer did not arrive", unheard::get, count -> count > REQUESTS);
             } finally {
                 overcome.set(true);
             }
@@ -134,7 +135,6 @@ class IdempotencyIT {
         }
         cluster.awaitReady();
         System.out.printf("%s: %d requests, %d attempts, %d unheard%n", what, REQUESTS, attempts.get(), unheard.get());
-        assertThat(unheard.get()).as("attempts whose answer did not arrive").isGreaterThan(REQUESTS);
     }
 
     private static long enqueuedTwice(String lock) {
@@ -168,7 +168,7 @@ class IdempotencyIT {
     /** Requests for the other primitives, which are retried like the lock requests. */
     private List<Callable<Void>> others(String name) {
         var permits = "/api/v1/semaphores/" + name;
-        http.put(cluster.awaitLeader(), permits, Map.of("permits", 5), name + "-defined");
+        decided(name + "-defined", (api, node) -> api.put(node, permits, Map.of("permits", 5), name + "-defined"));
         var mine = Map.of("session", session, "owner", OWNER, "permits", 2);
         var held = decided(name + "-held", (api, node) -> api.post(node, permits + "/acquire", mine, name + "-held"));
         var back = Map.of(

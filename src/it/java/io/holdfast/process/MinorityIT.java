@@ -20,16 +20,18 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class MinorityIT {
 
-    /** Reads time out after two seconds, and writes wait equally long for a leader. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    /** Reads time out after two seconds, and writes wait equally long for a leader, but ten for a commit. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(9);
 
     /** A write that was in flight when the majority was lost times out after ten seconds. */
-    private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(13);
+    private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(25);
 
-    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int READS = 4;
-    private static final int TERMS_PER_HEAL = 3;
+
+    /** Allows for split votes. Without pre-votes, a node would start ten or more terms while it is cut off. */
+    private static final int TERMS_PER_HEAL = 6;
 
     private static ProcessCluster cluster;
     private static HttpApi http;

@@ -59,7 +59,7 @@ class MirrorIT {
 
     @Test
     void mirroredQueuesSurviveTheLossOfAllNodes() throws IOException {
-        jobs.define(Map.of("shards", SHARDS));
+        jobs.define(SHARDS);
         var left = new TreeSet<>(jobs.send(5));
         left.removeAll(jobs.receive(2));
         redis.kill();

@@ -272,11 +272,13 @@ class OverloadIT {
         bulkLocks.assertHeldAccordingTo(leader);
     }
 
+    /** Retries, because a node may still shed load while it works off the requests of a flood. */
     private String session() {
-        return switch (http.post(leader, "/api/v1/sessions", Map.of("ttl", "5m"), "s" + System.nanoTime())) {
-            case Answered answered -> answered.body().path("session").asString();
-            case Reply other -> throw new AssertionError(other);
-        };
+        try (var api = new RetryingClient(cluster)) {
+            return api.post(leader, "/sessions", Map.of("ttl", "5m"))
+                    .path("session")
+                    .asString();
+        }
     }
 
     private static int port(String node) {

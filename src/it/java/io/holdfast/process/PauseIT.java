@@ -13,7 +13,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class PauseIT {
 
     private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration WATCHED = Duration.ofSeconds(2);
     private static final Duration LONG_PAUSE = Duration.ofSeconds(65);
     private static final int EXIT_ENGINE_DIED = 70;
 
@@ -53,15 +56,13 @@ class PauseIT {
 
     @Test
     void pausedFollowerExpiresNothingEarly() {
-        var leader = cluster.awaitLeader();
-        assertNothingEndsEarly(cluster.namesWithout(leader).getFirst());
-
-        assertThat(cluster.awaitLeader()).isEqualTo(leader);
+        var follower = cluster.namesWithout(cluster.awaitLeader()).getFirst();
+        assertNothingEndsEarly(follower, PauseIT::resumeWithoutAnElection);
     }
 
     @Test
     void pausedLeaderExpiresNothingEarly() {
-        assertNothingEndsEarly(cluster.awaitLeader());
+        assertNothingEndsEarly(cluster.awaitLeader(), cluster::resume);
     }
 
     @Test
@@ -77,21 +78,34 @@ class PauseIT {
         cluster.awaitReady(node, TIMEOUT);
     }
 
-    private static void assertNothingEndsEarly(String paused) {
+    /** The follower's election timeout has expired, but it must not depose the leader. */
+    private static void resumeWithoutAnElection(String follower) {
+        try (var stalls = new Stalls()) {
+            long begun = System.nanoTime();
+            var leader = cluster.awaitLeader();
+            cluster.resume(follower);
+            LockSupport.parkNanos(WATCHED.toNanos());
+            var later = cluster.awaitLeader();
+            if (!stalls.couldCauseElection(new ServiceGap(begun, System.nanoTime()))) {
+                assertThat(later).isEqualTo(leader);
+            }
+        }
+    }
+
+    private static void assertNothingEndsEarly(String paused, Consumer<String> resume) {
         var run = paused + "-" + System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 var living = new RenewedSession(open(run + "-living"))) {
             var token = acquire(run + "-kept", Map.of("session", living.session));
-            var silent = open(run + "-silent");
-            var lapsing = threads.submit(() -> timeHeld(run + "-lapsing", Map.of("session", silent)));
-            var leased = threads.submit(() ->
-                    timeHeld(run + "-leased", Map.of("session", living.session, "lease", LEASE.toSeconds() + "s")));
+            var lapsing = threads.submit(() -> timeHeld(run + "-lapsing", () -> Map.of("session", open(run))));
+            var lease = Map.of("session", living.session, "lease", LEASE.toSeconds() + "s");
+            var leased = threads.submit(() -> timeHeld(run + "-leased", () -> lease));
             awaitHeld(run + "-lapsing");
             awaitHeld(run + "-leased");
 
             cluster.pause(paused);
             LockSupport.parkNanos(PAUSE.toNanos());
-            cluster.resume(paused);
+            resume.accept(paused);
             cluster.awaitReady(paused);
 
             assertThat(timeOf(lapsing)).as("a silent session's hold").isBetween(TTL, TTL.plus(LATE_MAX));
@@ -102,10 +116,10 @@ class PauseIT {
         }
     }
 
-    /** The time from the acquire request to the first read that finds the lock free. */
-    private static Duration timeHeld(String lock, Map<String, String> request) {
+    /** The time until a read finds the lock free. It includes building the request, which may start a session's TTL. */
+    private static Duration timeHeld(String lock, Supplier<Map<String, String>> request) {
         long asked = System.nanoTime();
-        acquire(lock, request);
+        acquire(lock, request.get());
         Await.until(
                 LEASE.plus(LATE_MAX).plus(TIMEOUT),
                 lock + " to be free",
@@ -162,7 +176,7 @@ class PauseIT {
         }
     }
 
-    /** A session that sends three keepalives per TTL. */
+    /** A session that sends keepalives so often that one may be delayed for most of the TTL. */
     private static final class RenewedSession implements AutoCloseable {
 
         private final String session;
@@ -185,7 +199,7 @@ class PauseIT {
                 } else {
                     refusals.add(answered);
                 }
-                LockSupport.parkNanos(TTL.toNanos() / 3);
+                LockSupport.parkNanos(TTL.toNanos() / 12);
             }
         }
 

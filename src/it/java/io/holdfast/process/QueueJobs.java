@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.process.Reply.Answered;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** A queue client that sends and receives in batches, and retries until it gets a definite response. */
@@ -16,9 +20,12 @@ final class QueueJobs {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int BATCH = 100;
     private static final char END_OF_NAME = ':';
+    private static final Set<String> RETRYABLE_CODES = Set.of("no-leader", "overloaded", "outcome-unknown");
+    private static final Set<String> RETRYABLE_OUTCOMES = Set.of("unavailable", "unknown");
 
     private final HttpApi http;
     private final String queue;
+    private int shards;
     private int requests;
     private int sent;
 
@@ -29,11 +36,29 @@ final class QueueJobs {
     }
 
     Answered decided(Function<String, Reply> request) {
-        var key = "jobs-" + requests++;
-        return (Answered) Await.until(TIMEOUT, "an answer", () -> request.apply(key), Answered.class::isInstance);
+        return decided(request, _ -> true);
     }
 
-    void define(Map<String, ?> settings) {
+    private Answered decided(Function<String, Reply> request, Predicate<JsonNode> isFinal) {
+        var key = "jobs-" + requests++;
+        return (Answered) Await.until(
+                TIMEOUT,
+                "an answer",
+                () -> request.apply(key),
+                reply -> reply instanceof Answered answered && isFinal.test(answered.body()));
+    }
+
+    /** A batch returns 200 although some of its shards have no leader; it is then repeated as a whole. */
+    private Answered batch(String node, String path, Map<String, ?> body) {
+        return decided(
+                key -> http.post(node, queue + path, body, key),
+                answer -> answer.findValuesAsString("code").stream().noneMatch(RETRYABLE_CODES::contains)
+                        && answer.findValuesAsString("outcome").stream().noneMatch(RETRYABLE_OUTCOMES::contains));
+    }
+
+    void define(int shardCount) {
+        shards = shardCount;
+        var settings = Map.of("shards", shards);
         assertThat(decided(key -> http.put("n1", queue, settings, key)).status() / 100)
                 .isEqualTo(2);
     }
@@ -54,7 +79,7 @@ final class QueueJobs {
                 var body = name + END_OF_NAME + filling;
                 drafts.add(i % 2 == 0 ? Map.of("body", body) : Map.of("body", body, "group", "g" + i % 7));
             }
-            var answer = decided(key -> http.post("n1", queue + "/messages/batch", Map.of("messages", drafts), key));
+            var answer = batch("n1", "/messages/batch", Map.of("messages", drafts));
             assertThat(answer.status()).isEqualTo(200);
             assertThat(answer.body().path("messages"))
                     .allSatisfy(one -> assertThat(one.path("status").asInt()).isEqualTo(201));
@@ -65,12 +90,16 @@ final class QueueJobs {
     /** Receives and acknowledges up to the given number of batches; returns the message names. */
     List<String> receive(int turns) {
         var names = new ArrayList<String>();
-        for (int turn = 0; turn < turns; turn++) {
-            var requestBody = Map.of("max", BATCH, "visibility", "60s", "wait", "1s");
+        var remaining = new ArrayDeque<>(IntStream.range(0, shards).boxed().toList());
+        for (int turn = 0; turn < turns && !remaining.isEmpty(); turn++) {
+            // A retry that another shard served would leave the messages of the first attempt in flight.
+            int shard = remaining.removeFirst();
+            var requestBody = Map.of("max", BATCH, "visibility", "5m", "shard", shard);
             var answer = decided(key -> http.post("n2", queue + "/receive", requestBody, key));
             if (answer.status() == 204) {
-                return names;
+                continue;
             }
+            remaining.addLast(shard);
             assertThat(answer.status()).isEqualTo(200);
             var acks = new ArrayList<String>();
             for (JsonNode message : answer.body().path("messages")) {
@@ -78,9 +107,7 @@ final class QueueJobs {
                 names.add(body.substring(0, body.indexOf(END_OF_NAME)));
                 acks.add(message.path("receipt").asString());
             }
-            assertThat(decided(key -> http.post("n2", queue + "/settle", Map.of("acks", acks), key))
-                            .status())
-                    .isEqualTo(200);
+            assertThat(batch("n2", "/settle", Map.of("acks", acks)).status()).isEqualTo(200);
         }
         return names;
     }

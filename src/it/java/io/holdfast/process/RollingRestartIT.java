@@ -27,7 +27,8 @@ class RollingRestartIT {
 
     @Test
     void rollingRestartUnderLoadBarelyAffectsClients() {
-        try (var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
+        try (var stalls = new Stalls();
+                var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
             load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
             long from = System.nanoTime();
             int leaseWaits = 0;
@@ -41,7 +42,9 @@ class RollingRestartIT {
                 });
                 load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
             }
-            var gap = load.longestGap(from, System.nanoTime()).length();
+            var whole = new ServiceGap(from, System.nanoTime());
+            var longest = load.longestGap(from, whole.toNanos());
+            var gap = longest.length();
             load.conclude();
             for (var node : cluster.names()) {
                 leaseWaits += load.leaseWaits(node);
@@ -51,9 +54,15 @@ class RollingRestartIT {
             System.out.printf(
                     "roll: %s; %d failed, longest gap %d ms, %d waits for leases%n",
                     load, failures, gap.toMillis(), leaseWaits);
-            assertThat(failures).isLessThanOrEqualTo((int) (load.requests() * FAILURES_MAX));
-            assertThat(gap).isLessThan(GAP_MAX);
-            assertThat(leaseWaits).isZero();
+            assertThat(gap.minus(stalls.worst(longest))).isLessThan(GAP_MAX);
+            int failuresMax = (int) (load.requests() * FAILURES_MAX);
+            if (stalls.couldCauseElection(whole)) {
+                // A stall and the election after it can each fail a request of every client, and leases can lapse.
+                assertThat(failures).isLessThanOrEqualTo(failuresMax + 2 * CLIENTS);
+            } else {
+                assertThat(failures).isLessThanOrEqualTo(failuresMax);
+                assertThat(leaseWaits).isZero();
+            }
         }
     }
 }

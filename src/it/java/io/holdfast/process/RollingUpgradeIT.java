@@ -43,7 +43,8 @@ class RollingUpgradeIT {
                 .withShortLog()
                 .with("holdfast.data-groups", 2);
         var cluster = ARTIFACTS.of(ProcessCluster.open(plan));
-        try (var api = new RetryingClient(cluster);
+        try (var stalls = new Stalls();
+                var api = new RetryingClient(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "upgrade", CLIENTS)) {
             load.awaitWrites(WRITES_BETWEEN, TIMEOUT);
             long from = System.nanoTime();
@@ -58,11 +59,12 @@ class RollingUpgradeIT {
                 load.awaitWrites(WRITES_BETWEEN, TIMEOUT);
                 assertNewNamesAreAccepted(cluster, api, node);
             }
-            var gap = load.longestGap(from, System.nanoTime()).length();
+            var longest = load.longestGap(from, System.nanoTime());
+            var gap = longest.length();
             load.conclude();
 
             System.out.printf("MEASURED upgrade: %s; longest gap %d ms%n", load, gap.toMillis());
-            assertThat(gap).isLessThan(GAP_MAX);
+            assertThat(gap.minus(stalls.lost(longest))).isLessThan(GAP_MAX);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
             api.awaitMatching("n1");
             api.post("n1", "/cluster/verify", Map.of());

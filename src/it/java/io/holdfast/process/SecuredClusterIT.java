@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
@@ -93,9 +94,10 @@ class SecuredClusterIT {
         return new HttpApi(cluster::url, REQUEST_TIMEOUT, admin.with(key));
     }
 
+    /** Each attempt has its own idempotency key, because a replayed response lacks the secret. */
     private static JsonNode create(HttpApi by, String principal, String role) {
-        var made = answered(
-                () -> by.post("n1", "/api/v1/keys", Map.of("principal", principal, "role", role), "key-" + principal));
+        var body = Map.of("principal", principal, "role", role);
+        var made = answered(() -> by.post("n1", "/api/v1/keys", body, "key-" + UUID.randomUUID()));
         assertThat(made.status()).as(made.toString()).isEqualTo(201);
         return made.body();
     }

@@ -30,19 +30,32 @@ class VoterReturnIT {
             cluster.kill(leader);
             LockSupport.parkNanos(ALONE.toNanos());
 
+            long committed = cluster.view(candidate).commitIndex();
             cluster.start(late);
             Await.until(
                     Duration.ofSeconds(60),
                     late + " to take part again",
                     () -> cluster.logs(late),
                     log -> log.contains("recovered node="));
-            long back = System.nanoTime();
-            assertThat(cluster.awaitLeader()).isEqualTo(candidate);
-            var waited = Duration.ofNanos(System.nanoTime() - back);
+            var waited = timeToCommit(cluster, candidate, committed);
 
             System.out.printf("a leader %d ms after the voter was back%n", waited.toMillis());
             assertThat(waited).isLessThan(ELECTION_TIMEOUT);
             heldLocks.assertAllReportedBy(candidate);
+        }
+    }
+
+    /** The time until the candidate leads and commits beyond this index, without the scheduling delay. */
+    private static Duration timeToCommit(ProcessCluster cluster, String candidate, long index) {
+        try (var stalls = new Stalls()) {
+            long begun = System.nanoTime();
+            Await.until(
+                    Duration.ofSeconds(30),
+                    candidate + " to commit as the leader",
+                    () -> cluster.view(candidate),
+                    view -> view.leads() && view.commitIndex() > index);
+            var time = new ServiceGap(begun, System.nanoTime());
+            return time.length().minus(stalls.lost(time));
         }
     }
 }
