@@ -54,6 +54,7 @@ class FailoverTest {
             fixture.writeBack();
 
             address.silenceConnections();
+            fixture.timeout.shorten();
             fixture.write("bob", "2");
             fixture.writeBackAtLast();
 

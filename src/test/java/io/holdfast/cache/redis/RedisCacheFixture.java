@@ -47,9 +47,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
-import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** An in-memory cluster of one node, with a cache that has a real Redis as its backing store. */
@@ -57,11 +55,11 @@ final class RedisCacheFixture implements AutoCloseable {
 
     static final CacheName USERS = new CacheName("users");
     private static final long BETWEEN_ROUNDS_NANOS = 5_000_000;
-    private static final int CONNECTS_MAX = 20;
 
     final InMemoryCoordinationGroup consensus;
     final ReplicaDataGroups groups =
             new ReplicaDataGroups(1, List.of(CachePrimitive.CACHE), List.of(new LookupLeases()));
+    final CommandTimeout timeout = new CommandTimeout();
     final RedisStore store;
     final WriteBack writeBack;
     final RedisBackingStore backing;
@@ -84,13 +82,9 @@ final class RedisCacheFixture implements AutoCloseable {
     RedisCacheFixture(RedisServer redis, String cluster, RedisStandaloneConfiguration way) {
         this.redis = redis;
         consensus = new InMemoryCoordinationGroup(List.of(CACHES)).named(cluster);
-        var timeout = LettuceClientConfiguration.builder()
-                .commandTimeout(Duration.ofMillis(500))
-                .build();
-        factory = new LettuceConnectionFactory(way, timeout);
+        factory = new LettuceConnectionFactory(way, timeout.clientConfiguration());
         factory.afterPropertiesSet();
         factory.start();
-        connect();
         var properties = new WriteBackProperties(true, "holdfast", Duration.ofMillis(10), Duration.ofHours(1));
         store = new RedisStore(factory, CircuitBreaker.of("cache", WriteBackConfiguration.breaker()), properties);
         keys = store.keys(cluster);
@@ -98,18 +92,6 @@ final class RedisCacheFixture implements AutoCloseable {
         backing = new RedisBackingStore(consensus, store);
         var entryRouter = new EntryRouter(groups);
         entryAccess = new ReadThrough(new DirectEntryAccess(entryRouter), entryRouter, backing);
-    }
-
-    /** The first connection loads many client classes, which can exceed the request timeout on a busy machine. */
-    private void connect() {
-        for (int i = 0; i < CONNECTS_MAX; i++) {
-            try (var connection = factory.getConnection()) {
-                connection.ping();
-                return;
-            } catch (DataAccessException _) {
-                LockSupport.parkNanos(BETWEEN_ROUNDS_NANOS);
-            }
-        }
     }
 
     void define(CacheName cache, long bytesMax) {

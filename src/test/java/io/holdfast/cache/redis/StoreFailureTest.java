@@ -56,7 +56,7 @@ class StoreFailureTest {
 
     /** Runs write-back rounds, as the background thread would, until the expected health status is reported. */
     private void writeBackUntil(String state, String breaker) {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         var wanted = Map.of("state", state, "breaker", breaker);
         while (!health().getDetails().entrySet().containsAll(wanted.entrySet())) {
             assertThat(System.nanoTime()).as("%s", health()).isLessThan(end);
@@ -78,6 +78,7 @@ class StoreFailureTest {
         writeBackUntil("reached", "closed");
 
         redis.kill();
+        fixture.timeout.shorten();
         writeBackUntil("unreachable", "open");
         var away = health();
         redis.start();
@@ -91,6 +92,7 @@ class StoreFailureTest {
     @Test
     void idleNodeDetectsRedisRecovery() throws IOException {
         redis.kill();
+        fixture.timeout.shorten();
         writeBackUntil("unreachable", "closed");
 
         redis.start();

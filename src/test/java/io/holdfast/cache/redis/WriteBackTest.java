@@ -242,6 +242,7 @@ class WriteBackTest {
         fixture.write("alice", "1");
         fixture.writeBack();
         redis.kill();
+        fixture.timeout.shorten();
         fixture.write("bob", "2");
         assertThatThrownBy(fixture::writeBack).isInstanceOf(Unreachable.class);
         boolean waits = fixture.entryLookup("bob").dirty();
@@ -258,6 +259,7 @@ class WriteBackTest {
     void entryIsNotReportedMissingDuringARedisOutage() {
         store("alice", "1");
         redis.kill();
+        fixture.timeout.shorten();
 
         assertThat(fixture.read("alice").state()).isEqualTo(State.UNREACHED);
         assertThat(fixture.entryAccess.settle(key("alice"))).isFalse();
@@ -312,20 +314,31 @@ class WriteBackTest {
     void pausedRedisBlocksNeitherHitsNorWrites() {
         fixture.write("alice", "1");
         store("bob", "2");
-        redis.pause();
-        try {
-            fixture.write("carol", "3");
 
+        whileRedisIsPaused(() -> {
+            fixture.write("carol", "3");
             assertThatThrownBy(fixture::writeBack).isInstanceOf(Unreachable.class);
             assertThat(text(fixture.read("alice"))).isEqualTo("1");
-            assertThat(fixture.read("bob").state()).isEqualTo(State.UNREACHED);
-        } finally {
-            redis.resume();
-        }
+        });
+        // Reconnects, so that the lookup does not wait for a handshake.
+        fixture.writeBackAtLast();
+        whileRedisIsPaused(() -> assertThat(fixture.read("bob").state()).isEqualTo(State.UNREACHED));
+        fixture.write("dave", "4");
         fixture.writeBackAtLast();
 
         assertThat(text(fixture.read("bob"))).isEqualTo("2");
         assertThat(fixture.view().dirty()).isZero();
+    }
+
+    private void whileRedisIsPaused(Runnable action) {
+        redis.pause();
+        fixture.timeout.shorten();
+        try {
+            action.run();
+        } finally {
+            fixture.timeout.restore();
+            redis.resume();
+        }
     }
 
     @Test

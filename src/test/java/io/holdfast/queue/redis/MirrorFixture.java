@@ -4,6 +4,7 @@ import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import io.holdfast.cache.redis.CommandTimeout;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
@@ -32,7 +33,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
-import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,6 +43,7 @@ final class MirrorFixture implements AutoCloseable {
 
     final InMemoryCoordinationGroup consensus;
     final ReplicaDataGroups groups = new ReplicaDataGroups(2, List.of(QueuePrimitive.QUEUES));
+    final CommandTimeout timeout = new CommandTimeout();
     final MirrorStore store;
     final MirrorWorker worker;
     private final LettuceConnectionFactory factory;
@@ -55,10 +56,7 @@ final class MirrorFixture implements AutoCloseable {
     /** @param way the mirror's Redis connection settings */
     MirrorFixture(RedisStandaloneConfiguration way, String clusterId) {
         consensus = new InMemoryCoordinationGroup(List.of(CATALOG)).named(clusterId);
-        var timeout = LettuceClientConfiguration.builder()
-                .commandTimeout(Duration.ofSeconds(2))
-                .build();
-        factory = new LettuceConnectionFactory(way, timeout);
+        factory = new LettuceConnectionFactory(way, timeout.clientConfiguration());
         factory.afterPropertiesSet();
         factory.start();
         var config = CircuitBreakerConfig.custom()

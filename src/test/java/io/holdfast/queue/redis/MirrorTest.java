@@ -197,10 +197,12 @@ class MirrorTest {
         var numbers = send(20);
         cluster.mirror();
         redis.kill();
+        cluster.timeout.shorten();
         numbers.addAll(send(5));
         assertThatThrownBy(cluster.worker::tick).isInstanceOf(MirrorStore.Unreachable.class);
 
         redis.start();
+        cluster.timeout.restore();
         Eventually.until(() -> {
             try {
                 cluster.mirror();

@@ -58,8 +58,10 @@ class MirroredFailoverTest {
             cluster.mirror();
 
             address.silenceConnections();
+            cluster.timeout.shorten();
             long second = send(cluster);
             Eventually.until(() -> isMirrored(cluster));
+            cluster.timeout.restore();
 
             assertThat(cluster.mirrored()).containsExactly(first, second);
         }
