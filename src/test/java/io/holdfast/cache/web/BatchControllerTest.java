@@ -10,6 +10,7 @@ import io.holdfast.cache.Freshness;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -40,6 +41,7 @@ class BatchControllerTest {
 
     private final ReplicaDataGroups groups;
     private final Http http;
+    private final ElapsedTime elapsed = new ElapsedTime();
     private final String name = "many-" + CACHES.incrementAndGet();
     private final String cache = "/api/v1/caches/" + name;
 
@@ -148,18 +150,14 @@ class BatchControllerTest {
     }
 
     @Test
-    void newCountersTriggerEviction() throws InterruptedException {
+    void newCountersTriggerEviction() {
         http.put(cache, "{\"maxBytes\": 3000}");
 
         for (int i = 0; i < 20; i++) {
             http.post(cache + "/entries/%7Ba%7D" + i + "/increment", "{}");
         }
 
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (http.get(cache + "/entries").json().path("entries").size() > 5) {
-            assertThat(System.nanoTime()).as("nobody makes room").isLessThan(end);
-            Thread.sleep(20);
-        }
+        Eventually.until(() -> http.get(cache + "/entries").json().required("keys").size() <= 5, "too few evictions");
     }
 
     /** The other items are written, unless the batch is atomic. */
@@ -299,7 +297,7 @@ class BatchControllerTest {
         assertThat(patched.status()).isEqualTo(204);
         assertThat(read.text()).isEqualTo("{\"name\":\"Alice\",\"price\":1.10,\"mail\":{\"work\":\"b\"},\"age\":7}");
         assertThat(read.header("Cache-Tag")).isEqualTo("people");
-        assertThat(read.header("Cache-Status")).matches("n1; hit; ttl=(59|60); detail=home");
+        elapsed.assertHit(read, 60, "home");
     }
 
     @Test

@@ -101,6 +101,7 @@ class CacheHitFilterTest {
                             response.getHeaders(name).stream()
                                     // the age may have increased between the two responses
                                     .map(value -> value.replaceAll("ttl=\\d+", "ttl"))
+                                    .map(value -> name.equals("Age") ? value.replaceAll("\\d+", "age") : value)
                                     .toList()));
             var body = new java.util.ArrayList<Byte>();
             for (byte octet : response.getContentAsByteArray()) {

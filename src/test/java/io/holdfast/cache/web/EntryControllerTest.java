@@ -47,6 +47,7 @@ class EntryControllerTest {
     private final InMemoryCoordinationGroup consensus;
     private final ReplicaDataGroups groups;
     private final Http http;
+    private final ElapsedTime elapsed = new ElapsedTime();
     private final int port;
     private final String name = "users-" + CACHES.incrementAndGet();
     private final String cache = "/api/v1/caches/" + name;
@@ -94,6 +95,13 @@ class EntryControllerTest {
         return path;
     }
 
+    /** Leaves out other commands, which the reconciler may submit at any time. */
+    private long leaseRequests() {
+        return homeOf("alice").submitted().stream()
+                .filter(request -> request.command() instanceof CacheCommand.GrantFill)
+                .count();
+    }
+
     private static String lease(Http.Answer answer) {
         var header = answer.header("Fill-Lease");
         assertThat(header).as(answer.text()).isNotNull();
@@ -111,10 +119,10 @@ class EntryControllerTest {
         assertThat(read.status()).isEqualTo(200);
         assertThat(read.text()).isEqualTo("grüß");
         assertThat(read.header("ETag")).isEqualTo(written.header("ETag"));
-        assertThat(read.header("Age")).isEqualTo("0");
+        elapsed.assertAge(read, 0);
         assertThat(read.header("Cache-Control")).isEqualTo("no-cache");
         assertThat(read.header("Cache-Tag")).isEqualTo("people vip");
-        assertThat(read.header("Cache-Status")).matches("n1; hit; ttl=(59|60); detail=home");
+        elapsed.assertHit(read, 60, "home");
         assertThat(read.header("X-Content-Type-Options")).isEqualTo("nosniff");
     }
 
@@ -249,7 +257,7 @@ class EntryControllerTest {
 
         assertThat(read.status()).isEqualTo(404);
         assertThat(read.code()).isEqualTo("entry-absent");
-        assertThat(read.header("Cache-Status")).matches("n1; hit; ttl=(59|60); detail=absent");
+        elapsed.assertHit(read, 60, "absent");
         assertThat(put(alice, "1", "If-None-Match", "*").status()).isEqualTo(201);
     }
 
@@ -265,8 +273,8 @@ class EntryControllerTest {
         var tooOld = http.get(alice, "Cache-Control", "max-stale=10");
 
         assertThat(stale.status()).isEqualTo(200);
-        assertThat(stale.header("Cache-Status")).matches("n1; hit; ttl=-1[01]; detail=stale");
-        assertThat(stale.header("Age")).isEqualTo("70");
+        elapsed.assertHit(stale, -10, "stale");
+        elapsed.assertAge(stale, 70);
         assertThat(over.status()).isEqualTo(404);
         assertThat(asked.status()).isEqualTo(200);
         assertThat(tooOld.status()).isEqualTo(404);
@@ -297,7 +305,7 @@ class EntryControllerTest {
         for (int i = 0; i < 20; i++) {
             var status = http.get(cache + "/entries/key" + i).header("Cache-Status");
             var ttl = status.replaceAll(".*ttl=(\\d+);.*", "$1");
-            assertThat(Integer.parseInt(ttl)).isBetween(49, 100);
+            assertThat(Long.parseLong(ttl)).isBetween(49 - elapsed.seconds(), 100L);
             ages.add(ttl);
         }
         assertThat(ages).hasSizeGreaterThan(3);
@@ -315,7 +323,7 @@ class EntryControllerTest {
         assertThat(first.status()).isEqualTo(404);
         assertThat(second.status()).isEqualTo(404);
         assertThat(second.header("Fill-Lease")).isNull();
-        assertThat(second.header("Retry-After")).isEqualTo("10");
+        assertThat(Long.parseLong(second.header("Retry-After"))).isBetween(10 - elapsed.seconds(), 10L);
         assertThat(second.header("Cache-Status")).isEqualTo("n1; fwd=miss; detail=fill-pending");
         assertThat(filled.status()).isEqualTo(201);
         assertThat(twice.code()).isEqualTo("fill-lease-void");
@@ -326,9 +334,9 @@ class EntryControllerTest {
     @Test
     void returnedFillLeasePassesToTheNextWaiter() throws Exception {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
-        int asked = homeOf("alice").submitted().size();
+        long asked = leaseRequests();
         var waiting = CompletableFuture.supplyAsync(() -> http.get(alice, "Prefer", "wait=20"));
-        Eventually.until(() -> homeOf("alice").submitted().size() >= asked + 2);
+        Eventually.until(() -> leaseRequests() >= asked + 2);
 
         long begun = System.nanoTime();
         var returned = http.delete(alice + "/fill-lease", "Fill-Lease", lease);
@@ -553,7 +561,7 @@ class EntryControllerTest {
 
         assertThat(suspect.status()).as(suspect.text()).isEqualTo(200);
         assertThat(suspect.text()).isEqualTo("1");
-        assertThat(suspect.header("Age")).isEqualTo("70");
+        elapsed.assertAge(suspect, 70);
     }
 
     /** The refresh also invalidates the fill lease that was granted for the previous value. */
@@ -573,12 +581,12 @@ class EntryControllerTest {
     @Test
     void disconnectedClientGetsNoLease() throws Exception {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
-        int asked = homeOf("alice").submitted().size();
+        long asked = leaseRequests();
         try (var client = new Socket("127.0.0.1", port)) {
             var request = "GET " + alice + " HTTP/1.1\r\nHost: here\r\nPrefer: wait=30\r\n\r\n";
             client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             // The reader checks once before it waits, and again after the event.
-            Eventually.until(() -> homeOf("alice").submitted().size() >= asked + 2);
+            Eventually.until(() -> leaseRequests() >= asked + 2);
         }
 
         http.delete(alice);
@@ -667,9 +675,8 @@ class EntryControllerTest {
         put(alice + "?ttl=5m", "1", "Cache-Control", "max-age=60");
         http.post(cache + "/entries/hits/increment?ttl=2m", "{}");
 
-        assertThat(http.get(alice).header("Cache-Status")).matches("n1; hit; ttl=(299|300); detail=home");
-        assertThat(http.get(cache + "/entries/hits").header("Cache-Status"))
-                .matches("n1; hit; ttl=(119|120); detail=home");
+        elapsed.assertHit(http.get(alice), 300, "home");
+        elapsed.assertHit(http.get(cache + "/entries/hits"), 120, "home");
         assertThat(put(alice + "?ttl=5", "1").detail()).contains("\"ttl\"");
     }
 

@@ -304,15 +304,16 @@ class QueueAdminControllerTest {
 
     @Test
     void thereIsOneRedriveAtATimeAndItCanBeCancelled() {
-        bury(12);
-        var first = http.post(queue + "/redrive", "{\"perSecond\": 3, \"reason\": \"no\"}", "Idempotency-Key", queue);
-        var again = http.post(queue + "/redrive", "{\"perSecond\": 3, \"reason\": \"no\"}", "Idempotency-Key", queue);
+        // The redrive would take a minute.
+        bury(60);
+        var first = http.post(queue + "/redrive", "{\"perSecond\": 1, \"reason\": \"no\"}", "Idempotency-Key", queue);
+        var again = http.post(queue + "/redrive", "{\"perSecond\": 1, \"reason\": \"no\"}", "Idempotency-Key", queue);
 
         assertThat(again.text()).isEqualTo(first.text());
         assertThat(http.post(queue + "/redrive", "{}").code()).isEqualTo("redrive-busy");
         assertThat(http.get(queue + "/redrive").string("task")).isEqualTo(first.string("task"));
         // A shard with one dead message completes the redrive at once.
-        assertThat(http.get(queue + "/redrive").json().path("total").asInt()).isBetween(2, 12);
+        assertThat(http.get(queue + "/redrive").json().path("total").asInt()).isBetween(2, 60);
         assertThat(http.delete(queue + "/redrive").string("state")).isEqualTo("CANCELLED");
         assertThat(count("dead")).isPositive();
     }

@@ -3,6 +3,7 @@ package io.holdfast.queue.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.Request;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.service.MessageReceipt;
 import io.holdfast.queue.service.ReceiveWaiters;
@@ -99,9 +100,8 @@ class ReceiveControllerTest {
      * Starts a receive and waits until it sleeps: before that, it may find a message that belongs to an earlier waiter.
      */
     private CompletableFuture<Http.Answer> sleeping(String body) {
-        int before = room.sleeping();
         var answer = receiving(body);
-        Eventually.until(() -> room.sleeping() > before || answer.isDone());
+        Eventually.until(() -> room.sleeping() == room.count() || answer.isDone());
         return answer;
     }
 
@@ -109,10 +109,14 @@ class ReceiveControllerTest {
         return received.json().at("/messages/0/receipt").asString();
     }
 
-    private long appended() {
+    /** The requests in the logs, except those that the reconciler may append at any time. */
+    private List<Request> appended() {
         return IntStream.range(0, groups.count())
-                .mapToLong(i -> groups.group(i).appended().size())
-                .sum();
+                .boxed()
+                .flatMap(i -> groups.group(i).appended().stream())
+                .filter(request -> request.command() instanceof QueueCommand command
+                        && !(command instanceof QueueCommand.Configure || command instanceof QueueCommand.Drop))
+                .toList();
     }
 
     @Test
@@ -131,7 +135,7 @@ class ReceiveControllerTest {
         assertThat(receive("{}").status()).isEqualTo(204);
         assertThat(receive("{\"wait\": \"100ms\"}").status()).isEqualTo(204);
 
-        assertThat(appended()).isZero();
+        assertThat(appended()).isEmpty();
     }
 
     @Test
@@ -199,17 +203,16 @@ class ReceiveControllerTest {
 
     @Test
     void waitersAreServedInArrivalOrder() {
-        var first = IntStream.range(0, 3)
+        var waiters = IntStream.range(0, 4)
                 .mapToObj(_ -> sleeping("{\"wait\": \"20s\"}"))
                 .toList();
-        var last = IntStream.range(0, 2)
-                .mapToObj(_ -> sleeping("{\"wait\": \"2s\"}"))
-                .toList();
 
-        send(3);
+        // One message at a time, because waiters that are awake together compete for the messages.
+        for (var waiter : waiters) {
+            send(1);
+            assertThat(waiter.join().status()).isEqualTo(200);
+        }
 
-        assertThat(first).allMatch(one -> one.join().status() == 200);
-        assertThat(last).allMatch(one -> one.join().status() == 204);
         assertThat(room.count()).isZero();
     }
 
@@ -301,7 +304,7 @@ class ReceiveControllerTest {
                     .write(("POST " + queue + "/receive HTTP/1.1\r\nHost: x\r\n" + header
                                     + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}")
                             .getBytes(StandardCharsets.US_ASCII));
-            Eventually.until(() -> receives() > before);
+            Eventually.until(() -> socket.isClosed() && receives() > before);
         }
     }
 
@@ -435,7 +438,7 @@ class ReceiveControllerTest {
 
         assertThat(turn.json().at("/outcomes/0/outcome").asString()).isEqualTo("done");
         assertThat(turn.json().at("/messages/0/body/n").asInt()).isEqualTo(1);
-        assertThat(appended()).isEqualTo(1);
+        assertThat(appended()).hasSize(1);
     }
 
     @Test
@@ -490,7 +493,7 @@ class ReceiveControllerTest {
                         .map(one -> one.path("outcome").asString()))
                 .hasSize(30)
                 .containsOnly("done");
-        assertThat(appended()).isLessThanOrEqualTo(6);
+        assertThat(appended()).hasSizeLessThanOrEqualTo(6);
     }
 
     @Test
@@ -590,9 +593,7 @@ class ReceiveControllerTest {
         receive("{}");
         receive("{}");
 
-        var nonces = IntStream.range(0, groups.count())
-                .boxed()
-                .flatMap(i -> groups.group(i).appended().stream())
+        var nonces = appended().stream()
                 .map(request -> request.command() instanceof QueueCommand.Receive asked ? asked.nonce() : 0L)
                 .toList();
 
