@@ -70,8 +70,11 @@ class AbsentNodeLogTest {
     void eachNodeLogsOneLineWhenAPeerFailsAndOneWhenItReturns() throws Exception {
         try (var cluster = LocalCluster.open(data, 3, 2).startAll()) {
             var gone = cluster.followers().getLast();
-            Eventually.until(
-                    () -> knowEachOther(cluster) && registrations(gone) == 3, () -> "not registered: " + lines);
+            cluster.awaitContact();
+            Eventually.until(() -> registrations(gone) == 3, () -> "not registered: " + lines);
+            // A node that starts late is reported as failed, and then as alive.
+            Eventually.until(() -> reports(gone, "FAILED") == reports(gone, "ALIVE"), lines::toString);
+            lines.clear();
 
             cluster.stop(gone);
             Eventually.until(() -> about(gone).size() >= 2, () -> String.valueOf(lines));
@@ -95,12 +98,10 @@ class AbsentNodeLogTest {
         }
     }
 
-    private static boolean knowEachOther(LocalCluster cluster) {
-        return cluster.running().stream()
-                .allMatch(node -> cluster.running().stream()
-                        .filter(other -> !other.equals(node))
-                        .allMatch(other ->
-                                cluster.raftNode(node).clusterMembership().isAlive(other)));
+    private long reports(String node, String state) {
+        return about(node).stream()
+                .filter(line -> line.contains("state=" + state))
+                .count();
     }
 
     private long registrations(String node) {

@@ -5,7 +5,6 @@ import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Command;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.IdempotencyKey;
@@ -59,7 +58,7 @@ class ClusterRestoreTest {
 
     private Path save(LocalCluster cluster, String node) throws IOException {
         var file = data.resolve("backup-" + ++keys + ".tar");
-        try (var archive = cluster.raftNode(node).backup().take();
+        try (var archive = LocalCluster.acrossElections(cluster.raftNode(node).backup()::take);
                 var out = Files.newOutputStream(file)) {
             archive.writeTo(out);
         }
@@ -70,12 +69,11 @@ class ClusterRestoreTest {
         return new Request(new IdempotencyKey("", "key-" + ++keys), 7, null, command);
     }
 
-    private FencingToken acquire(CoordinationGroup group, SessionId session) {
-        if (group.read(SESSIONS, (sessions, _) -> !sessions.isAlive(session))) {
-            group.submit(request(new OpenSession(session, "", 60_000, Map.of())));
+    private static FencingToken acquire(LocalCluster cluster, SessionId session) {
+        if (cluster.leader().read(SESSIONS, (sessions, _) -> !sessions.isAlive(session))) {
+            cluster.submit(new OpenSession(session, "", 600_000, Map.of()));
         }
-        var granted = group.submit(request(new Acquire(PRINTER, new Owner(session, ""), LockMode.X, 0, 0)));
-        return ((Granted) granted.result()).token();
+        return ((Granted) cluster.submit(new Acquire(PRINTER, new Owner(session, ""), LockMode.X, 0, 0))).token();
     }
 
     private void fill(LocalCluster cluster) {
@@ -102,20 +100,20 @@ class ClusterRestoreTest {
         FencingToken last;
         try (var old = cluster("old", 3).startAll()) {
             fill(old);
-            acquire(old.leader(), ALICE);
+            acquire(old, ALICE);
             backup = save(old, old.followers().getFirst());
             old.group("n1", 0).submit(request(new Add(COUNTER, 1, NOTE)));
             for (int round = 0; round < 20; round++) {
-                old.leader().submit(request(new Release(PRINTER, ALICE, null, acquire(old.leader(), ALICE), 1)));
+                old.submit(new Release(PRINTER, ALICE, null, acquire(old, ALICE), 1));
             }
-            last = acquire(old.leader(), ALICE);
+            last = acquire(old, ALICE);
         }
 
         try (var restored = cluster("new", size).restoring(backup).startAll()) {
             assertFilled(restored);
             boolean isAlive = restored.leader().read(SESSIONS, (sessions, _) -> sessions.isAlive(ALICE));
             assertThat(isAlive).as("a session of the old cluster").isFalse();
-            assertThat(acquire(restored.leader(), BOB)).isGreaterThan(last);
+            assertThat(acquire(restored, BOB)).isGreaterThan(last);
             assertThat(restored.group("n1", 0)
                             .submit(request(new Take(COUNTER)))
                             .attachment())
@@ -132,7 +130,7 @@ class ClusterRestoreTest {
         }
         try (var restored = cluster("new", 3).restoring(backup).startAll()) {
             Files.delete(backup);
-            var token = acquire(restored.leader(), BOB);
+            var token = acquire(restored, BOB);
             for (var node : restored.running()) {
                 restored.stop(node);
                 restored.start(node);
@@ -155,11 +153,11 @@ class ClusterRestoreTest {
         }
         FencingToken first;
         try (var restored = cluster("first", 1).restoring(backup).startAll()) {
-            first = acquire(restored.leader(), ALICE);
+            first = acquire(restored, ALICE);
         }
 
         try (var restored = cluster("second", 1).restoring(backup).startAll()) {
-            assertThat(acquire(restored.leader(), ALICE)).isGreaterThan(first);
+            assertThat(acquire(restored, ALICE)).isGreaterThan(first);
         }
     }
 
@@ -176,13 +174,15 @@ class ClusterRestoreTest {
                     .findFirst()
                     .orElseThrow();
             backup = save(old, asked);
-            assertThat(data.resolve("old")).isDirectoryRecursivelyContaining("glob:**/snapshot-copies");
-            for (var node : old.running()) {
-                assertThat(old.data(node).resolve("snapshot-copies"))
-                        .satisfiesAnyOf(
-                                directory -> assertThat(directory).doesNotExist(),
-                                directory -> assertThat(directory).isEmptyDirectory());
-            }
+            var copies = old.running().stream()
+                    .map(node -> old.data(node).resolve("snapshot-copies").toFile())
+                    .filter(directory -> directory.exists())
+                    .toList();
+            assertThat(copies).isNotEmpty();
+            // Closing the archive waits only briefly for the deletion. Abandoned copies stay for five minutes.
+            Eventually.until(
+                    () -> copies.stream().allMatch(directory -> directory.list().length == 0),
+                    "the copies are not deleted");
         }
 
         try (var restored = cluster("new", 1).restoring(backup).startAll()) {

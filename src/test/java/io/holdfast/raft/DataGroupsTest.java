@@ -84,14 +84,17 @@ class DataGroupsTest {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             submit(leader(cluster, 0), add(1));
             submit(leader(cluster, 0), new Take(COUNTER));
-            long before = view(cluster, leaderOf(cluster, 0), 0).commitIndex();
 
-            for (var node : cluster.running()) {
-                assertThat(submit(cluster.group(node, 0), new Take(COUNTER)).result())
-                        .isEqualTo(new Empty());
-            }
+            long logged = cluster.underOneLeader(0, leader -> {
+                long before = view(cluster, leader, 0).commitIndex();
+                for (var node : cluster.running()) {
+                    assertThat(submit(cluster.group(node, 0), new Take(COUNTER)).result())
+                            .isEqualTo(new Empty());
+                }
+                return view(cluster, leader, 0).commitIndex() - before;
+            });
 
-            assertThat(view(cluster, leaderOf(cluster, 0), 0).commitIndex()).isEqualTo(before);
+            assertThat(logged).isZero();
         }
     }
 
@@ -142,14 +145,14 @@ class DataGroupsTest {
         try (var cluster = new LocalCluster(data, 3, GROUPS).startAll()) {
             awaitSpread(cluster);
 
-            var gone = leaderOf(cluster, 0);
+            var gone = cluster.awaitLeader(0);
             cluster.stop(gone);
-            awaitLeader(cluster, 0);
+            cluster.awaitLeader(0);
             cluster.start(gone);
             cluster.awaitReady(gone);
 
             awaitSpread(cluster);
-            assertThat(leaderOf(cluster, 0)).isEqualTo(gone);
+            assertThat(cluster.awaitLeader(0)).isEqualTo(gone);
         }
     }
 
@@ -169,7 +172,7 @@ class DataGroupsTest {
 
             assertThat(cluster.awaitLeader()).isNotEqualTo(ending);
             for (int group = 0; group < GROUPS; group++) {
-                assertThat(leaderOf(cluster, group)).isNotEqualTo(ending);
+                assertThat(cluster.awaitLeader(group)).isNotEqualTo(ending);
             }
         }
     }
@@ -177,8 +180,8 @@ class DataGroupsTest {
     @Test
     void aRequestInFlightSurvivesTheLossOfTheLeader() throws Exception {
         try (var cluster = new LocalCluster(data, 3, 1).startAll()) {
-            var first = leaderOf(cluster, 0);
-            var follower = cluster.group(followers(cluster, 0).getFirst(), 0);
+            var first = cluster.awaitLeader(0);
+            var follower = cluster.group(cluster.others(first).getFirst(), 0);
             var adding = CompletableFuture.supplyAsync(
                     () -> IntStream.range(0, 200)
                             .mapToObj(_ -> submit(follower, add(1)))
@@ -265,7 +268,9 @@ class DataGroupsTest {
 
     @Test
     void withoutAMajorityWritesAndReadsFail() throws IOException {
-        try (var cluster = new LocalCluster(data, 3, 1, Duration.ofSeconds(2)).startAll()) {
+        try (var cluster = new LocalCluster(data, 3, 1, Duration.ofSeconds(2))
+                .readTimeout(Duration.ofSeconds(2))
+                .startAll()) {
             cluster.stop("n2");
             cluster.stop("n3");
             Eventually.until(() -> cluster.group("n1", 0).leader() == null, () -> "n1 still knows a leader");
@@ -295,28 +300,12 @@ class DataGroupsTest {
                                 .toList());
     }
 
-    private static String leaderOf(LocalCluster cluster, int group) {
-        awaitLeader(cluster, group);
-        return cluster.running().stream()
-                .filter(node -> cluster.group(node, group).leads())
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static void awaitLeader(LocalCluster cluster, int group) {
-        Eventually.until(
-                () -> cluster.running().stream()
-                        .anyMatch(node -> cluster.group(node, group).leads()),
-                () -> "no leader of group " + group);
-    }
-
     private static DataGroup leader(LocalCluster cluster, int group) {
-        return cluster.group(leaderOf(cluster, group), group);
+        return cluster.group(cluster.awaitLeader(group), group);
     }
 
     private static List<String> followers(LocalCluster cluster, int group) {
-        var leader = leaderOf(cluster, group);
-        return cluster.running().stream().filter(node -> !node.equals(leader)).toList();
+        return cluster.others(cluster.awaitLeader(group));
     }
 
     private static RaftGroupView view(LocalCluster cluster, String node, int group) {

@@ -96,9 +96,9 @@ class DiskBackupTest {
 
     private static FencingToken acquire(LocalCluster cluster, int client) {
         var session = new SessionId(client, 1);
-        cluster.leader().submit(request(new SessionCommand.OpenSession(session, "", 600_000, Map.of())));
+        cluster.submit(new SessionCommand.OpenSession(session, "", 600_000, Map.of()));
         var acquire = new LockCommand.Acquire(new LockName("printer"), new Owner(session, ""), LockMode.X, 0, 0);
-        return ((LockResult.Granted) cluster.leader().submit(request(acquire)).result()).token();
+        return ((LockResult.Granted) cluster.submit(acquire)).token();
     }
 
     private static String inventory(LocalCluster cluster, String node) {

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -58,7 +59,9 @@ class DiskLimitTest {
                     raftNode.disk().measure(new DiskSpace(RESERVE, room::get));
                 })
                 .startAll();
-        submit(() -> cluster.leader().submit(keyed(new OpenSession(WORKER, "worker", 600_000, Map.of()))));
+        cluster.submit(new OpenSession(WORKER, "worker", 600_000, Map.of()));
+        // A node that is not known to be alive counts as having no space.
+        cluster.awaitContact();
     }
 
     @AfterEach
@@ -116,8 +119,7 @@ class DiskLimitTest {
         assertThat(fill()).isNull();
 
         leave(LOW, "n1", "n2", "n3");
-        Eventually.until(() -> fill() != null, () -> "values are accepted");
-        assertThat(fill())
+        assertThat(LocalCluster.awaitValue(() -> Optional.ofNullable(fill()), () -> "values are accepted"))
                 .hasMessageContaining("is nearly full")
                 .hasMessageContaining("delete something")
                 .extracting(NoRoomException::resource)
@@ -146,7 +148,9 @@ class DiskLimitTest {
         assertThat(fill()).isNull();
 
         leave(LOW, "n2");
-        Eventually.until(() -> fill() != null, () -> "n2 is nearly full and required for a majority");
-        assertThat(fill()).hasMessageContaining("the disk of n2 is nearly full");
+        // The refusal may also name n3, until the leader notices that it has stopped.
+        Eventually.until(
+                () -> String.valueOf(fill()).contains("the disk of n2 is nearly full"),
+                () -> "n2 is nearly full and required for a majority, but the refusal is " + fill());
     }
 }

@@ -85,6 +85,7 @@ class DiskStoreClusterTest {
             assertThat(inventory(cluster, victim)).isEqualTo(inventory(cluster, cluster.awaitLeader()));
             cluster.stop(victim);
             cluster.start(victim);
+            cluster.awaitReady(victim);
             assertThat(inventory(cluster, victim)).isEqualTo(inventory(cluster, cluster.awaitLeader()));
         }
     }
@@ -184,7 +185,7 @@ class DiskStoreClusterTest {
             for (int i = 0; i < 200; i++) {
                 submit(cluster, new StoreTestPrimitive.Fill(100_000, 1, VALUE_BYTES, i));
             }
-            assertThat(storeBytes("n1")).isGreaterThan(40_000L * VALUE_BYTES);
+            Eventually.until(() -> storeBytes("n1") > 40_000L * VALUE_BYTES, () -> storeBytes("n1") + " bytes");
 
             for (int i = 0; i < 40; i++) {
                 submit(cluster, new StoreTestPrimitive.Remove(i * 1_000, 1_000));

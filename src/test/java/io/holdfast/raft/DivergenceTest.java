@@ -82,12 +82,8 @@ class DivergenceTest {
     }
 
     private String dataNode(boolean leads) {
-        Eventually.until(
-                () -> cluster.running().stream().anyMatch(node -> replica(node).leads()), () -> "no leader");
-        return cluster.running().stream()
-                .filter(node -> replica(node).leads() == leads)
-                .findFirst()
-                .orElseThrow();
+        var leader = cluster.awaitLeader(0);
+        return leads ? leader : cluster.others(leader).getFirst();
     }
 
     private void plant(String node, Consumer<StoreTestPrimitive.StoreMachine> damage) {
@@ -125,6 +121,18 @@ class DivergenceTest {
         cluster.running().forEach(node -> await(node, verdict));
     }
 
+    /** A node counts another divergence of a replica only after it has heard that the previous one is over. */
+    private void awaitReportOfMatch(String from, String to) {
+        var verifier = cluster.raftNode(to).verifier();
+        Eventually.until(
+                () -> verifier.all().stream()
+                        .filter(report -> report.node().equals(from))
+                        .flatMap(report -> report.replicas().stream())
+                        .anyMatch(replica ->
+                                replica.group().equals(DATA) && replica.verdict() == ReplicaVerdict.MATCHING),
+                () -> to + " has heard " + verifier.all());
+    }
+
     private void restart(String node) {
         cluster.stop(node);
         cluster.start(node);
@@ -157,10 +165,8 @@ class DivergenceTest {
                 StoreTestPrimitive.StoreMachine::misreport);
         for (var damage : damages) {
             var victim = dataNode(onLeader);
-            var witness = cluster.running().stream()
-                    .filter(node -> !node.equals(victim))
-                    .findFirst()
-                    .orElseThrow();
+            var witness = cluster.others(victim).getFirst();
+            awaitReportOfMatch(victim, witness);
             long divergences = cluster.group(witness, 0).divergences();
             plant(victim, damage);
 

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +44,7 @@ class LeaderCallsTest {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final PeerClients peerClients = new PeerClients(messages);
     private final LeaderCalls leaderCalls = new LeaderCalls(peerClients);
+    private final AtomicBoolean deposed = new AtomicBoolean();
     private final int port = Ports.free();
     private final ClusterNode bob =
             new ClusterNode("n2", "n2", "127.0.0.1:" + port, URI.create("http://127.0.0.1:8082"));
@@ -71,7 +73,7 @@ class LeaderCallsTest {
 
     @Test
     void aMissingResponseMeansAnUnknownOutcome() throws IOException {
-        serve(_ -> forever());
+        connect(_ -> forever());
 
         assertThatThrownBy(() -> ask(0, Duration.ofMillis(300))).isInstanceOf(OutcomeUnknownException.class);
     }
@@ -91,7 +93,7 @@ class LeaderCallsTest {
 
     @Test
     void theCallEndsWhenAnotherNodeLeads() throws IOException {
-        serve(_ -> forever());
+        connect(_ -> forever());
 
         assertThatThrownBy(() -> leaderCalls.ask(bob, REQUEST, 0, System.nanoTime() + SOON.toNanos(), () -> true))
                 .isInstanceOf(OutcomeUnknownException.class);
@@ -100,7 +102,7 @@ class LeaderCallsTest {
     /** A single thread enforces the timeouts of all calls, so it must survive this failure. */
     @Test
     void aFailedLeaderCheckEndsOnlyItsOwnCall() throws IOException {
-        serve(_ -> forever());
+        connect(_ -> forever());
         BooleanSupplier broken = () -> {
             throw new IllegalStateException("the group has closed");
         };
@@ -122,12 +124,13 @@ class LeaderCallsTest {
 
     @Test
     void callsBeyondTheLimitAreRefused() throws Exception {
-        var asking = unansweredCall(LeaderCalls.PIECES_MAX * LeaderCalls.PIECE_BYTES, Duration.ofSeconds(2));
+        var asking = unansweredCall(LeaderCalls.PIECES_MAX * LeaderCalls.PIECE_BYTES, SOON);
 
         assertThatThrownBy(() -> ask(0, SOON))
                 .isInstanceOf(OverloadedException.class)
                 .hasMessageNotContaining("try again");
 
+        deposed.set(true);
         assertThat(asking).failsWithin(SOON);
         Eventually.until(this::hasRoom, () -> "there is still no room");
     }
@@ -157,7 +160,7 @@ class LeaderCallsTest {
     }
 
     private PeerResponse ask(int bytes, Duration time) {
-        return leaderCalls.ask(bob, REQUEST, bytes, System.nanoTime() + time.toNanos(), () -> false);
+        return leaderCalls.ask(bob, REQUEST, bytes, System.nanoTime() + time.toNanos(), deposed::get);
     }
 
     private static PeerResponse forever() {
@@ -167,6 +170,13 @@ class LeaderCallsTest {
             Thread.currentThread().interrupt();
         }
         return new PeerResponse.ReadyToLead();
+    }
+
+    /** Also opens the connection, because a call that ends while it is still connecting fails as not applied. */
+    private void connect(Function<PeerRequest, PeerResponse> answers) throws IOException {
+        serve(request -> request.equals(REQUEST) ? answers.apply(request) : new PeerResponse.ReadyToLead());
+        assertThat(peerClients.ask(bob.address(), new PeerRequest.Ping(), SOON.toMillis()))
+                .succeedsWithin(SOON);
     }
 
     private void serve(Function<PeerRequest, PeerResponse> answers) throws IOException {

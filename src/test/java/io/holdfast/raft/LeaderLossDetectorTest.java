@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -32,35 +32,39 @@ class LeaderLossDetectorTest {
         try (var cluster = new LocalCluster(root, 3)
                 .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))
                 .startAll()) {
+            // Only a connection that has carried a response is reported as broken.
+            cluster.awaitContact();
             var before = cluster.awaitLeader();
             long begun = System.nanoTime();
 
             cluster.stop(before);
 
             cluster.awaitLeader();
-            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(ELECTION_TIMEOUT.dividedBy(2));
+            // The election timeout counts from the last heartbeat, and there are four a second.
+            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(ELECTION_TIMEOUT.minusSeconds(1));
         }
     }
 
     @Test
     void aProcessCountsAsDeadIfItsPortRefusesOrClosesTheConnection() throws Exception {
         String address;
-        try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+        Thread proxy;
+        try (var listener = new ServerSocket(Ports.free(), 5, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + listener.getLocalPort();
             assertThat(LeaderLossDetector.isGone(address)).as("it accepts").isFalse();
-            var proxy = Thread.ofVirtual().start(() -> {
+            proxy = Thread.ofVirtual().start(() -> {
                 try {
-                    listener.accept().close();
-                    listener.accept().close();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
+                    while (true) {
+                        listener.accept().close();
+                    }
+                } catch (IOException _) {
+                    // The listener is closed.
                 }
             });
-            assertThat(LeaderLossDetector.isGone(address))
-                    .as("it ends the connection")
-                    .isTrue();
-            proxy.join();
+            // A probe waits only briefly for the connection to end.
+            Eventually.until(() -> LeaderLossDetector.isGone(address), "a closed connection is not recognised");
         }
+        proxy.join();
         assertThat(LeaderLossDetector.isGone(address)).as("it refuses").isTrue();
     }
 

@@ -1,8 +1,16 @@
 package io.holdfast.raft;
 
+import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NotLeaderException;
+import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.core.Command;
+import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Primitive;
+import io.holdfast.core.Request;
+import io.holdfast.core.Result;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.raft.config.ClusterProperties;
@@ -10,6 +18,7 @@ import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.config.VerifyProperties;
+import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerTls;
@@ -18,17 +27,23 @@ import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterPrimitive;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.springframework.util.unit.DataSize;
 
 /** The nodes of one cluster in this JVM: the real Raft engine on loopback, without the web server. */
@@ -48,6 +63,9 @@ final class LocalCluster implements AutoCloseable {
     private static final SnapshotTrigger.Tolerance STRICT =
             new SnapshotTrigger.Tolerance(Duration.ofMillis(200), 1 << 20, 100);
 
+    /** Stands for the coordination group where a method takes the number of a data group. */
+    static final int COORDINATION = -1;
+
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
     private final Path root;
@@ -63,7 +81,7 @@ final class LocalCluster implements AutoCloseable {
     private Duration replaceAfter = Duration.ZERO;
     private int replicas = ClusterProperties.VOTERS_DEFAULT;
     private Path archive;
-    private final Map<String, RaftNode> nodes = new LinkedHashMap<>();
+    private final Map<String, RaftNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, NodeLifecycle> lives = new LinkedHashMap<>();
     private final Map<String, Integer> exits = new ConcurrentHashMap<>();
     private final int dataGroups;
@@ -140,6 +158,20 @@ final class LocalCluster implements AutoCloseable {
                 tuning.diskReserve()));
     }
 
+    /** Sets how long a read waits for a majority. */
+    LocalCluster readTimeout(Duration readTimeout) {
+        return tuned(new ConsensusProperties(
+                tuning.electionTimeoutMin(),
+                tuning.electionTimeoutMax(),
+                readTimeout,
+                tuning.snapshotThreshold(),
+                tuning.snapshotSize(),
+                tuning.segmentSize(),
+                tuning.purgeGap(),
+                tuning.logSize(),
+                tuning.diskReserve()));
+    }
+
     /** Gives each node its certificate. */
     LocalCluster under(Function<String, PeerTls> certificates) {
         tls = certificates;
@@ -163,6 +195,14 @@ final class LocalCluster implements AutoCloseable {
         Eventually.until(
                 () -> node(node).view().groups().stream().allMatch(RaftGroupView::ready),
                 () -> node + ": " + node(node).view());
+    }
+
+    /** Waits until the failure detector of each running node considers all the others alive. */
+    void awaitContact() {
+        Eventually.until(
+                () -> running().stream()
+                        .allMatch(node -> others(node).stream().allMatch(raftNode(node).clusterMembership()::isAlive)),
+                this::describe);
     }
 
     RatisCoordinationGroup start(String node) {
@@ -280,19 +320,117 @@ final class LocalCluster implements AutoCloseable {
     }
 
     List<String> followers() {
-        var leader = awaitLeader();
-        return nodes.keySet().stream().filter(node -> !node.equals(leader)).toList();
+        return others(awaitLeader());
+    }
+
+    /** The running nodes except this one. */
+    List<String> others(String node) {
+        return running().stream().filter(other -> !other.equals(node)).toList();
     }
 
     String awaitLeader() {
+        return awaitLeader(COORDINATION);
+    }
+
+    String awaitLeader(int group) {
+        return awaitValue(
+                () -> running().stream().filter(node -> leads(node, group)).findFirst(),
+                () -> "no leader: " + describe());
+    }
+
+    private boolean leads(String node, int group) {
+        return group == COORDINATION ? node(node).leads() : group(node, group).leads();
+    }
+
+    private LocalGroup replica(String node, int group) {
+        return raftNode(node).groups().get(1 + group);
+    }
+
+    /** Returns once the node leads the group. A transfer is aborted if it takes too long, or by an election. */
+    void transferLeadership(int group, String to) {
+        var failure = new AtomicReference<RuntimeException>();
         Eventually.until(
-                () -> nodes.values().stream().anyMatch(node -> new RatisCoordinationGroup(node).leads()),
-                () -> "no leader: "
-                        + nodes.values().stream().map(RaftNode::coordination).toList());
-        return nodes.keySet().stream()
-                .filter(node -> node(node).leads())
-                .findFirst()
-                .orElseThrow();
+                () -> {
+                    var leader = awaitLeader(group);
+                    if (leader.equals(to)) {
+                        return true;
+                    }
+                    try {
+                        replica(leader, group).handOver(to, 5_000);
+                    } catch (IllegalStateException | UncheckedIOException e) {
+                        failure.set(e);
+                    }
+                    return false;
+                },
+                () -> to + " does not lead: " + failure);
+    }
+
+    /**
+     * Makes an observation that is meaningful only while all running nodes follow one leader. If the leadership has
+     * changed meanwhile, the observation is discarded, whatever its result, and made again.
+     *
+     * @param observation receives the name of the leader
+     */
+    <T> T underOneLeader(int group, Function<String, T> observation) {
+        return awaitValue(
+                () -> {
+                    var leader = awaitLeader(group);
+                    long term = replica(leader, group).division().getInfo().getCurrentTerm();
+                    if (!allFollow(group, leader, term)) {
+                        return Optional.empty();
+                    }
+                    return Optional.of(observation.apply(leader)).filter(_ -> allFollow(group, leader, term));
+                },
+                () -> "no stable leader: " + describe());
+    }
+
+    private boolean allFollow(int group, String leader, long term) {
+        var peer = replica(leader, group).division().getId();
+        return leads(leader, group)
+                && running().stream()
+                        .map(node -> replica(node, group).division().getInfo())
+                        .allMatch(info -> peer.equals(info.getLeaderId()) && info.getCurrentTerm() == term);
+    }
+
+    /** Applies the command to the coordination group exactly once, even if the leader changes. */
+    Result submit(Command command) {
+        return submit(new Request(new IdempotencyKey("", UUID.randomUUID().toString()), 1, null, command));
+    }
+
+    /** Sends a request with an idempotency key to the coordination group's leader, whichever node that is. */
+    Result submit(Request request) {
+        return acrossElections(() -> leader().submit(request).result());
+    }
+
+    /** Retries a repeatable call after the failures that a leader change causes, as a client does. */
+    static <T> T acrossElections(Supplier<T> call) {
+        var failure = new AtomicReference<ClusterException>();
+        return awaitValue(
+                () -> {
+                    try {
+                        return Optional.of(call.get());
+                    } catch (NoLeaderException | NotLeaderException | OutcomeUnknownException e) {
+                        failure.set(e);
+                        return Optional.empty();
+                    }
+                },
+                failure::toString);
+    }
+
+    /** Returns the value that ended the wait; a second lookup might find none. */
+    static <T> T awaitValue(Supplier<Optional<T>> lookup, Supplier<String> failure) {
+        var found = new AtomicReference<T>();
+        Eventually.until(
+                () -> {
+                    lookup.get().ifPresent(found::set);
+                    return found.get() != null;
+                },
+                failure);
+        return found.get();
+    }
+
+    private String describe() {
+        return running().stream().map(node -> node(node).view()).toList().toString();
     }
 
     RatisCoordinationGroup leader() {

@@ -5,7 +5,6 @@ import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.Primitive;
-import io.holdfast.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,23 +44,12 @@ public final class LocalDataGroups implements AutoCloseable {
 
     /** The node that leads the data group; waits until one does. */
     public String leader() {
-        Eventually.until(() -> leading() != null, () -> "the data group has no leader");
-        return java.util.Objects.requireNonNull(leading());
+        return cluster.awaitLeader(0);
     }
 
-    private String leading() {
-        for (var node : cluster.running()) {
-            if (cluster.group(node, 0).leads()) {
-                return node;
-            }
-        }
-        return null;
-    }
-
-    /** Transfers leadership to another node. */
+    /** Transfers leadership to a node, and returns once it leads. */
     public void handOver(String to) {
-        var group = cluster.raftNode(leader()).groups().getLast();
-        group.handOver(to, 5_000);
+        cluster.transferLeadership(0, to);
     }
 
     /** The number of entries in the data group's log, according to this node. */

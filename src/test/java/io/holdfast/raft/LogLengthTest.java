@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,9 @@ class LogLengthTest {
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
     private static final String LABEL = "x".repeat(100_000);
     private static final int ENTRIES = 200;
+
+    /** A snapshot is due after a megabyte, which is eleven entries. */
+    private static final int ENTRIES_SINCE_SNAPSHOT_MAX = 18;
 
     /** High enough that the number of entries never triggers a snapshot. */
     private static final ConsensusProperties TUNING = new ConsensusProperties(
@@ -55,11 +59,22 @@ class LogLengthTest {
                 var request = new Request(
                         new IdempotencyKey("", "k" + i), 1, null, new StoreTestPrimitive.Fill(i % 10, 1, 10, i, LABEL));
                 cluster.group("n1", 0).submit(request);
+                awaitDueSnapshot(cluster);
                 measure();
             }
         }
         // One snapshot per megabyte; writing a snapshot may take as long as logging the next megabyte.
         assertThat(snapshots).hasSizeGreaterThan(ENTRIES / 10 / 2);
+    }
+
+    /** Writes do not wait for snapshots, so the log is bounded only if they do not outpace them. */
+    private static void awaitDueSnapshot(LocalCluster cluster) {
+        Eventually.until(
+                () -> {
+                    var group = cluster.node("n1").view().groups().getLast();
+                    return group.commitIndex() - group.snapshotIndex() <= ENTRIES_SINCE_SNAPSHOT_MAX;
+                },
+                () -> "no snapshot is taken: " + cluster.node("n1").view());
     }
 
     private void measure() throws IOException {
@@ -76,9 +91,10 @@ class LogLengthTest {
     /** Looks only at the data group, which is the only one with snapshots. */
     private TreeSet<Long> indices(Pattern name, int group) throws IOException {
         var found = new TreeSet<Long>();
+        var directory = dataGroup();
         for (var file : files()) {
             var matcher = name.matcher(file.getFileName().toString());
-            if (matcher.matches() && file.toString().contains(dataGroup())) {
+            if (matcher.matches() && file.toString().contains(directory)) {
                 found.add(Long.parseLong(matcher.group(group)));
             }
         }

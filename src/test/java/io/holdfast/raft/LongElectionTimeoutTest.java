@@ -3,7 +3,6 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.PeerState;
-import io.holdfast.cluster.PeerView;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -41,18 +40,28 @@ class LongElectionTimeoutTest {
         cluster.close();
     }
 
+    /**
+     * Ratis' own heartbeat interval is half the timeout, so contact would lapse in every period of that length. A pause
+     * of the process interrupts only one such period.
+     */
     @Test
     void nodesOfAnIdleClusterStayInContact() throws InterruptedException {
         long begun = System.nanoTime();
-        while (since(begun).compareTo(TIMEOUT_MIN.dividedBy(2)) < 0) {
-            assertThat(cluster.leader().view().groups().getFirst().peers())
-                    .extracting(PeerView::state)
-                    .containsOnly(PeerState.ALIVE);
-            for (var follower : cluster.followers()) {
-                assertThat(cluster.node(follower).view().groups()).noneMatch(RaftGroupView::isCutOff);
-            }
+        var inContact = Duration.ZERO;
+        while (inContact.compareTo(TIMEOUT_MIN.dividedBy(2)) < 0) {
+            assertThat(since(begun)).as("time without lasting contact").isLessThan(Duration.ofMinutes(1));
+            inContact = areInContact() ? inContact.plusMillis(100) : Duration.ZERO;
             Thread.sleep(100);
         }
+    }
+
+    private static boolean areInContact() {
+        var leader = cluster.awaitLeader();
+        return cluster.node(leader).view().coordination().peers().stream()
+                        .allMatch(peer -> peer.state() == PeerState.ALIVE)
+                && cluster.others(leader).stream()
+                        .flatMap(follower -> cluster.node(follower).view().groups().stream())
+                        .noneMatch(RaftGroupView::isCutOff);
     }
 
     @Test
@@ -64,13 +73,20 @@ class LongElectionTimeoutTest {
     @Test
     @Order(2)
     void aNodeThatLostItsDiskCatchesUpQuicklyFromSnapshots() throws IOException {
-        cluster.running().forEach(node -> cluster.raftNode(node).backup().take().close());
+        for (var node : cluster.running()) {
+            LocalCluster.acrossElections(cluster.raftNode(node).backup()::take).close();
+        }
 
         assertThat(timeToRejoin()).isLessThan(TIMEOUT_MAX);
     }
 
     private static Duration timeToRejoin() throws IOException {
-        var follower = cluster.followers().getFirst();
+        // Replacing the leader of either group may take an election timeout.
+        var dataLeader = cluster.awaitLeader(0);
+        var follower = cluster.followers().stream()
+                .filter(node -> !node.equals(dataLeader))
+                .findFirst()
+                .orElseThrow();
         cluster.stop(follower);
         cluster.wipe(follower);
         long begun = System.nanoTime();

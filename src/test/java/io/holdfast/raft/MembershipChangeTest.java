@@ -3,16 +3,12 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
-import io.holdfast.core.Command;
 import io.holdfast.core.FencingToken;
-import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
-import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockCommand.Release;
@@ -40,12 +36,9 @@ class MembershipChangeTest {
 
     private static final SessionId ALICE = new SessionId(1, 1);
     private static final LockName PRINTER = new LockName("printer");
-    private static final int ATTEMPTS = 20;
 
     @TempDir
     private Path data;
-
-    private long keys;
 
     @Test
     void aNodeCanJoinAsAVoterAndLeaveAgain() throws IOException {
@@ -59,14 +52,10 @@ class MembershipChangeTest {
 
             assertThat(token(newcomer)).isEqualTo(token);
             for (var node : cluster.running()) {
-                assertThat(cluster.raftNode(node)
-                                .clusterMembership()
-                                .nodeRegistry()
-                                .currentVoters())
-                        .as(node)
-                        .hasSize(4);
-                assertThat(cluster.node(node).view().groups())
-                        .allSatisfy(group -> assertThat(group.peers()).hasSize(4));
+                var registry = cluster.raftNode(node).clusterMembership().nodeRegistry();
+                Eventually.until(
+                        () -> registry.currentVoters().size() == 4, () -> node + ": " + registry.currentVoters());
+                awaitGroupSize(cluster, node, 4);
             }
 
             retire(cluster, "n4");
@@ -75,8 +64,7 @@ class MembershipChangeTest {
                     () -> cluster.raftNode("n4").clusterMembership().absence().contains("was removed"),
                     () -> newcomer.view().toString());
 
-            assertThat(cluster.leader().view().groups())
-                    .allSatisfy(group -> assertThat(group.peers()).hasSize(3));
+            awaitGroupSize(cluster, cluster.awaitLeader(), 3);
             assertThat(cluster.exitCode("n4")).isNull();
             assertThatThrownBy(() -> newcomer.read(LockPrimitive.LOCKS, (locks, now) -> locks.lockCount()))
                     .isInstanceOf(NoLeaderException.class)
@@ -225,6 +213,14 @@ class MembershipChangeTest {
         }
     }
 
+    /** A configuration is committed by a majority, so any one node may learn it later. */
+    private static void awaitGroupSize(LocalCluster cluster, String node, int size) {
+        Eventually.until(
+                () -> cluster.node(node).view().groups().stream()
+                        .allMatch(group -> group.peers().size() == size),
+                () -> cluster.node(node).view().toString());
+    }
+
     private static long standings(List<NodeStatus> nodes, MembershipState membershipState) {
         return nodes.stream().filter(node -> node.standing() == membershipState).count();
     }
@@ -237,11 +233,11 @@ class MembershipChangeTest {
     }
 
     private void retire(LocalCluster cluster, String node) {
-        assertThat(submit(cluster, new Retire(node, Cause.REQUESTED))).isInstanceOf(NodeResult.Retiring.class);
+        assertThat(cluster.submit(new Retire(node, Cause.REQUESTED))).isInstanceOf(NodeResult.Retiring.class);
     }
 
     private void open(LocalCluster cluster) {
-        submit(cluster, new OpenSession(ALICE, "s", 3_600_000, Map.of()));
+        cluster.submit(new OpenSession(ALICE, "s", 3_600_000, Map.of()));
         Eventually.until(
                 () -> standings(cluster.leader().view().nodes(), MembershipState.VOTER)
                                 == cluster.leader().view().nodes().size()
@@ -255,9 +251,9 @@ class MembershipChangeTest {
     }
 
     private FencingToken acquire(LocalCluster cluster) {
-        var first = ((Granted) submit(cluster, acquisition())).token();
-        submit(cluster, new Release(PRINTER, ALICE, null, first, 1));
-        return ((Granted) submit(cluster, acquisition())).token();
+        var first = ((Granted) cluster.submit(acquisition())).token();
+        cluster.submit(new Release(PRINTER, ALICE, null, first, 1));
+        return ((Granted) cluster.submit(acquisition())).token();
     }
 
     private static Acquire acquisition() {
@@ -269,19 +265,5 @@ class MembershipChangeTest {
                 .holders()
                 .getFirst()
                 .token();
-    }
-
-    /** Runs on the current leader, which can change on a busy machine. */
-    private Object submit(LocalCluster cluster, Command command) {
-        var request = new Request(new IdempotencyKey("", "k" + keys++), 1, null, command);
-        for (int attempt = 0; ; attempt++) {
-            try {
-                return cluster.leader().submit(request).result();
-            } catch (ClusterException e) {
-                if (attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
     }
 }

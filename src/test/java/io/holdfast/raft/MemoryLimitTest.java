@@ -5,12 +5,14 @@ import static io.holdfast.queue.shard.QueuePrimitive.QUEUES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoRoomException;
 import io.holdfast.core.Command;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.core.Result;
 import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockMode;
@@ -64,8 +66,9 @@ class MemoryLimitTest {
     }
 
     /** Uses no idempotency key, because a stored result would occupy memory for some minutes. */
-    private static Request plain(Command command) {
-        return new Request(null, 0, null, command);
+    private static Result submit(DataGroup group, Command command) {
+        return LocalCluster.acrossElections(
+                () -> group.submit(new Request(null, 0, null, command)).result());
     }
 
     private static Acquire lock(int number) {
@@ -84,29 +87,47 @@ class MemoryLimitTest {
         throw new AssertionError("nothing was refused");
     }
 
-    private void awaitRoom() {
-        Eventually.until(
-                () -> cluster.running().stream()
-                        .noneMatch(node -> cluster.raftNode(node).memory().isFull()),
-                () -> "a node is still full");
+    private boolean hasRoom() {
+        return cluster.running().stream()
+                .noneMatch(node -> cluster.raftNode(node).memory().isFull());
+    }
+
+    private static boolean accepts(DataGroup group, Command command) {
+        try {
+            submit(group, command);
+            return true;
+        } catch (NoRoomException _) {
+            return false;
+        }
+    }
+
+    private static void drain(DataGroup group) {
+        while (submit(group, new Receive(JOBS, 100, 1 << 20, 10_000, "w", 1)) instanceof Delivered(var leases)
+                && !leases.isEmpty()) {
+            var acks = leases.stream()
+                    .map(lease -> new Settlement(lease.message(), lease.lease(), lease.nonce(), Verdict.ACK, -1, null))
+                    .toList();
+            submit(group, new QueueCommand.Settle(JOBS, acks));
+        }
     }
 
     @Test
     void theLeaderEnforcesTheMemoryLimitOfTheSmallestNode() {
         try (var nodes = cluster.startAll()) {
-            nodes.leader().submit(keyed(new OpenSession(WORKER, "worker", 60_000, Collections.emptyMap())));
+            nodes.submit(keyed(new OpenSession(WORKER, "worker", 600_000, Collections.emptyMap())));
             var first = keyed(lock(0));
-            var granted = nodes.leader().submit(first).result();
+            var granted = nodes.submit(first);
             var count = new AtomicInteger();
 
-            var refusal = untilFull(() -> nodes.leader().submit(keyed(lock(count.incrementAndGet()))));
+            var refusal = untilFull(() -> nodes.submit(keyed(lock(count.incrementAndGet()))));
 
             assertThat(refusal.resource()).isEqualTo(NoRoomException.Resource.MEMORY);
             assertThat(refusal).hasMessageContaining("n2 has no memory for more");
-            assertThat(nodes.raftNode(nodes.awaitLeader()).memory().refusals()).isPositive();
+            assertThat(nodes.running())
+                    .anyMatch(node -> nodes.raftNode(node).memory().refusals() > 0);
             // Retries still get their stored result, and requests that free memory are still accepted.
-            assertThat(nodes.leader().submit(first).result()).isEqualTo(granted);
-            nodes.leader().submit(keyed(new EndSession(WORKER)));
+            assertThat(nodes.submit(first)).isEqualTo(granted);
+            nodes.submit(keyed(new EndSession(WORKER)));
         }
     }
 
@@ -114,24 +135,19 @@ class MemoryLimitTest {
     void aFullQueueCanBeEmptiedThroughAnyNode() {
         try (var nodes = cluster.startAll()) {
             var port = nodes.group(nodes.followers().getFirst(), 0);
-            port.submit(plain(new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT)), Payload.NONE);
+            submit(port, new QueueCommand.Configure(JOBS, 1, 1, QueueSettings.DEFAULT));
             var newMessages =
                     Collections.nCopies(100, new NewMessage("g", null, 0, 0, 0, 0, new Payload(new byte[10])));
 
-            untilFull(() -> port.submit(plain(new Send(JOBS, newMessages)), Payload.NONE));
+            untilFull(() -> submit(port, new Send(JOBS, newMessages)));
 
-            while (port.submit(plain(new Receive(JOBS, 100, 1 << 20, 0, "w", 1)), Payload.NONE)
-                                    .result()
-                            instanceof Delivered(var leases)
-                    && !leases.isEmpty()) {
-                var acks = leases.stream()
-                        .map(lease ->
-                                new Settlement(lease.message(), lease.lease(), lease.nonce(), Verdict.ACK, -1, null))
-                        .toList();
-                port.submit(plain(new QueueCommand.Settle(JOBS, acks)), Payload.NONE);
-            }
-            awaitRoom();
-            port.submit(plain(new Send(JOBS, newMessages)), Payload.NONE);
+            // If the response to a receive is lost, its messages block the rest until their leases expire.
+            Eventually.until(
+                    () -> {
+                        drain(port);
+                        return hasRoom() && accepts(port, new Send(JOBS, newMessages));
+                    },
+                    "a node is still full");
         }
     }
 
@@ -144,13 +160,13 @@ class MemoryLimitTest {
                             && nodes.raftNode("n3").memory().knows("n2"),
                     () -> "n2 has not reported its capacity");
             nodes.stop("n2");
-            nodes.leader().submit(keyed(new OpenSession(WORKER, "worker", 60_000, Collections.emptyMap())));
+            nodes.submit(keyed(new OpenSession(WORKER, "worker", 600_000, Collections.emptyMap())));
             var count = new AtomicInteger();
 
-            assertThat(untilFull(() -> nodes.leader().submit(keyed(lock(count.incrementAndGet())))))
+            assertThat(untilFull(() -> nodes.submit(keyed(lock(count.incrementAndGet())))))
                     .hasMessageContaining("n2");
 
-            assertThatThrownBy(() -> nodes.leader().submit(keyed(lock(count.incrementAndGet()))))
+            assertThatThrownBy(() -> nodes.submit(keyed(lock(count.incrementAndGet()))))
                     .isInstanceOf(NoRoomException.class);
         }
     }

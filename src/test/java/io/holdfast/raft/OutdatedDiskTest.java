@@ -4,8 +4,6 @@ import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.core.IdempotencyKey;
-import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.session.SessionCommand.OpenSession;
@@ -33,11 +31,10 @@ class OutdatedDiskTest {
     private int sessions;
 
     /** Opens sessions that outlive the test, waiting for each to be acknowledged before opening the next. */
-    private void openSessions(CoordinationGroup leader) {
+    private void openSessions(LocalCluster cluster) {
         for (int i = 0; i < SESSIONS_EACH; i++) {
             sessions++;
-            var open = new OpenSession(new SessionId(sessions, 1), "s", 600_000, Map.of());
-            leader.submit(new Request(new IdempotencyKey("", "s" + sessions), 1, null, open));
+            cluster.submit(new OpenSession(new SessionId(sessions, 1), "s", 600_000, Map.of()));
         }
     }
 
@@ -57,14 +54,14 @@ class OutdatedDiskTest {
     @Test
     void aNodeWithAnOutdatedDiskRejoinsAsIfItWereEmpty() throws IOException {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-            openSessions(cluster.leader());
+            openSessions(cluster);
             var victim = cluster.followers().getFirst();
             cluster.stop(victim);
             save(cluster, victim);
             cluster.start(victim);
             cluster.awaitReady(victim);
             assertThat(cluster.node(victim).view().coordination().peer()).isEqualTo(victim);
-            openSessions(cluster.leader());
+            openSessions(cluster);
             // The other two nodes form a majority, so this node may still be catching up.
             Eventually.until(
                     () -> cluster.node(victim).readLocal(SESSIONS, (all, _) -> all.count()) == sessions,
@@ -89,16 +86,19 @@ class OutdatedDiskTest {
     @Test
     void nothingAcknowledgedIsLostWhenOnlyTheLeaderHasIt() throws Exception {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-            openSessions(cluster.leader());
-            var victim = cluster.followers().getFirst();
-            var away = cluster.followers().getLast();
+            openSessions(cluster);
+            var leader = cluster.awaitLeader();
+            var victim = cluster.others(leader).getFirst();
+            var away = cluster.others(leader).getLast();
             cluster.stop(victim);
             save(cluster, victim);
             cluster.start(victim);
             cluster.awaitReady(victim);
             cluster.stop(away);
-            openSessions(cluster.leader());
-            var leader = cluster.awaitLeader();
+            do {
+                cluster.transferLeadership(LocalCluster.COORDINATION, leader);
+                openSessions(cluster);
+            } while (!cluster.node(leader).leads());
             cluster.stop(victim);
             putBack(cluster, victim);
 
@@ -121,7 +121,7 @@ class OutdatedDiskTest {
         try (var cluster = LocalCluster.open(root, 3, 0)
                 .verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true)
                 .startAll()) {
-            openSessions(cluster.leader());
+            openSessions(cluster);
             cluster.stop("n1");
             cluster.stop("n2");
             cluster.start("n2");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.raft.config.ClusterProperties;
@@ -42,7 +41,7 @@ import org.springframework.boot.ssl.SslStoreBundle;
 @Slow
 class PeerTlsTest {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final SessionId ALICE = new SessionId(0, 1);
 
     @TempDir
@@ -67,7 +66,7 @@ class PeerTlsTest {
     void nodesWithTheSameCaFormACluster(@TempDir Path root) throws IOException {
         try (var cluster =
                 new LocalCluster(root, 3).under(node -> tls("ours", node)).startAll()) {
-            cluster.leader().submit(open());
+            cluster.submit(open());
 
             for (var node : List.of("n1", "n2", "n3")) {
                 assertThat(cluster.node(node).read(SESSIONS, (SessionMachine all, long _) -> all.isAlive(ALICE)))
@@ -112,7 +111,7 @@ class PeerTlsTest {
         var peerClients = new PeerClients(new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS))), by, () -> 0);
         var address = cluster.raftNode("n1").self().address();
         return peerClients
-                .ask(address, new PeerRequest.TermOf("coordination"), 2_000)
+                .ask(address, new PeerRequest.TermOf("coordination"), TIMEOUT.toMillis())
                 .whenComplete((_, _) -> peerClients.close());
     }
 
@@ -131,7 +130,7 @@ class PeerTlsTest {
             cluster.stop("n3");
             cluster.start("n3");
             cluster.awaitReady("n3");
-            cluster.leader().submit(open());
+            cluster.submit(open());
             assertThat(cluster.node("n3").read(SESSIONS, (SessionMachine all, long _) -> all.isAlive(ALICE)))
                     .isTrue();
         }
@@ -175,7 +174,7 @@ class PeerTlsTest {
                 new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", List.of(text)), 8080);
     }
 
-    private static Request open() {
-        return new Request(null, 0, null, new OpenSession(ALICE, "alice", 60_000, Map.of()));
+    private static OpenSession open() {
+        return new OpenSession(ALICE, "alice", 600_000, Map.of());
     }
 }

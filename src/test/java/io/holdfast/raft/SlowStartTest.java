@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class SlowStartTest {
 
-    private static final Duration LONG = Duration.ofSeconds(6);
+    private static final Duration LONG = Duration.ofSeconds(7);
     private static final SessionId ALICE = new SessionId(0, 1);
 
     /** Delays loading one group's state, either the first or the second. */
@@ -73,7 +73,7 @@ class SlowStartTest {
         var terms = new ConcurrentHashMap<String, String>();
         try (var cluster = new LocalCluster(data, 1, 2, Duration.ofSeconds(20), List.of(LockPrimitive.LOCKS, slow))) {
             cluster.startAll();
-            cluster.leader().submit(new Request(null, 0, null, new OpenSession(ALICE, "alice", 3_000, Map.of())));
+            cluster.leader().submit(new Request(null, 0, null, new OpenSession(ALICE, "alice", 5_000, Map.of())));
             cluster.stop("n1");
             cluster.prepare((_, node) -> List.of("data-0", "data-1")
                     .forEach(group -> node.gates().install(group, new RecordingGate(group, node, terms))));

@@ -1,20 +1,19 @@
 package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.session.SessionPrimitive;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -41,7 +40,8 @@ class SnapshotReceptionTest {
         return cluster.raftNode(node).groups().getFirst().division();
     }
 
-    private static InstallSnapshotRequestProto chunk(RaftServer.Division follower, String transfer, int number) {
+    private static InstallSnapshotRequestProto chunk(
+            String leader, RaftServer.Division follower, String transfer, int number) {
         long term = follower.getInfo().getCurrentTerm();
         var file = FileChunkProto.newBuilder()
                 .setFilename("sm/snapshot.1_1000")
@@ -49,7 +49,7 @@ class SnapshotReceptionTest {
                 .setData(ByteString.copyFromUtf8("x"));
         return InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(follower.getInfo().getLeaderId().toByteString())
+                        .setRequestorId(ByteString.copyFromUtf8(leader))
                         .setReplyId(follower.getId().toByteString())
                         .setRaftGroupId(RaftGroupIdProto.newBuilder()
                                 .setId(follower.getGroup().getGroupId().toByteString())))
@@ -62,19 +62,19 @@ class SnapshotReceptionTest {
                 .build();
     }
 
-    private static CompletableFuture<InstallSnapshotReplyProto> send(
-            RaftServer.Division follower, String transfer, int number) {
+    private static boolean isAccepted(String leader, RaftServer.Division follower, String transfer, int number) {
         var call = PeerTls.NONE
                 .channelTo(follower.getPeer().getAddress())
                 .newCall(RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(), CallOptions.DEFAULT);
-        var reply = ClientCalls.futureUnaryCall(call, chunk(follower, transfer, number));
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return reply.get();
-            } catch (ExecutionException | InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        try {
+            ClientCalls.futureUnaryCall(call, chunk(leader, follower, transfer, number))
+                    .get();
+            return true;
+        } catch (ExecutionException _) {
+            return false;
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Test
@@ -82,16 +82,22 @@ class SnapshotReceptionTest {
         try (var cluster = new LocalCluster(root, 3)
                 .electingAfter(Duration.ofSeconds(1), Duration.ofSeconds(2))
                 .startAll()) {
-            var follower = division(cluster, cluster.followers().getFirst());
+            record Reception(List<Boolean> accepted, File directory) {}
 
-            for (var transfer : List.of("first", "second", "third")) {
-                assertThat(send(follower, transfer, 0)).succeedsWithin(Duration.ofSeconds(30));
-            }
+            var reception = cluster.underOneLeader(LocalCluster.COORDINATION, leader -> {
+                var follower = division(cluster, cluster.others(leader).getFirst());
+                return new Reception(
+                        List.of(
+                                isAccepted(leader, follower, "first", 0),
+                                isAccepted(leader, follower, "second", 0),
+                                isAccepted(leader, follower, "third", 0),
+                                isAccepted(leader, follower, "second", 1),
+                                isAccepted(leader, follower, "third", 1)),
+                        follower.getRaftStorage().getStorageDir().getTmpDir());
+            });
 
-            assertThat(send(follower, "second", 1)).failsWithin(Duration.ofSeconds(30));
-            assertThat(send(follower, "third", 1)).succeedsWithin(Duration.ofSeconds(30));
-            assertThat(follower.getRaftStorage().getStorageDir().getTmpDir().list())
-                    .containsExactly("snapshot-third");
+            assertThat(reception.accepted()).containsExactly(true, true, true, false, true);
+            assertThat(reception.directory().list()).containsExactly("snapshot-third");
         }
     }
 
@@ -100,16 +106,22 @@ class SnapshotReceptionTest {
         try (var cluster = new LocalCluster(root, 3)
                 .electingAfter(Duration.ofMillis(500), Duration.ofSeconds(1))
                 .startAll()) {
-            var followers = cluster.followers();
-            var leader = cluster.awaitLeader();
-            var stuck = division(cluster, followers.getFirst());
-            cluster.node(followers.getFirst()).read(SessionPrimitive.SESSIONS, (sessions, _) -> sessions.count());
-            // Bypass the transport, which would reject the chunk. Ratis then considers the operation in progress
-            // forever.
-            assertThatIOException().isThrownBy(() -> stuck.getRaftServer().installSnapshot(chunk(stuck, "late", 5)));
+            record Refusal(String leader, String follower, Throwable failure) {}
 
-            cluster.stop(followers.getLast());
-            cluster.stop(leader);
+            var refusal = cluster.underOneLeader(LocalCluster.COORDINATION, leader -> {
+                var name = cluster.others(leader).getFirst();
+                var follower = division(cluster, name);
+                cluster.node(name).read(SessionPrimitive.SESSIONS, (sessions, _) -> sessions.count());
+                // Bypass the transport, which would reject the chunk. Ratis then considers the operation in progress
+                // forever.
+                var late = chunk(leader, follower, "late", 5);
+                return new Refusal(leader, name, catchThrowable(() -> follower.getRaftServer().installSnapshot(late)));
+            });
+            assertThat(refusal.failure()).isInstanceOf(IOException.class);
+            var stuck = division(cluster, refusal.follower());
+
+            cluster.stop(cluster.others(refusal.leader()).getLast());
+            cluster.stop(refusal.leader());
 
             Eventually.until(
                     () -> stuck.getInfo().isCandidate(),

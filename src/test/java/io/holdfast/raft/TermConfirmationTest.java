@@ -13,6 +13,7 @@ import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,39 +42,42 @@ class TermConfirmationTest {
         return cluster.raftNode(node).groups().getFirst();
     }
 
-    private long confirmed(LocalGroup group, TermConfirmation asker) {
+    private boolean confirms(LocalGroup group, TermConfirmation asker) {
         try (var readIndex = new ReadIndex(group::division, group.name(), peerClients, 100)) {
-            return readIndex.confirmedBy(asker);
+            return readIndex.confirmedBy(asker) != ReadIndex.UNCONFIRMED;
         }
     }
 
     @Test
     void inAGroupOfThreeOneMembersConfirmationIsEnough() throws IOException {
         try (var cluster = new LocalCluster(root, 3).startAll()) {
-            var leader = group(cluster, cluster.awaitLeader());
-            var other = group(cluster, cluster.followers().getFirst());
-            var asker = Objects.requireNonNull(other.ownTermConfirmation());
-            var own = Objects.requireNonNull(leader.ownTermConfirmation());
+            var confirmed = cluster.underOneLeader(LocalCluster.COORDINATION, name -> {
+                var leader = group(cluster, name);
+                var other = group(cluster, cluster.others(name).getFirst());
+                var asker = Objects.requireNonNull(other.ownTermConfirmation());
+                var own = Objects.requireNonNull(leader.ownTermConfirmation());
+                return Map.of(
+                        "member", confirms(leader, asker),
+                        "later term", confirms(leader, new TermConfirmation(asker.peer(), asker.term() + 1)),
+                        "earlier term", confirms(leader, new TermConfirmation(asker.peer(), asker.term() - 1)),
+                        "non-member", confirms(leader, new TermConfirmation(asker.peer() + ".0badcafe", asker.term())),
+                        "the leader itself", confirms(leader, own),
+                        "on a follower", confirms(other, own));
+            });
 
-            assertThat(confirmed(leader, asker)).isNotEqualTo(ReadIndex.UNCONFIRMED);
-            assertThat(List.of(
-                            new TermConfirmation(asker.peer(), asker.term() + 1),
-                            new TermConfirmation(asker.peer(), asker.term() - 1),
-                            new TermConfirmation(asker.peer() + ".0badcafe", asker.term()),
-                            own))
-                    .allMatch(word -> confirmed(leader, word) == ReadIndex.UNCONFIRMED);
-            assertThat(confirmed(other, own)).isEqualTo(ReadIndex.UNCONFIRMED);
+            assertThat(confirmed.keySet()).filteredOn(confirmed::get).containsExactly("member");
         }
     }
 
     @Test
     void inAGroupOfFiveOneMembersConfirmationIsNotEnough() throws IOException {
         try (var cluster = new LocalCluster(root, 5).startAll()) {
-            var leader = group(cluster, cluster.awaitLeader());
-            var asker = Objects.requireNonNull(
-                    group(cluster, cluster.followers().getFirst()).ownTermConfirmation());
+            boolean confirmed = cluster.underOneLeader(LocalCluster.COORDINATION, leader -> {
+                var other = group(cluster, cluster.others(leader).getFirst());
+                return confirms(group(cluster, leader), Objects.requireNonNull(other.ownTermConfirmation()));
+            });
 
-            assertThat(confirmed(leader, asker)).isEqualTo(ReadIndex.UNCONFIRMED);
+            assertThat(confirmed).isFalse();
         }
     }
 }

@@ -3,14 +3,13 @@ package io.holdfast.raft;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.PeerView;
-import io.holdfast.core.Command;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
@@ -46,19 +45,17 @@ class ThreeNodeClusterTest {
     @TempDir
     private Path data;
 
-    private long keys;
-
     @Test
     void aLockAndItsTokenSurviveTheLossOfTheLeader() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
-            var granted = (Granted) submit(cluster.leader(), acquire(ALICE, 0));
+            open(cluster, ALICE);
+            var granted = (Granted) cluster.submit(acquire(ALICE, 0));
             var first = cluster.awaitLeader();
 
             cluster.stop(first);
 
             assertThat(holderToken(cluster.leader())).isEqualTo(granted.token());
-            assertThat(((Granted) submit(cluster.leader(), acquire(ALICE, 0))).holdCount())
+            assertThat(((Granted) cluster.submit(acquire(ALICE, 0))).holdCount())
                     .isEqualTo(2);
 
             var back = cluster.start(first);
@@ -70,13 +67,13 @@ class ThreeNodeClusterTest {
     @Test
     void acknowledgedWritesAreVisibleOnEveryNode() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
+            open(cluster, ALICE);
             for (int round = 0; round < 50; round++) {
-                var token = ((Granted) submit(cluster.leader(), acquire(ALICE, 0))).token();
+                var token = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
                 for (var follower : cluster.followers()) {
                     assertThat(holderToken(cluster.node(follower))).isEqualTo(token);
                 }
-                submit(cluster.leader(), new Release(PRINTER, ALICE, null, token, 1));
+                cluster.submit(new Release(PRINTER, ALICE, null, token, 1));
             }
         }
     }
@@ -86,27 +83,31 @@ class ThreeNodeClusterTest {
     @Slow
     void bothFollowersReceiveAllEntriesAndEitherCompletesAMajority() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
+            open(cluster, ALICE);
             for (var follower : cluster.followers()) {
-                cycle(cluster.leader());
+                cycle(cluster);
                 long applied = appliedAt(cluster, cluster.awaitLeader());
                 for (var node : cluster.running()) {
                     Eventually.until(() -> appliedAt(cluster, node) >= applied, () -> node + " lags");
                 }
 
                 cluster.stop(follower);
-                cycle(cluster.leader());
+                cycle(cluster);
                 cluster.start(follower);
                 cluster.awaitReady(follower);
             }
         }
     }
 
-    private void cycle(RatisCoordinationGroup leader) {
+    private static void cycle(LocalCluster cluster) {
         for (int round = 0; round < 50; round++) {
-            var token = ((Granted) submit(leader, acquire(ALICE, 0))).token();
-            submit(leader, new Release(PRINTER, ALICE, null, token, 1));
+            var token = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
+            cluster.submit(new Release(PRINTER, ALICE, null, token, 1));
         }
+    }
+
+    private static long termAt(LocalCluster cluster, String node) {
+        return cluster.raftNode(node).group().division().getInfo().getCurrentTerm();
     }
 
     private static long appliedAt(LocalCluster cluster, String node) {
@@ -116,13 +117,18 @@ class ThreeNodeClusterTest {
     @Test
     void aFollowerRejectsWritesAndNamesTheLeader() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            var leader = cluster.awaitLeader();
-            var follower = cluster.node(cluster.followers().getFirst());
+            record Refusal(String leader, Throwable failure) {}
+            var write = new Request(null, 0, null, new OpenSession(ALICE, "s", 60_000, Map.of()));
 
-            assertThatThrownBy(() -> open(follower, ALICE))
+            var refusal = cluster.underOneLeader(LocalCluster.COORDINATION, leader -> {
+                var follower = cluster.node(cluster.others(leader).getFirst());
+                return new Refusal(leader, catchThrowable(() -> follower.submit(write)));
+            });
+
+            assertThat(refusal.failure())
                     .isInstanceOfSatisfying(
                             NotLeaderException.class,
-                            e -> assertThat(e.leader().node()).isEqualTo(leader));
+                            e -> assertThat(e.leader().node()).isEqualTo(refusal.leader()));
         }
     }
 
@@ -134,7 +140,7 @@ class ThreeNodeClusterTest {
     @Slow
     void aNodeDoesNotClaimLeadershipWhileTransferringIt() throws Exception {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
+            open(cluster, ALICE);
             var refused = new AtomicInteger();
             var refusedByLeaders = new AtomicInteger();
             var rounds = new AtomicInteger();
@@ -146,13 +152,14 @@ class ThreeNodeClusterTest {
                         for (var name : cluster.running()) {
                             var node = cluster.node(name);
                             var key = new IdempotencyKey("", session.high() + "-" + name + "-" + number);
-                            int round = rounds.get();
+                            long term = termAt(cluster, name);
                             boolean led = node.leads();
                             try {
                                 node.submit(new Request(key, 1, null, new OpenSession(session, "s", 60_000, Map.of())));
                             } catch (NoLeaderException | NotLeaderException _) {
                                 refused.incrementAndGet();
-                                refusedByLeaders.addAndGet(led && node.leads() && round == rounds.get() ? 1 : 0);
+                                refusedByLeaders.addAndGet(
+                                        led && node.leads() && term == termAt(cluster, name) ? 1 : 0);
                             } catch (OutcomeUnknownException _) {
                                 // the request reached the previous leader's log
                             }
@@ -160,10 +167,14 @@ class ThreeNodeClusterTest {
                     }
                 }));
             }
-            while (rounds.get() < HANDOVERS) {
-                var next = cluster.followers().getFirst();
-                cluster.raftNode(cluster.awaitLeader()).groups().getFirst().handOver(next, 5_000);
-                rounds.incrementAndGet();
+            try {
+                while (rounds.get() < HANDOVERS) {
+                    var next = cluster.followers().getFirst();
+                    cluster.transferLeadership(LocalCluster.COORDINATION, next);
+                    rounds.incrementAndGet();
+                }
+            } finally {
+                rounds.set(HANDOVERS); // stops the clients
             }
             for (var client : clients) {
                 client.join();
@@ -177,7 +188,7 @@ class ThreeNodeClusterTest {
     @Test
     void everyNodeReportsItsLogPosition() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
+            open(cluster, ALICE);
             long committed = cluster.leader().view().coordination().commitIndex();
 
             for (var name : cluster.followers()) {
@@ -201,10 +212,10 @@ class ThreeNodeClusterTest {
     @Test
     void aWaiterOnAFollowerIsNotifiedOfItsTurn() throws Exception {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
-            open(cluster.leader(), BOB);
-            var token = ((Granted) submit(cluster.leader(), acquire(ALICE, 0))).token();
-            var ticket = ((Waiting) submit(cluster.leader(), acquire(BOB, 60_000))).ticket();
+            open(cluster, ALICE);
+            open(cluster, BOB);
+            var token = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
+            var ticket = ((Waiting) cluster.submit(acquire(BOB, 60_000))).ticket();
             var follower = cluster.node(cluster.followers().getFirst());
 
             // Avoid the common pool: Ratis uses it for replication, and it may have only one thread.
@@ -216,7 +227,7 @@ class ThreeNodeClusterTest {
                             ticket,
                             Duration.ofSeconds(20)),
                     Thread::startVirtualThread);
-            submit(cluster.leader(), new Release(PRINTER, ALICE, null, token, 1));
+            cluster.submit(new Release(PRINTER, ALICE, null, token, 1));
 
             assertThat(turn.get().hold().token().value()).isGreaterThan(token.value());
         }
@@ -226,8 +237,8 @@ class ThreeNodeClusterTest {
     @Slow
     void aNodeThatLostItsDiskRejoinsAnIdleClusterAsANewPeer() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
-            var token = ((Granted) submit(cluster.leader(), acquire(ALICE, 0))).token();
+            open(cluster, ALICE);
+            var token = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
             var victim = cluster.followers().getFirst();
             cluster.stop(victim);
             cluster.wipe(victim);
@@ -249,15 +260,15 @@ class ThreeNodeClusterTest {
     @Slow
     void aFollowerThatFellFarBehindCatchesUpBySnapshot() throws IOException {
         try (var cluster = new LocalCluster(data, 3).startAll()) {
-            open(cluster.leader(), ALICE);
+            open(cluster, ALICE);
             var victim = cluster.followers().getFirst();
             cluster.stop(victim);
             FencingToken token = new FencingToken(0);
             for (int i = 0; i < 700; i++) {
-                token = ((Granted) submit(cluster.leader(), acquire(ALICE, 0))).token();
-                submit(cluster.leader(), new Release(PRINTER, ALICE, null, token, 1));
+                token = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
+                cluster.submit(new Release(PRINTER, ALICE, null, token, 1));
             }
-            var last = ((Granted) submit(cluster.leader(), acquire(ALICE, 0))).token();
+            var last = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
 
             var back = cluster.start(victim);
 
@@ -272,8 +283,8 @@ class ThreeNodeClusterTest {
     @Slow
     void aSingleNodeClusterWorks() throws IOException {
         try (var cluster = new LocalCluster(data, 1).startAll()) {
-            open(cluster.leader(), ALICE);
-            var token = ((Granted) submit(cluster.leader(), acquire(ALICE, 0))).token();
+            open(cluster, ALICE);
+            var token = ((Granted) cluster.submit(acquire(ALICE, 0))).token();
             cluster.stop("n1");
             cluster.start("n1");
 
@@ -285,8 +296,8 @@ class ThreeNodeClusterTest {
     @Slow
     void sessionWithoutKeepalivesExpiresAndReleasesItsLock() throws IOException {
         try (var cluster = new LocalCluster(data, 1).startAll()) {
-            submit(cluster.leader(), new OpenSession(ALICE, "alice", 2_000, Map.of()));
-            submit(cluster.leader(), acquire(ALICE, 0));
+            cluster.submit(new OpenSession(ALICE, "alice", 2_000, Map.of()));
+            cluster.submit(acquire(ALICE, 0));
             var node = cluster.leader();
 
             Eventually.until(
@@ -307,16 +318,11 @@ class ThreeNodeClusterTest {
                 .token();
     }
 
-    private void open(CoordinationGroup node, SessionId session) {
-        submit(node, new OpenSession(session, "s", 3_600_000, Map.of()));
+    private static void open(LocalCluster cluster, SessionId session) {
+        cluster.submit(new OpenSession(session, "s", 3_600_000, Map.of()));
     }
 
     private static Acquire acquire(SessionId session, long waitMillis) {
         return new Acquire(PRINTER, new Owner(session, ""), LockMode.X, waitMillis, 0);
-    }
-
-    private Object submit(CoordinationGroup node, Command command) {
-        var key = new IdempotencyKey("", "k" + keys++);
-        return node.submit(new Request(key, 1, null, command)).result();
     }
 }

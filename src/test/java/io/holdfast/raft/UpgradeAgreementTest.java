@@ -88,6 +88,11 @@ class UpgradeAgreementTest {
         });
     }
 
+    /** A node that takes more than a second to report its level is refused, and asks again. */
+    private void awaitAdmission(UpgradeAgreement agreement) {
+        Eventually.until(() -> agreement.mayJoin("127.0.0.1:" + server.port()), "the node may not join");
+    }
+
     private static boolean isCurrent(UpgradeAgreement agreement) {
         return agreement.agreed() == FeatureBound.CURRENT;
     }
@@ -111,7 +116,7 @@ class UpgradeAgreementTest {
 
         assertThat(agreement.reported()).isEqualTo(FeatureBound.NAMES);
         assertThat(agreement.isUndecided()).isFalse();
-        assertThat(agreement.mayJoin("127.0.0.1:" + server.port())).isTrue();
+        awaitAdmission(agreement);
         level = FeatureBound.CURRENT;
         Eventually.until(() -> {
             agreement.tick(true);
@@ -191,7 +196,7 @@ class UpgradeAgreementTest {
         assertThat(agreement.mayJoin(address)).isFalse();
 
         level = FeatureBound.CURRENT;
-        assertThat(agreement.mayJoin(address)).isTrue();
+        awaitAdmission(agreement);
     }
 
     /** The new node may replace the unreachable node, and must accept what the others accept. */

@@ -38,4 +38,14 @@ class AppliedStateTest {
         state.replace(state.newReplica(null), 7, EventFeed.EventId.endOf(7));
         assertThat((Object) state.read(Replica::last)).isNotNull();
     }
+
+    /** A client that has seen a change must find its event, and must not receive it when it subscribes afterwards. */
+    @Test
+    void eventsArePublishedTogetherWithTheirChange() {
+        var opening = new OpenSession(new SessionId(1, 1), "worker", 30_000, Collections.emptyMap());
+
+        state.apply(3, new LogEntry(5, List.of(new Request(null, 0, null, opening))));
+
+        assertThat(state.feed().last()).isEqualTo(new EventFeed.EventId(3, 0));
+    }
 }

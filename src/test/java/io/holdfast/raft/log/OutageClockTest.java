@@ -41,6 +41,21 @@ class OutageClockTest {
     }
 
     @Test
+    void downtimeCountsUntilANewEntryIsApplied() {
+        start().store(Runnable::run);
+        wall += HOUR;
+        var clock = start();
+
+        clock.entryApplied();
+        clock.caughtUp();
+        assertThat(clock.millis()).as("after replaying old entries").isEqualTo(5_000 + HOUR);
+
+        log = HOUR;
+        clock.entryApplied();
+        assertThat(clock.millis()).isEqualTo(HOUR);
+    }
+
+    @Test
     void wallClockChangeAtRuntimeIsIgnored() {
         start().store(Runnable::run);
         var clock = start();

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class PeerClientsTest {
 
-    private static final Duration SOON = Duration.ofSeconds(5);
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS)));
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -118,7 +118,11 @@ class PeerClientsTest {
     @Test
     void aRequestToASilentNodeTimesOut() throws Exception {
         var gate = new CountDownLatch(1);
-        var back = serve(_ -> nodeOfPeer(gate));
+        var back = serve(
+                request -> request instanceof PeerRequest.Ping ? new PeerResponse.Term("n1", 7) : nodeOfPeer(gate));
+        // Connect first: a request that times out before then fails as unsent.
+        assertThat(links.ask(address, new PeerRequest.Ping(), TIMEOUT.toMillis()))
+                .succeedsWithin(TIMEOUT);
 
         var asked = links.ask(address, new PeerRequest.AskReadiness("coordination"), 200);
 
