@@ -97,12 +97,13 @@ public final class AppliedState {
         }
     }
 
-    /** Applies one committed entry. */
+    /** Applies one committed entry. Its events are in the feed before any reader can see the change. */
     public EntryOutcome apply(long entryIndex, LogEntry entry) {
         lock.writeLock().lock();
         try {
             var entryOutcome = replica.apply(entry);
             stamped = Stamped.of(replica);
+            feed.append(entryIndex, stamped.millis(), entryOutcome.events());
             arriveAt(entryIndex);
             return entryOutcome;
         } finally {

@@ -308,12 +308,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
                 ? batch.entry()
                 : codec.decode(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
         var entryOutcome = state.apply(logged.getIndex(), entry);
-        updateLastAppliedTermIndex(logged.getTerm(), logged.getIndex());
         listener.applied(entry, entryOutcome);
+        updateLastAppliedTermIndex(logged.getTerm(), logged.getIndex());
         if (batch != null) {
             batch.complete(entryOutcome);
         }
-        state.feed().append(logged.getIndex(), state.onApplyThread().last().millis(), entryOutcome.events());
         state.topicWaiters().wake(entryOutcome.events());
         hashes.applied(logged, entry, entryOutcome);
         background.applied(
