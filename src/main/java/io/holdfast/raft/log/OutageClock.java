@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * <p>While the node runs, it uses the monotonic clock. The wall clock only bridges restarts: a file stores its offset
  * from the group's time. So the wall clocks of nodes are never compared, and a wall clock that is set while the node
  * runs does not advance the time.
+ *
+ * <p>The offset becomes outdated, because the group loses time when its leader stalls or changes. It is therefore used
+ * only until the replica has caught up and applied a new entry, which carries the current time.
  */
 public final class OutageClock {
 
@@ -32,13 +35,14 @@ public final class OutageClock {
     private final LongSupplier monotonicMillis;
     private final LongSupplier logMillis;
 
-    /** The wall clock minus the group's time, as it was stored before this start. */
-    private final long differenceAtStart;
+    /** The wall clock minus the group's time, as it was stored before this start; unknown once it is obsolete. */
+    private volatile long differenceAtStart;
 
     /** The wall clock minus the monotonic clock at the start. */
     private final long wallAtStart;
 
     private volatile long stored;
+    private volatile boolean caughtUp;
 
     /** @param logMillis the time of the last applied entry plus the time since it was applied */
     public OutageClock(Path file, LongSupplier wallMillis, LongSupplier monotonicMillis, LongSupplier logMillis) {
@@ -60,13 +64,31 @@ public final class OutageClock {
         }
     }
 
+    /** Whether the clock still needs to know when the replica has {@linkplain #caughtUp caught up}. */
+    boolean isCatchingUp() {
+        return differenceAtStart != UNKNOWN && !caughtUp;
+    }
+
+    /** Records that the replica has applied all committed entries, so that any further entry is new. */
+    void caughtUp() {
+        caughtUp = true;
+    }
+
+    /** Called after each applied entry. */
+    void entryApplied() {
+        if (caughtUp) {
+            differenceAtStart = UNKNOWN;
+        }
+    }
+
     public long millis() {
-        if (differenceAtStart == UNKNOWN) {
+        long difference = differenceAtStart;
+        if (difference == UNKNOWN) {
             return logMillis.getAsLong();
         }
         // The earlier of two readings, in case the wall clock was ahead at the start and has been corrected.
         long wall = Math.min(wallAtStart + monotonicMillis.getAsLong(), wallMillis.getAsLong());
-        return Math.max(logMillis.getAsLong(), wall - differenceAtStart);
+        return Math.max(logMillis.getAsLong(), wall - difference);
     }
 
     /**
