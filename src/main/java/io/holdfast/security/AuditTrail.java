@@ -39,6 +39,9 @@ final class AuditTrail implements Audit, SmartLifecycle {
     /** How long the writer collects records, so that a busy node writes in batches. */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** How often an idle writer checks whether to stop. An interrupt would close the file and lose records. */
+    private static final long STOP_CHECK_MILLIS = 250;
+
     private static final int FORBIDDEN = 403;
     private static final int UNAUTHENTICATED_PER_SECOND = 20;
 
@@ -167,27 +170,19 @@ final class AuditTrail implements Audit, SmartLifecycle {
         var lines = new ArrayList<AuditLine>();
         try {
             while (running || !queue.isEmpty()) {
-                lines.add(queue.take());
-                LockSupport.parkNanos(GATHER_NANOS);
-                queue.drainTo(lines, BATCH_MAX);
-                file.append(lines);
-                lines.clear();
+                var first = queue.poll(STOP_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                if (first != null) {
+                    lines.add(first);
+                    LockSupport.parkNanos(GATHER_NANOS);
+                    queue.drainTo(lines, BATCH_MAX);
+                    file.append(lines);
+                    lines.clear();
+                }
             }
-        } catch (InterruptedException _) {
-            finish(lines);
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             broken = true;
             queue.clear();
             LOG.error("the audit trail cannot be written: this node accepts no more mutations", e);
-        }
-    }
-
-    private void finish(ArrayList<AuditLine> lines) {
-        queue.drainTo(lines);
-        try {
-            file.append(lines);
-        } catch (IOException e) {
-            LOG.error("the last lines of the audit trail were not written", e);
         }
     }
 
@@ -197,7 +192,6 @@ final class AuditTrail implements Audit, SmartLifecycle {
         var thread = writer;
         try {
             if (thread != null) {
-                thread.interrupt();
                 thread.join();
             }
             file.close();
