@@ -6,7 +6,7 @@ import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.SelectVictims;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cluster.ClusterException;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +27,9 @@ public final class Eviction {
     private record Place(CacheName cache, int group) {}
 
     private final CacheRouter cacheRouter;
-    private final Set<Place> running = ConcurrentHashMap.newKeySet();
+
+    /** For each running eviction, whether another one has been requested since it started. */
+    private final Map<Place, Boolean> running = new ConcurrentHashMap<>();
 
     Eviction(CacheRouter cacheRouter) {
         this.cacheRouter = cacheRouter;
@@ -36,17 +38,22 @@ public final class Eviction {
     /** Evicts entries in the background. */
     public void begin(CacheName cache, int group) {
         var place = new Place(cache, group);
-        if (running.add(place)) {
-            Thread.ofVirtual().name("evicting").start(() -> {
-                try {
-                    evict(cache, group, Integer.MAX_VALUE);
-                } catch (ClusterException e) {
-                    LOG.debug("eviction failed cache={} group={}: {}", cache, group, e.getMessage());
-                } finally {
-                    running.remove(place);
-                }
-            });
+        if (running.put(place, true) == null) {
+            Thread.ofVirtual().name("evicting").start(() -> evictWhileRequested(place));
         }
+    }
+
+    private void evictWhileRequested(Place place) {
+        do {
+            running.put(place, false);
+            try {
+                evict(place.cache(), place.group(), Integer.MAX_VALUE);
+            } catch (ClusterException e) {
+                LOG.debug("eviction failed cache={} group={}: {}", place.cache(), place.group(), e.getMessage());
+            } catch (RuntimeException e) {
+                LOG.warn("eviction failed cache={} group={}", place.cache(), place.group(), e);
+            }
+        } while (!running.remove(place, false));
     }
 
     /** Evicts entries before returning. */
