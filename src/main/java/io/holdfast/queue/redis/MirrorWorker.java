@@ -131,6 +131,7 @@ final class MirrorWorker implements QueueMirrorControl {
         if (running != null && isInProgress(running)) {
             return Refusal.UNDER_WAY;
         }
+        var next = restores.get();
         try {
             var self = self();
             var found = store.owner();
@@ -141,7 +142,6 @@ final class MirrorWorker implements QueueMirrorControl {
             if (!again && !mirror.hasNoQueues()) {
                 return Refusal.NOT_EMPTY;
             }
-            var next = restores.get();
             if (!restore.compareAndSet(running, next)) {
                 return Refusal.UNDER_WAY;
             }
@@ -153,6 +153,7 @@ final class MirrorWorker implements QueueMirrorControl {
             Thread.ofVirtual().name("queue-restore").start(() -> carryOut(next, self));
             return null;
         } catch (MirrorStore.Unreachable _) {
+            restore.compareAndSet(next, running);
             return Refusal.UNREACHABLE;
         }
     }
