@@ -6,7 +6,6 @@ import io.holdfast.core.FeatureBound;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,19 +104,18 @@ public final class UpgradeAgreement implements FeatureLevel {
             unanswered.clear();
         }
         var others = peerDirectory.others();
-        var heard = List.copyOf(answers.values());
-        heard.forEach(answer -> raiseTo(answer.agreed()));
-        heard.forEach(this::checkRecord);
+        var heard = Map.copyOf(answers);
+        heard.values().forEach(answer -> raiseTo(answer.agreed()));
+        heard.values().forEach(this::checkRecord);
         if (isComplete) {
-            raiseTo(others.stream().mapToInt(this::levelOf).min().orElse(FeatureBound.CURRENT));
+            raiseTo(others.stream().mapToInt(other -> levelOf(other, heard.get(other.node()))).min().orElse(FeatureBound.CURRENT));
         }
         if (agreed < FeatureBound.CURRENT) {
             others.forEach(this::ask);
         }
     }
 
-    private int levelOf(ClusterNode other) {
-        var answer = answers.get(other.node());
+    private int levelOf(ClusterNode other, PeerResponse.@Nullable Features answer) {
         if (answer != null) {
             return answer.level();
         }
