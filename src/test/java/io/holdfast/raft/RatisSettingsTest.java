@@ -2,13 +2,17 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.ratis.RatisSettings;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class RatisSettingsTest {
 
@@ -26,6 +30,16 @@ class RatisSettingsTest {
         assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(settings)
                         .toLong(TimeUnit.MILLISECONDS))
                 .isEqualTo(millis);
+    }
+
+    @Test
+    void aLeaderToleratesPausesUpToTheElectionTimeout() {
+        var configured = Map.of("raft.election-timeout-min", "5s", "raft.election-timeout-max", "8s");
+        var tuning = new Binder(new MapConfigurationPropertySource(configured)).bindOrCreate("raft", ConsensusProperties.class);
+
+        var settings = RatisSettings.properties(tuning, new RatisSettings.Place(Path.of("unused"), 1 << 20, false));
+
+        assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(settings).toLong(TimeUnit.SECONDS)).isEqualTo(5);
     }
 
     @Test

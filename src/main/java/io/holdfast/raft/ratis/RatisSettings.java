@@ -22,7 +22,7 @@ public final class RatisSettings {
     /** Closed segments of the log that a group keeps in memory besides the open one, in case a follower needs them. */
     private static final int SEGMENTS_CACHED = 2;
 
-    /** How long a leader that stepped down for lack of answers waits before it stands for election again. */
+    /** How long a leader that stepped down for lack of answers waits at least before its next candidacy. */
     private static final long STEP_DOWN_WAIT_MILLIS = 1_000;
 
     /** A single-node cluster keeps its leader through pauses shorter than this. */
@@ -56,9 +56,9 @@ public final class RatisSettings {
                 settings, millis(tuning.electionTimeoutMax().toMillis()));
         // Ten seconds by default: after a network partition heals, the cluster would wait that long for its leader to
         // stand again. It is also the pause after which a leader steps down, which in a single-node cluster would only
-        // interrupt its clients.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                settings, millis(isAlone ? PAUSE_ALONE_MILLIS : STEP_DOWN_WAIT_MILLIS));
+        // interrupt its clients. A pause that followers tolerate must not depose the leader either.
+        long stepDownMillis = Math.max(isAlone ? PAUSE_ALONE_MILLIS : STEP_DOWN_WAIT_MILLIS, tuning.electionTimeoutMin().toMillis());
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, millis(stepDownMillis));
         RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
         // IdempotencyTable recognises repeated requests; Ratis' cache need only outlive its own retries, of which there
         // are none.
