@@ -227,6 +227,10 @@ public final class QueueAudit {
             all.sort(Comparator.comparingLong(it -> it.toldNanos));
             Delivery longest = null;
             for (var delivery : all) {
+                if (delivery.toldNanos > delivery.hiddenUntilNanos) {
+                    // The visibility timeout may have expired before the response arrived.
+                    continue;
+                }
                 if (longest != null
                         && delivery.askedNanos != longest.askedNanos
                         && delivery.toldNanos < longest.exclusiveUntil()) {

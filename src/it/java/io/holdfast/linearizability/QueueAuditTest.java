@@ -99,6 +99,15 @@ class QueueAuditTest {
     }
 
     @Test
+    void aResponseMayArriveAfterItsMessageWasRedelivered() {
+        sent("a1", null, 1);
+        received("a1", 2, 1_020, 1_030);
+        received("a1", 1, 10, 1_040);
+
+        assertThat(audit.findings()).isEmpty();
+    }
+
+    @Test
     void twoConsumersMustNotHoldTheSameGroup() {
         sent("a1", "a", 1);
         sent("a2", "a", 2);

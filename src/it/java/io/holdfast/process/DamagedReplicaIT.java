@@ -30,7 +30,10 @@ class DamagedReplicaIT {
     private static final int REBUILD = 75;
     private static final int OUTDATED = 74;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration VERDICT_MAX = Duration.ofSeconds(20);
+
+    /** {@code ./holdfast prove} checks the documented limit; the build allows for a busy machine. */
+    private static final Duration VERDICT_MAX = Duration.ofSeconds(LoadThrottle.THOROUGH ? 5 : 20);
+
     private static final String BALANCE = "/caches/accounts/entries/balance";
 
     @RegisterExtension

@@ -172,14 +172,17 @@ class NetworkFaultsIT {
         var leader = cluster.awaitLeader();
         var survivors = cluster.namesWithout(leader);
 
-        cluster.kill(leader);
-        long began = System.nanoTime();
-        api.post(survivors.getFirst(), "/sessions", Map.of("ttl", "5s"));
+        try (var stalls = new Stalls()) {
+            cluster.kill(leader);
+            long began = System.nanoTime();
+            api.post(survivors.getFirst(), "/sessions", Map.of("ttl", "5s"));
+            var gap = new ServiceGap(began, System.nanoTime());
 
-        System.out.printf(
-                "MEASURED first write without names (hanging: %s): %d ms%n",
-                lookupsHang, since(began).toMillis());
-        assertThat(since(began)).isLessThan(FAILOVER_MAX);
+            System.out.printf(
+                    "MEASURED first write without names (hanging: %s): %d ms%n",
+                    lookupsHang, gap.length().toMillis());
+            assertThat(gap.length().minus(stalls.lost(gap))).isLessThan(FAILOVER_MAX);
+        }
         try (var client = HttpClient.newHttpClient()) {
             for (var node : survivors) {
                 var forwarded = HttpRequest.newBuilder(cluster.url(node).resolve("/api/v1/sessions"))

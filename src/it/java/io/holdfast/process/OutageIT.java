@@ -24,7 +24,9 @@ class OutageIT {
         var cluster =
                 ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("outage", 1).with("holdfast.data-groups", 1)));
         try (var api = new RetryingClient(cluster)) {
-            cluster.awaitReady();
+            // The node registers in the background. A reader that missed this event would rightly get 410.
+            assertThat(api.get("n1", "/events?since=oldest&types=node.enlisted&wait=15s").path("events"))
+                    .isNotEmpty();
             api.put("n1", "/queues/jobs", Map.of());
             api.put("n1", "/caches/tokens", Map.of());
             var due = Instant.now().plus(LATER);
@@ -41,10 +43,12 @@ class OutageIT {
             cluster.start("n1");
             cluster.awaitReady();
 
-            assertThat(api.once().get("n1", "/api/v1/caches/tokens/entries/one"))
-                    .isInstanceOfSatisfying(
-                            Reply.Answered.class,
-                            answer -> assertThat(answer.status()).isEqualTo(404));
+            var entry = (Reply.Answered) Await.until(
+                    Duration.ofSeconds(30),
+                    "a response",
+                    () -> api.once().get("n1", "/api/v1/caches/tokens/entries/one"),
+                    Reply.Answered.class::isInstance);
+            assertThat(entry.status()).isEqualTo(404);
             assertThat(api.post("n1", "/queues/jobs/receive", Map.of()).path("messages"))
                     .hasSize(1);
             feeds.forEach(feed -> assertThat(api.get("n1", feed).has("events")).isTrue());

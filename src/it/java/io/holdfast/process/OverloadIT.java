@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.placement.Placement;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.process.RequestFlood.EncodedRequest;
 import io.holdfast.process.RequestFlood.FloodResult;
@@ -34,6 +35,7 @@ class OverloadIT {
     private static final int CONCURRENT_REQUESTS_MAX = 60;
 
     private static final int NODES = 3;
+    private static final int DATA_GROUPS = 3;
 
     /** The number of locks held during the overload; {@code ./holdfast prove hour load} sets it to 20,000. */
     private static final int HELD_LOCKS = Integer.getInteger("holdfast.held-locks", 0);
@@ -80,6 +82,7 @@ class OverloadIT {
         // Use long election timeouts, so that unrelated activity on the machine does not trigger an election.
         cluster = ARTIFACTS.of(ProcessCluster.open(
                 new ClusterPlan(plan.name(), plan.nodes(), plan.jar(), List.copyOf(options), plan.properties())
+                        .with("holdfast.data-groups", DATA_GROUPS)
                         .with("holdfast.raft.election-timeout-min", "2s")
                         .with("holdfast.raft.election-timeout-max", "4s")
                         // The load generator competes with the nodes for CPU, delaying requests by up to 10 s.
@@ -94,13 +97,8 @@ class OverloadIT {
      * 504, because their outcome is unknown and their retries are shed.
      */
     private static void awaitBalancedLeaders() {
-        Await.until(
-                Duration.ofMinutes(1),
-                "a different leader for each data group",
-                OverloadIT::dataGroupLeaders,
-                leaders -> !leaders.isEmpty()
-                        && cluster.names().containsAll(leaders)
-                        && Set.copyOf(leaders).size() == leaders.size());
+        var preferred = Placement.of(DATA_GROUPS, cluster.names(), NODES).leaders();
+        Await.until(Duration.ofMinutes(2), "the leaders " + preferred, OverloadIT::dataGroupLeaders, preferred::equals);
     }
 
     private static List<String> dataGroupLeaders() {

@@ -118,7 +118,9 @@ final class QueueWorkload implements Workload {
     }
 
     private void recordDeadLetters(HttpApi http) {
-        var page = (Answered) http.get(cluster.names().getFirst(), path + "/messages?state=dead&bodies=true");
+        var page = new RequestSender(cluster.names(), 0)
+                .answered(DECISION_TIMEOUT, node -> http.get(node, path + "/messages?state=dead&bodies=true"))
+                .orElseThrow();
         page.body().path("messages").forEach(it -> audit.dead(it.path("body").asString("")));
     }
 
