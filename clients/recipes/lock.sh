@@ -30,8 +30,9 @@ field() { # NAME: prints this member of the response
 # Terminates this process before another client can acquire the lock. The time counts from when a keepalive was sent.
 keep_alive() { # SENT
   local confirmed=$1 sent status answer=/dev/null
-  while [ $((SECONDS - confirmed)) -lt $((TTL - 7)) ]; do
-    sleep 4
+  while [ $((SECONDS - confirmed)) -lt $((TTL - 5)) ]; do # one round takes up to 4 seconds
+    sleep 1
+    if [ $((SECONDS - confirmed)) -lt 3 ]; then continue; fi
     sent=$SECONDS
     status=$(request POST "sessions/$session/keepalive" --max-time 3) || true
     if [ "$status" = 200 ]; then confirmed=$sent; fi
@@ -45,7 +46,8 @@ sent=$SECONDS
 send POST sessions "{\"name\":\"lock.sh\",\"ttl\":\"${TTL}s\"}"
 session=$(field session)
 keep_alive "$sent" >/dev/null &
-trap 'kill $! 2>/dev/null; rm -f "$answer"' EXIT
+keeper=$!
+trap 'kill $keeper 2>/dev/null || true; rm -f "$answer"' EXIT
 
 lock=$(printf %s "$1" | sed 's|%|%25|g; s|/|%2F|g; s| |%20|g')
 send POST "locks/$lock/acquire?poll=0s" "{\"session\":\"$session\",\"wait\":\"1m\",\"claim\":\"10s\"}"
@@ -58,4 +60,5 @@ for ((step = 1; step <= $2; step++)); do
   sleep 1
 done
 send POST "locks/$lock/release" "{\"session\":\"$session\",\"token\":\"$token\"}"
+kill $keeper # it would report the end of the session as a loss
 send DELETE "sessions/$session"
