@@ -17,10 +17,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Tests settings, batches, groups and watches against real nodes, which it shares with {@link ClusterTest}. */
 interface ApiContract {
+
+    /** The order of tests of fill leases, which are lost when a new cluster rebalances its leaders. */
+    int AFTER_REBALANCING = Integer.MAX_VALUE - 1;
 
     ServerCluster servers();
 
@@ -117,6 +121,7 @@ interface ApiContract {
     }
 
     @Test
+    @Order(AFTER_REBALANCING)
     default void onlyOneCallerGetsAFillLease() {
         try (var holdfast = servers().client().build()) {
             var cache = holdfast.cache("leased");

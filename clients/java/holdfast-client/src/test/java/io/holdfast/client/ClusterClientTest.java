@@ -2,7 +2,6 @@ package io.holdfast.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +21,9 @@ class ClusterClientTest {
 
     private static final String CHANGE = "POST /change";
 
+    /** One attempt gets a third of this. */
+    private static final Duration SHORT_LIMIT = Duration.ofSeconds(9);
+
     private FakeNode first;
     private FakeNode second;
     private ClusterClient cluster;
@@ -30,7 +32,7 @@ class ClusterClientTest {
     void start() throws IOException {
         first = new FakeNode();
         second = new FakeNode();
-        second.on("/readyz", call -> Answer.problem(503, "not-ready")); // so that the first node is tried first
+        second.on("/readyz", call -> Answer.NONE); // the first node is tried first even if its own probe times out
         cluster = client(first.address(), second.address());
     }
 
@@ -43,7 +45,7 @@ class ClusterClientTest {
 
     private static ClusterClient client(String... nodes) {
         return new ClusterClient(
-                new Nodes(Arrays.stream(nodes).map(URI::create).toList()), "hf_1_x", null, Duration.ofSeconds(3));
+                new Nodes(Arrays.stream(nodes).map(URI::create).toList()), "hf_1_x", null, Duration.ofMinutes(1));
     }
 
     private static Request change() {
@@ -65,12 +67,12 @@ class ClusterClientTest {
     }
 
     @Test
-    void statusReportsTheLeaderWithoutOpeningASession() {
+    void statusReportsTheLeaderWithoutOpeningASession() throws Exception {
         first.close();
         try (var holdfast = Holdfast.connect(first.address(), second.address())) {
-            assertEquals(new ClusterStatus("n2", "n1"), holdfast.status());
-            second.on("/cluster", Answer.json(200, Map.of("node", "n2")));
-            assertFalse(holdfast.status().hasLeader());
+            assertEquals(new ClusterStatus("n2", "n1"), Waits.whenAvailable(holdfast::status));
+            second.on("/cluster", call -> Answer.json(200, Map.of("node", "n2")));
+            assertFalse(Waits.whenAvailable(holdfast::status).hasLeader());
             assertEquals(0, second.calls("POST /api/v1/sessions").size(), "a status request needs no session");
         }
     }
@@ -101,7 +103,7 @@ class ClusterClientTest {
     @Test
     void missingResponseIsRetriedAtTheNextNode() {
         first.freeze();
-        cluster.send(change());
+        cluster.send(change().within(SHORT_LIMIT));
         assertEquals(key(first, 0), key(second, 0));
     }
 
@@ -111,7 +113,7 @@ class ClusterClientTest {
             first.freeze();
             return Answer.json(200, Map.of()).cutOff();
         });
-        cluster.send(change());
+        cluster.send(change().within(SHORT_LIMIT));
         assertEquals(key(first, 0), key(second, 0));
     }
 
@@ -158,14 +160,14 @@ class ClusterClientTest {
 
     @Test
     void timeoutDistinguishesUnavailableFromUnknownOutcome() {
-        var request = change().within(Duration.ofMillis(1_500));
-        first.on(CHANGE, call -> Answer.problem(503, "no-leader"));
-        second.on(CHANGE, call -> Answer.problem(503, "no-leader"));
-        assertInstanceOf(
-                ClusterUnavailableException.class, assertThrows(HoldfastException.class, () -> cluster.send(request)));
-        second.on(CHANGE, call -> Answer.problem(504, "outcome-unknown"));
-        assertInstanceOf(
-                OutcomeUnknownException.class, assertThrows(HoldfastException.class, () -> cluster.send(request)));
+        // An attempt that times out makes the outcome unknown. With a deadline and one node, each has a grace period.
+        var time = Duration.ofMillis(500);
+        try (var single = client(first.address())) {
+            first.on(CHANGE, call -> Answer.problem(503, "no-leader"));
+            assertThrows(ClusterUnavailableException.class, () -> single.send(change(), Wait.of(time)));
+            first.on(CHANGE, call -> Answer.problem(504, "outcome-unknown"));
+            assertThrows(OutcomeUnknownException.class, () -> single.send(change(), Wait.of(time)));
+        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.holdfast.client;
 
-import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -160,7 +159,8 @@ class ClusterTest implements ApiContract {
         try (var permits = semaphore.acquire(2);
                 var leadership = election.campaign("here")) {
             assertTrue(permits.isHeld());
-            assertTrue(semaphore.tryAcquire(1, Duration.ofMillis(50)).isEmpty());
+            assertTrue(Waits.whenAvailable(() -> semaphore.tryAcquire(1, Duration.ofMillis(50)))
+                    .isEmpty());
             assertTrue(election.tryCampaign("there", Duration.ZERO).isEmpty());
             assertEquals("here", election.leader().orElseThrow().value());
             assertEquals(leadership.term(), election.leader().orElseThrow().term());
@@ -170,6 +170,7 @@ class ClusterTest implements ApiContract {
     }
 
     @Test
+    @Order(AFTER_REBALANCING)
     void concurrentMissesLoadOnce() throws Exception {
         var cache = holdfast.cache("loaded");
         cache.createIfMissing(Map.of("ttl", "1m"));
@@ -196,6 +197,8 @@ class ClusterTest implements ApiContract {
     private static Process start(Class<?> program, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName()));
@@ -302,7 +305,7 @@ class ClusterTest implements ApiContract {
     private static void waitsForItsLock(Recipe recipe, String lock) throws Exception {
         var hold = holdfast.locks().acquire(lock, LockOptions.atOnce());
         try (var run = recipe.start(lock, 1, servers.addresses())) {
-            eventually(() -> status(lock).number("waiterCount", 0) == 1);
+            run.await(() -> status(lock).number("waiterCount", 0) == 1);
             assertEquals("", run.text());
             hold.close();
             assertEquals(0, run.end(), run.text());
@@ -314,7 +317,7 @@ class ClusterTest implements ApiContract {
 
     private static void stopsWithItsSession(Recipe recipe, String lock) throws Exception {
         try (var run = recipe.start(lock, 100, servers.addresses())) {
-            eventually(() -> run.text().startsWith("step 1 "));
+            run.await(() -> run.text().startsWith("step 1 "));
             var holder = JsonObject.of(status(lock).list("holders").get(0));
             servers.requests().send(Request.delete(Request.path("sessions", holder.text("session"))));
             assertTrue(run.end() != 0);
@@ -366,7 +369,9 @@ class ClusterTest implements ApiContract {
                 return token;
             }));
         }
-        TimeUnit.SECONDS.sleep(1);
+        for (int number = 0; number < THREADS; number++) {
+            servers.awaitWaiters("outlives-" + number, 1);
+        }
         servers.process(servers.leader()).destroyForcibly().onExit().join();
         killed.countDown();
         for (int number = 0; number < THREADS; number++) {

@@ -7,7 +7,9 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,8 @@ public final class FakeNode implements AutoCloseable {
         System.setProperty("sun.net.httpserver.nodelay", "true");
     }
 
+    private static boolean isWarm;
+
     /** All requests other than readiness probes. */
     public final List<Call> calls = new CopyOnWriteArrayList<>();
 
@@ -96,7 +100,7 @@ public final class FakeNode implements AutoCloseable {
 
     /** @param tls the node's certificate; null for plain HTTP */
     public FakeNode(SSLContext tls) throws IOException {
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.next());
         if (tls == null) {
             server = HttpServer.create(address, 0);
         } else {
@@ -107,6 +111,29 @@ public final class FakeNode implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();
+        if (tls == null) {
+            warmUp(address());
+        }
+    }
+
+    /** The first requests of a JVM load many classes, which can take longer than the deadlines in tests. */
+    private static synchronized void warmUp(String address) {
+        if (!isWarm) {
+            try (var client =
+                    new ClusterClient(new Nodes(List.of(URI.create(address))), null, null, Duration.ofMinutes(3))) {
+                client.send(Request.post("/readyz", Map.of())).json();
+                client.send(Request.get("/readyz").held(Duration.ofSeconds(1)));
+            }
+            isWarm = true;
+        }
+    }
+
+    /** Returns a builder with long limits, so that a delay causes neither a retry nor the loss of the session. */
+    public HoldfastBuilder client() {
+        return Holdfast.builder()
+                .nodes(address())
+                .sessionTtl(Duration.ofMinutes(5))
+                .requestLimit(Duration.ofMinutes(3));
     }
 
     public String address() {
@@ -141,6 +168,14 @@ public final class FakeNode implements AutoCloseable {
 
     public List<Call> calls(String end) {
         return calls.stream().filter(call -> matches(call, end)).toList();
+    }
+
+    /** Counts the changes with the given suffix. A change and its retries count as one. */
+    public long distinctKeys(String end) {
+        return calls(end).stream()
+                .map(call -> call.header("Idempotency-Key"))
+                .distinct()
+                .count();
     }
 
     private static boolean matches(Call call, String end) {

@@ -17,18 +17,14 @@ abstract class FakeNodeFixture {
     @BeforeEach
     void start() throws IOException {
         node = new FakeNode();
-        connect(Duration.ofMinutes(3));
+        connect(node.client());
     }
 
-    void connect(Duration requestLimit) {
+    void connect(HoldfastBuilder builder) {
         if (holdfast != null) {
             holdfast.close();
         }
-        holdfast = Holdfast.builder()
-                .nodes(node.address())
-                .sessionTtl(Duration.ofMinutes(5))
-                .requestLimit(requestLimit)
-                .build();
+        holdfast = builder.build();
         lock = holdfast.locks().lock("demo");
     }
 

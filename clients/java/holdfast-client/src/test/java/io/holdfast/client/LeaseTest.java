@@ -50,8 +50,8 @@ class LeaseTest extends FakeNodeFixture {
         eventually(() -> node.calls("/extend").size() >= 2);
         lock.unlock();
         int renewals = node.calls("/extend").size();
-        Waits.sleep(2_000);
-        assertEquals(renewals, node.calls("/extend").size());
+        Waits.sleep(4_000); // two intervals, because one renewal may have been in flight
+        assertTrue(node.calls("/extend").size() <= renewals + 1, "renewed after the unlock");
     }
 
     @Test

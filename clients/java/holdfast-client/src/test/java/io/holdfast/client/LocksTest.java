@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,36 +23,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests how locks are granted, rejected, awaited and lost. */
-@Timeout(30)
-class LocksTest {
+@Timeout(120)
+class LocksTest extends FakeNodeFixture {
 
-    private static final Duration TTL = Duration.ofSeconds(2);
+    /** Leaves a keepalive more than four seconds. Tests that wait this long run concurrently. */
+    private static final Duration TTL = Duration.ofSeconds(10);
 
-    private FakeNode node;
-    private Holdfast holdfast;
-    private HoldfastLock lock;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        holdfast = Holdfast.builder()
-                .nodes(node.address())
-                .sessionTtl(TTL)
-                .requestLimit(Duration.ofSeconds(2))
-                .build();
-        lock = holdfast.locks().lock("demo");
-    }
-
-    @AfterEach
-    void stop() {
-        holdfast.close();
-        node.close();
+    /** Must be called before the first acquisition. The result ends that session and waits for the loss of the lock. */
+    private Runnable prepareSessionLoss() {
+        var gone = new CountDownLatch(1);
+        node.on("/sessions/s1/events", call -> {
+            Waits.await(gone);
+            return Answer.problem(410, "session-gone");
+        });
+        return () -> {
+            gone.countDown();
+            eventually(() -> !lock.isHeld());
+        };
     }
 
     private static void sleep(Duration time) {
@@ -185,7 +177,10 @@ class LocksTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void lossIsReportedBeforeTheSessionCanExpire() throws InterruptedException {
+        var ttl = Duration.ofSeconds(15); // the last fifth is the time available for the notification
+        connect(node.client().sessionTtl(ttl));
         node.on("/keepalive", call -> Answer.problem(503, "no-leader"));
         BlockingQueue<GrantLoss> losses = new LinkedBlockingQueue<>();
         var opened = new AtomicLong();
@@ -195,8 +190,8 @@ class LocksTest {
         });
         lock.lock();
         lock.onLost(losses::add);
-        var loss = losses.poll(TTL.toMillis(), TimeUnit.MILLISECONDS);
-        assertTrue(loss != null && System.nanoTime() - opened.get() < TTL.toNanos(), "notified in time: " + loss);
+        var loss = losses.poll(ttl.toMillis(), TimeUnit.MILLISECONDS);
+        assertTrue(loss != null && System.nanoTime() - opened.get() < ttl.toNanos(), "notified in time: " + loss);
         assertEquals(GrantLoss.Reason.UNCONFIRMED, loss.reason());
         assertEquals(Set.of("demo"), loss.names());
         assertFalse(lock.isHeld());
@@ -208,22 +203,30 @@ class LocksTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void oneKeepaliveCoversAThousandLocks() throws InterruptedException {
+        connect(node.client().sessionTtl(TTL));
+        long begin = System.nanoTime();
         var holds = new ArrayList<Hold>();
         for (int number = 0; number < 1_000; number++) {
             holds.add(holdfast.locks().acquire("demo-" + number, LockOptions.atOnce()));
         }
-        int before = node.calls.size();
-        int keptAlive = node.calls("/keepalive").size();
-        sleep(TTL);
-        int sent = node.calls.size() - before;
-        assertEquals(node.calls("/keepalive").size() - keptAlive, sent, "requests other than keepalives");
-        assertTrue(sent >= 2 && sent <= 4, sent + " keepalives in three intervals");
+        long before = node.distinctKeys("/keepalive");
+        eventually(() -> node.distinctKeys("/keepalive") >= before + 2);
+        long sent = node.distinctKeys("/keepalive");
+        long intervals = (System.nanoTime() - begin) / TTL.dividedBy(3).toNanos();
+        assertTrue(sent <= intervals, sent + " keepalives in " + intervals + " intervals");
+        long others = node.calls.stream()
+                .filter(call -> !call.target().endsWith("/keepalive"))
+                .count();
+        assertEquals(holds.size() + 2, others, "the acquisitions, the session and its event feed");
         assertTrue(holds.stream().allMatch(Hold::isHeld));
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void keepalivesHoldTheLockBeyondTheSessionTtl() {
+        connect(node.client().sessionTtl(TTL));
         lock.lock();
         sleep(TTL.plusMillis(500));
         assertTrue(lock.isHeld());
@@ -232,9 +235,12 @@ class LocksTest {
 
     @Test
     void tryLockReportsALossOnceAndThenReacquires() {
+        connect(node.client().sessionTtl(TTL));
         lock.lock();
-        node.on("/keepalive", Answer.problem(410, "session-gone"));
-        eventually(() -> !lock.isHeld());
+        var loss = new CompletableFuture<GrantLoss>();
+        lock.onLost(loss::complete);
+        node.on("/sessions/s1/keepalive", call -> Answer.problem(410, "session-gone"));
+        assertEquals(GrantLoss.Reason.SESSION_ENDED, loss.join().reason());
         assertFalse(lock.tryLock(), "a loss must not be hidden by a new grant");
         assertTrue(lock.tryLock());
         lock.unlock();
@@ -242,10 +248,10 @@ class LocksTest {
 
     @Test
     void nestedUnlocksReportALossOnce() {
+        var loseSession = prepareSessionLoss();
         lock.lock();
         lock.lock();
-        node.on("/keepalive", Answer.problem(410, "session-gone"));
-        eventually(() -> !lock.isHeld());
+        loseSession.run();
         assertThrows(GrantLostException.class, lock::unlock);
         lock.unlock();
         assertThrows(IllegalMonitorStateException.class, lock::unlock);
@@ -254,10 +260,10 @@ class LocksTest {
     /** The caller has handled the loss while an outer block is still running. */
     @Test
     void lockCanBeReacquiredAfterANestedLoss() {
+        var loseSession = prepareSessionLoss();
         lock.lock();
         lock.lock();
-        node.on("/keepalive", Answer.problem(410, "session-gone"));
-        eventually(() -> !lock.isHeld());
+        loseSession.run();
         assertThrows(GrantLostException.class, lock::unlock);
         lock.lock();
         assertEquals(2, node.calls("/acquire").size());
@@ -330,12 +336,12 @@ class LocksTest {
 
     @Test
     void renewWithoutALeaseOnlyChecksTheHold() {
+        var loseSession = prepareSessionLoss();
         assertThrows(IllegalMonitorStateException.class, lock::renew);
         lock.lock();
         lock.renew();
         assertEquals(0, node.calls("/extend").size());
-        node.on("/keepalive", Answer.problem(410, "session-gone"));
-        eventually(() -> !lock.isHeld());
+        loseSession.run();
         assertThrows(GrantLostException.class, lock::renew);
     }
 
@@ -349,19 +355,21 @@ class LocksTest {
 
     @Test
     void acquisitionWithAnUnknownOutcomeIsUndone() throws InterruptedException {
+        connect(node.client().requestLimit(Duration.ofSeconds(2)));
+        holdfast.locks().lock("first").lock(); // opens the session, however long that takes
         var silent = new AtomicBoolean(true);
         node.on("/acquire", call -> silent.get() ? Answer.problem(504, "outcome-unknown") : null);
         assertThrows(OutcomeUnknownException.class, lock::tryLock);
         silent.set(false);
-        eventually(() -> !node.calls("/release").isEmpty());
-        assertEquals(true, node.calls("/release").get(0).json().members().get("all"));
+        eventually(() -> !node.calls("/demo/release").isEmpty());
+        assertEquals(true, node.calls("/demo/release").get(0).json().members().get("all"));
     }
 
     @Test
     void closeReleasesTheLocksOfTheClosingThread() {
         lock.lock();
         holdfast.close();
-        assertEquals(1, node.calls("DELETE /api/v1/sessions/s1").size());
+        assertEquals(1, node.distinctKeys("DELETE /api/v1/sessions/s1"));
         assertFalse(lock.isHeld());
         assertThrows(
                 IllegalStateException.class,

@@ -37,7 +37,7 @@ class MessageQueueTest {
     @BeforeEach
     void start() throws IOException {
         node = new FakeNode();
-        holdfast = Holdfast.connect(node.address());
+        holdfast = node.client().build();
         queue = holdfast.queue("jobs/a");
     }
 
@@ -65,7 +65,7 @@ class MessageQueueTest {
 
     private ReceivedMessage receive(Map<String, Object> message) throws InterruptedException {
         node.on("/receive", Answer.json(200, Map.of("messages", List.of(message))));
-        return queue.receive(1, Duration.ofSeconds(1)).get(0);
+        return queue.receive(1, Duration.ofSeconds(10)).get(0);
     }
 
     @Test
@@ -149,8 +149,9 @@ class MessageQueueTest {
         assertTrue(node.calls("PATCH " + RECEIPT).size() <= extensions + 1, "extended after the acknowledgement");
         assertEquals(1, lost.getCount());
 
+        described.put("receipt", "r2"); // a late extension of the first message must not consume the responses
         var taken = receive(described);
-        node.on("PATCH " + RECEIPT, Answer.problem(503, "no-leader"), Answer.problem(410, "stale-receipt"));
+        node.on("/receipts/r2", Answer.problem(503, "no-leader"), Answer.problem(410, "stale-receipt"));
         taken.keepHidden(lost::countDown);
         assertTrue(lost.await(10, TimeUnit.SECONDS));
     }
@@ -158,7 +159,7 @@ class MessageQueueTest {
     @Test
     void receiveHasNoIdempotencyKey() throws InterruptedException {
         node.on("/receive", new Answer(204, Map.of(), new byte[0], 0));
-        assertTrue(queue.receive(10, Duration.ofMillis(50)).isEmpty());
+        assertTrue(queue.receive(10, Duration.ofSeconds(10)).isEmpty());
         assertEquals("", node.calls("/receive").get(0).header("Idempotency-Key"));
     }
 

@@ -78,7 +78,7 @@ class OutageTest extends FakeNodeFixture {
     @ParameterizedTest
     @ValueSource(strings = {"POST /api/v1/sessions", "/acquire"})
     void lockOutlastsTheRequestLimit(String failing) {
-        connect(Duration.ofSeconds(1));
+        connect(node.client().requestLimit(Duration.ofSeconds(1)));
         var outage = Wait.of(Duration.ofMillis(1_500));
         node.on(failing, call -> outage.isOver() ? null : NO_LEADER);
         lock.lock();
@@ -103,19 +103,19 @@ class OutageTest extends FakeNodeFixture {
         eventually(() -> node.calls("/demo/acquire").size() == 2);
         node.thaw();
         eventually(() -> node.calls("/demo/release").size() == 1);
-        assertEquals(1, distinctKeys("/demo/acquire"));
+        assertEquals(1, node.distinctKeys("/demo/acquire"));
     }
 
     @Test
     void acquisitionDoesNotOvertakeAPendingRelease() {
-        connect(Duration.ofSeconds(2));
+        connect(node.client().requestLimit(Duration.ofSeconds(2)));
         lock.lock();
         node.calls.clear();
         node.on("/release", call -> NO_LEADER);
         lock.unlock();
         assertThrows(ClusterUnavailableException.class, () -> lock.tryLock(SHORT, null));
         assertEquals(List.of(), node.calls("/acquire"));
-        assertEquals(1, distinctKeys("/release"));
+        assertEquals(1, node.distinctKeys("/release"));
         node.on("/release", call -> null);
         lock.lock();
         assertTrue(lock.isHeld());
@@ -129,13 +129,6 @@ class OutageTest extends FakeNodeFixture {
         node.on("/convert", call -> FakeNode.held("demo", 99));
         hold.close();
         assertEquals("99", node.calls("/release").get(0).json().text("token"));
-    }
-
-    private long distinctKeys(String suffix) {
-        return node.calls(suffix).stream()
-                .map(call -> call.header("Idempotency-Key"))
-                .distinct()
-                .count();
     }
 
     /** On Java 21, a virtual thread that blocks while it holds a monitor also blocks its carrier thread. */

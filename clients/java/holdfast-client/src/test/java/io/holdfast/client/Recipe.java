@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -78,21 +79,36 @@ enum Recipe {
     /** A running program and its output. */
     record Run(Process process, Path output) implements AutoCloseable {
 
+        /** Returns the output without curl's reports of failed attempts, which the recipe retries. */
         String text() throws IOException {
-            return Files.readString(output);
+            return Files.readString(output).replaceAll("(?m)^curl: .*\n?", "");
+        }
+
+        /** Waits for a condition, and fails if the program exits first. */
+        void await(Callable<Boolean> condition) {
+            Waits.eventually(() -> {
+                if (!process.isAlive()) {
+                    throw new AssertionError("the program has exited; its output: " + Files.readString(output));
+                }
+                return condition.call();
+            });
         }
 
         /** Waits for the program to exit, and returns the exit code. */
         int end() throws IOException, InterruptedException {
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError("the program did not exit; its output: " + text());
+                throw new AssertionError("the program did not exit; its output: " + Files.readString(output));
             }
             return process.exitValue();
         }
 
         @Override
         public void close() {
-            process.destroyForcibly();
+            if (process.isAlive()) {
+                var children = process.descendants().toList();
+                process.destroyForcibly();
+                children.forEach(ProcessHandle::destroyForcibly);
+            }
         }
     }
 }

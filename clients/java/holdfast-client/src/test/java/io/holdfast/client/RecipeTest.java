@@ -8,6 +8,9 @@ import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.FakeNode.Call;
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,9 +32,39 @@ class RecipeTest {
             for (var change :
                     List.of("POST /api/v1/sessions", "/reports%2Fdaily/acquire", "/reports%2Fdaily/release")) {
                 var calls = node.calls(change);
-                assertEquals(2, calls.size(), change);
-                assertEquals(key(calls.get(0)), key(calls.get(1)), change);
+                assertTrue(calls.size() >= 2, change);
+                assertEquals(1, node.distinctKeys(change), change);
                 assertTrue(keys.add(key(calls.get(0))), change);
+            }
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void shellRecipeRetriesFailedKeepalives() throws Exception {
+        assumeTrue(Recipe.SHELL.isRunnable(), "the interpreter is not installed");
+        try (var node = new FakeNode()) {
+            node.on("/keepalive", Answer.problem(503, "no-leader"), Answer.NONE);
+            try (var run = Recipe.SHELL.start("demo", 100, node.address())) {
+                run.await(() -> node.calls("/keepalive").size() >= 4);
+            }
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void shellRecipeDoesNotReportEndingItsSessionAsALoss() throws Exception {
+        assumeTrue(Recipe.SHELL.isRunnable(), "the interpreter is not installed");
+        try (var node = new FakeNode()) {
+            node.on("DELETE /api/v1/sessions/s1", call -> {
+                node.on("/keepalive", keepalive -> Answer.problem(410, "session-gone"));
+                if (node.calls("DELETE /api/v1/sessions/s1").size() == 1) {
+                    Waits.sleep(4_500); // until a keepalive is due
+                }
+                return null;
+            });
+            try (var run = Recipe.SHELL.start("demo", 0, node.address())) {
+                assertEquals(0, run.end(), run.text());
             }
         }
     }

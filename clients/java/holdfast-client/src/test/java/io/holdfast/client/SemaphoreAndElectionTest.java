@@ -25,7 +25,7 @@ class SemaphoreAndElectionTest {
     @BeforeEach
     void start() throws IOException {
         node = new FakeNode();
-        holdfast = Holdfast.connect(node.address());
+        holdfast = node.client().build();
     }
 
     @AfterEach

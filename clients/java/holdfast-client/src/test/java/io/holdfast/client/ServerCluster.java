@@ -4,8 +4,6 @@ import static io.holdfast.client.Waits.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,11 +42,12 @@ public final class ServerCluster implements AutoCloseable {
                     + " -Dholdfast.jar=PATH");
         }
         directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "cluster");
-        var ports = ports();
+        var ports = new ArrayList<Integer>();
         var members = new ArrayList<String>();
         for (int node = 0; node < size; node++) {
+            ports.add(Ports.next());
             addresses.add("http://127.0.0.1:" + ports.get(node));
-            members.add("n" + (node + 1) + "/127.0.0.1:" + ports.get(size + node) + "/" + addresses.get(node));
+            members.add("n" + (node + 1) + "/127.0.0.1:" + Ports.next() + "/" + addresses.get(node));
         }
         requests = new ClusterClient(
                 new Nodes(addresses.stream().map(URI::create).toList()), null, null, Duration.ofSeconds(30));
@@ -57,22 +56,6 @@ public final class ServerCluster implements AutoCloseable {
             processes.put("n" + (node + 1), start(java, jar, "n" + (node + 1), ports.get(node), members));
         }
         awaitLeader();
-    }
-
-    /** Returns free ports, or consecutive ones starting at {@code -Dholdfast.port}. */
-    private List<Integer> ports() throws IOException {
-        int first = Integer.getInteger("holdfast.port", 0);
-        var ports = new ArrayList<Integer>();
-        var sockets = new ArrayList<ServerSocket>();
-        for (int port = 0; port < 2 * size; port++) {
-            var socket = new ServerSocket(first == 0 ? 0 : first + port, 1, InetAddress.getLoopbackAddress());
-            sockets.add(socket);
-            ports.add(socket.getLocalPort());
-        }
-        for (var socket : sockets) {
-            socket.close();
-        }
-        return ports;
     }
 
     private static Path java25() throws IOException {
@@ -139,13 +122,23 @@ public final class ServerCluster implements AutoCloseable {
         return addresses.toArray(String[]::new);
     }
 
+    /** Returns a builder whose limits allow for nodes that have just started on a busy machine. */
     public HoldfastBuilder client() {
-        return Holdfast.builder().nodes(addresses());
+        return Holdfast.builder()
+                .nodes(addresses())
+                .sessionTtl(Duration.ofMinutes(1))
+                .requestLimit(Duration.ofMinutes(1));
     }
 
     /** Returns the body of the response to a GET request. */
     public String get(String path) {
         return new String(requests().send(Request.get(path)).body(), StandardCharsets.UTF_8);
+    }
+
+    /** Waits until the given number of requests are queued for a lock. */
+    public void awaitWaiters(String lock, int count) {
+        eventually(() ->
+                requests.send(Request.get(Request.path("locks", lock))).json().number("waiterCount", 0) == count);
     }
 
     /** Returns a raw client for operations that the public API does not offer. */

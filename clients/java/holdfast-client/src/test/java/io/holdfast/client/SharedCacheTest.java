@@ -33,7 +33,7 @@ class SharedCacheTest {
     @BeforeEach
     void start() throws IOException {
         node = new FakeNode();
-        holdfast = Holdfast.connect(node.address());
+        holdfast = node.client().build();
         cache = holdfast.cache("users");
         node.on(PUT, call -> Answer.json(201, Map.of()).with("ETag", "\"14\""));
     }

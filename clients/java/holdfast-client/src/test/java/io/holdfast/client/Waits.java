@@ -9,12 +9,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /** Blocking operations for tests, without checked exceptions. */
-final class Waits {
+public final class Waits {
 
     private Waits() {}
 
     /** Waits up to two minutes for a condition. */
-    static void eventually(Callable<Boolean> condition) {
+    public static void eventually(Callable<Boolean> condition) {
         var timeout = Wait.of(Duration.ofMinutes(2));
         try {
             while (!condition.call()) {
@@ -23,6 +23,20 @@ final class Waits {
             }
         } catch (Exception e) {
             throw new AssertionError("failed while waiting for a condition", e);
+        }
+    }
+
+    /** Repeats a call with a short deadline until a node responds in time, for up to one minute. */
+    static <T> T whenAvailable(Callable<T> call) throws Exception {
+        var timeout = Wait.of(Duration.ofMinutes(1));
+        while (true) {
+            try {
+                return call.call();
+            } catch (ClusterUnavailableException | OutcomeUnknownException e) {
+                if (timeout.isOver()) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -41,7 +55,7 @@ final class Waits {
         }
     }
 
-    static void sleep(long millis) {
+    public static void sleep(long millis) {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {

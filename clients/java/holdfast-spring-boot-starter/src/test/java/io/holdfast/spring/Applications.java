@@ -16,7 +16,7 @@ final class Applications {
                         HoldfastAutoConfiguration.class,
                         HoldfastQueueAutoConfiguration.class,
                         HoldfastShedLockAutoConfiguration.class))
-                .withPropertyValues("holdfast.client.nodes=" + node);
+                .withPropertyValues("holdfast.client.nodes=" + node, "holdfast.client.request-limit=1m");
     }
 
     static void assertStartupFails(ApplicationContextRunner application, String reason) {

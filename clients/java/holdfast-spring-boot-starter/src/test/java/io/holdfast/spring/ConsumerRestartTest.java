@@ -1,5 +1,6 @@
 package io.holdfast.spring;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.Content;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,6 +27,7 @@ class ConsumerRestartTest {
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
     private static final int INVOICES = SOAK ? 10_000 : 600;
     private static final int RESTARTS = SOAK ? 50 : 5;
+    private static final int CONCURRENCY = 8;
 
     record Invoice(int number) {}
 
@@ -34,10 +37,17 @@ class ConsumerRestartTest {
         private final Queue<Integer> booked = new ConcurrentLinkedQueue<>();
         private final CountDownLatch some = new CountDownLatch(INVOICES / (RESTARTS + RESTARTS / 5));
 
-        @QueueListener(value = "invoices", concurrency = 8)
+        @Autowired
+        private QueueListenerRegistry listeners;
+
+        @QueueListener(value = "invoices", concurrency = CONCURRENCY)
         void book(Invoice invoice) {
             booked.add(invoice.number());
             some.countDown();
+            // Leaves messages for the remaining restarts, however late the shutdown begins.
+            if (booked.size() > INVOICES / RESTARTS - CONCURRENCY) {
+                eventually(() -> !listeners.isRunning("invoices"));
+            }
         }
     }
 

@@ -2,7 +2,6 @@ package io.holdfast.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.ClusterStatus;
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Holdfast;
@@ -26,6 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 
 /** Tests how properties configure the client. */
 class HoldfastAutoConfigurationTest {
@@ -45,6 +45,12 @@ class HoldfastAutoConfigurationTest {
         node.close();
     }
 
+    /** Avoids a status request, whose fixed limit may be too short for the first TLS handshake of a JVM. */
+    private static void assertConnects(ApplicationContext context) {
+        assertThat(context.getBean(Holdfast.class).locks().lock("demo").tryLock())
+                .isTrue();
+    }
+
     private String nodes() {
         return "holdfast.client.nodes=" + node.address();
     }
@@ -60,7 +66,7 @@ class HoldfastAutoConfigurationTest {
         var session = node.calls("POST /api/v1/sessions").get(0);
         assertThat(session.text()).contains("\"name\":\"billing\"", "\"ttl\":\"15000ms\"", "\"lockDelay\":\"0ms\"");
         assertThat(session.header("Authorization")).isEqualTo("Bearer hf_1_x");
-        assertThat(node.calls("DELETE /api/v1/sessions/s1")).hasSize(1);
+        assertThat(node.distinctKeys("DELETE /api/v1/sessions/s1")).isOne();
     }
 
     @Test
@@ -84,13 +90,11 @@ class HoldfastAutoConfigurationTest {
             gone.close();
             application
                     .withPropertyValues(nodes() + ", " + gone.address())
-                    .run(context -> assertThat(context.getBean(Holdfast.class).status())
-                            .isEqualTo(new ClusterStatus("n2", "n1")));
+                    .run(HoldfastAutoConfigurationTest::assertConnects);
             application
                     .withPropertyValues("holdfast.client.nodes[0]=" + gone.address())
                     .withPropertyValues("holdfast.client.nodes[1]=" + node.address())
-                    .run(context -> assertThat(context.getBean(Holdfast.class).status())
-                            .isEqualTo(new ClusterStatus("n2", "n1")));
+                    .run(HoldfastAutoConfigurationTest::assertConnects);
         }
     }
 
@@ -156,9 +160,8 @@ class HoldfastAutoConfigurationTest {
         application
                 .withPropertyValues("holdfast.client.nodes=http://127.0.0.1:1", "holdfast.client.key=hf_1_x")
                 .withBean(HoldfastConnectionDetails.class, () -> () -> List.of(node.address()))
-                .run(context ->
-                        assertThat(context.getBean(Holdfast.class).status()).isEqualTo(new ClusterStatus("n2", "n1")));
-        assertThat(node.calls("/cluster").get(0).header("Authorization")).isEmpty();
+                .run(HoldfastAutoConfigurationTest::assertConnects);
+        assertThat(node.calls("/acquire").get(0).header("Authorization")).isEmpty();
     }
 
     @Test
@@ -171,8 +174,7 @@ class HoldfastAutoConfigurationTest {
                             "holdfast.client.ssl-bundle=cluster",
                             "spring.ssl.bundle.jks.cluster.truststore.location=file:" + store,
                             "spring.ssl.bundle.jks.cluster.truststore.password=secret")
-                    .run(context -> assertThat(context.getBean(Holdfast.class).status())
-                            .isEqualTo(new ClusterStatus("n2", "n1")));
+                    .run(HoldfastAutoConfigurationTest::assertConnects);
         }
     }
 

@@ -42,7 +42,7 @@ class HoldfastCacheTest {
     void start() throws IOException {
         server = new SingleEntryNode();
         node = server.node;
-        holdfast = Holdfast.connect(node.address());
+        holdfast = node.client().build();
         cache = new HoldfastCacheManager(holdfast, "billing-", Duration.ofMinutes(5), List.of("io.holdfast"))
                 .getCache("users");
     }

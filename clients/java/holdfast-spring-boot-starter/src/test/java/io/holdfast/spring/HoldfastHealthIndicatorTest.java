@@ -1,17 +1,20 @@
 package io.holdfast.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Holdfast;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -43,14 +46,22 @@ class HoldfastHealthIndicatorTest {
         return context.getBean("holdfastHealthContributor", HealthIndicator.class);
     }
 
+    /** Repeats the check until the node responds within the short limit of a status request. */
+    private static Health reportedHealth(ApplicationContext context) {
+        return await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> indicator(context).health(),
+                        health -> health.getDetails().containsKey("node"));
+    }
+
     @Test
     void healthIsUpOnlyWhileTheClusterHasALeader() {
         application.run(context -> {
-            var health = indicator(context).health();
+            var health = reportedHealth(context);
             assertThat(health.getStatus()).isEqualTo(Status.UP);
             assertThat(health.getDetails()).isEqualTo(Map.of("node", "n2", "leader", "n1"));
-            node.on("/cluster", Answer.json(200, Map.of("node", "n2")));
-            assertThat(indicator(context).health().getStatus()).isEqualTo(Status.DOWN);
+            node.on("/cluster", call -> Answer.json(200, Map.of("node", "n2")));
+            assertThat(reportedHealth(context).getStatus()).isEqualTo(Status.DOWN);
         });
     }
 

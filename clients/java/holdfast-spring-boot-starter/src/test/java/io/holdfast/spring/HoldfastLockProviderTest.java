@@ -29,7 +29,7 @@ class HoldfastLockProviderTest {
     @BeforeEach
     void start() throws IOException {
         node = new FakeNode();
-        holdfast = Holdfast.connect(node.address());
+        holdfast = node.client().build();
     }
 
     @AfterEach

@@ -36,7 +36,7 @@ class HoldfastLockRegistryTest {
     @BeforeEach
     void start() throws IOException {
         node = new FakeNode();
-        holdfast = Holdfast.connect(node.address());
+        holdfast = node.client().build();
         registry = new HoldfastLockRegistry(holdfast);
         lock = registry.obtain("demo");
     }

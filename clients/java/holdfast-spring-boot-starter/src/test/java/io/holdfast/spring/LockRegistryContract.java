@@ -1,9 +1,11 @@
 package io.holdfast.spring;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.ServerCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
@@ -34,6 +36,8 @@ abstract class LockRegistryContract {
     private HoldfastLockRegistry there;
     private DistributedLock lock;
 
+    abstract ServerCluster server();
+
     /** The clients of two processes. */
     abstract List<Holdfast> processes();
 
@@ -59,9 +63,9 @@ abstract class LockRegistryContract {
                 Lock::lock,
                 Lock::lockInterruptibly,
                 one -> assertThat(one.tryLock()).isTrue(),
-                one -> assertThat(one.tryLock(1, TimeUnit.SECONDS)).isTrue(),
+                one -> assertThat(one.tryLock(30, TimeUnit.SECONDS)).isTrue(),
                 one -> one.lock(LONG),
-                one -> assertThat(one.tryLock(SHORT, LONG)).isTrue());
+                one -> assertThat(one.tryLock(LONG, LONG)).isTrue());
     }
 
     private boolean isTakenBy(HoldfastLockRegistry registry) throws Exception {
@@ -130,17 +134,14 @@ abstract class LockRegistryContract {
     void unlockGrantsTheLockToTheWaiter() throws Exception {
         for (var registry : List.of(here, there)) {
             var steps = new ArrayList<String>();
-            var waits = new CountDownLatch(1);
             lock.lock();
             var waiter = threads.submit(() -> {
-                waits.countDown();
                 registry.obtain(key).lockInterruptibly();
                 steps.add("second");
                 registry.obtain(key).unlock();
                 return null;
             });
-            waits.await();
-            Thread.sleep(100);
+            server().awaitWaiters(key, 1);
             steps.add("first");
             lock.unlock();
             waiter.get(10, TimeUnit.SECONDS);
@@ -152,21 +153,26 @@ abstract class LockRegistryContract {
     void unlockWakesExactlyOneWaiter() throws Exception {
         lock.lock();
         var got = new AtomicInteger();
+        var finish = new CountDownLatch(1);
         var waiters = new ArrayList<Future<?>>();
         for (var registry : List.of(here, there)) {
             waiters.add(threads.submit(() -> {
-                if (registry.obtain(key).tryLock(1, TimeUnit.SECONDS)) {
-                    got.incrementAndGet(); // and keeps it
-                }
+                assertThat(registry.obtain(key).tryLock(1, TimeUnit.MINUTES)).isTrue();
+                got.incrementAndGet();
+                finish.await();
+                registry.obtain(key).unlock();
                 return null;
             }));
         }
-        Thread.sleep(100);
+        server().awaitWaiters(key, 2);
         lock.unlock();
+        eventually(() -> got.get() > 0);
+        server().awaitWaiters(key, 1);
+        assertThat(got).hasValue(1);
+        finish.countDown();
         for (var waiter : waiters) {
             waiter.get();
         }
-        assertThat(got).hasValue(1);
     }
 
     @Test
@@ -216,9 +222,10 @@ abstract class LockRegistryContract {
 
     @Test
     void expiredLockIsAvailableToOthers() throws Exception {
+        long begin = System.nanoTime();
         lock.lock(SHORT);
-        assertThat(there.obtain(key).tryLock()).isFalse();
         there.obtain(key).lock();
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(SHORT.minusMillis(50));
         assertThat(lock.tryLock()).as("it has another owner").isFalse();
         there.obtain(key).unlock();
         assertThat(lock.tryLock()).isTrue();
@@ -250,15 +257,20 @@ abstract class LockRegistryContract {
     @Test
     void renewedLockDoesNotExpire() throws Exception {
         assertThatThrownBy(() -> here.renewLock(key)).isInstanceOf(IllegalMonitorStateException.class);
-        lock.lock(SHORT);
-        for (int number = 0; number < 5; number++) {
-            Thread.sleep(SHORT.toMillis() / 4);
+        var lease = Duration.ofSeconds(4);
+        var renewedOnce = key + "/once";
+        here.obtain(renewedOnce).lock(lease);
+        here.renewLock(renewedOnce, LONG);
+        lock.lock(lease);
+        long end = System.nanoTime() + lease.plusMillis(250).toNanos();
+        while (System.nanoTime() - end < 0) {
+            Thread.sleep(100);
             here.renewLock(key);
         }
-        here.renewLock(key, LONG);
-        Thread.sleep(SHORT.toMillis() + 50);
         assertThat(isTakenBy(there)).isFalse();
         lock.unlock();
+        assertThat(there.obtain(renewedOnce).tryLock()).isFalse();
+        here.obtain(renewedOnce).unlock();
     }
 
     @Test

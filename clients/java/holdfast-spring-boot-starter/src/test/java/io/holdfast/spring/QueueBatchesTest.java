@@ -1,11 +1,12 @@
 package io.holdfast.spring;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.ReceivedMessage;
+import io.holdfast.client.Waits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,11 @@ class QueueBatchesTest {
         var given = new LinkedBlockingQueue<>(List.of(Answer.json(200, Map.of("messages", messages))));
         node.on("/receive", call -> {
             var next = given.poll();
-            return next == null ? new Answer(204, Map.of(), new byte[0], 0) : next;
+            if (next != null) {
+                return next;
+            }
+            Waits.sleep(50); // the worker would otherwise poll in a busy loop
+            return new Answer(204, Map.of(), new byte[0], 0);
         });
     }
 
@@ -85,7 +90,7 @@ class QueueBatchesTest {
     }
 
     private String settled(String end) {
-        await().until(() -> !node.calls(end).isEmpty());
+        eventually(() -> !node.calls(end).isEmpty());
         return node.calls(end).get(0).text();
     }
 

@@ -12,6 +12,7 @@ import io.holdfast.client.QueueSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -99,11 +100,11 @@ class QueueConfigurationTest {
                     var startupKey = node.calls(create).get(0).header("Idempotency-Key");
                     context.getBean(HoldfastTemplate.class).send("orders", "first");
                     context.getBean(HoldfastTemplate.class).send("orders", "second");
-                    assertThat(node.calls)
-                            .filteredOn(call -> !call.header("Idempotency-Key").equals(startupKey)
-                                    && !call.method().equals("GET"))
-                            .extracting(FakeNode.Call::method)
-                            .containsExactly("PUT", "POST", "POST");
+                    var seenKeys = new HashSet<>(List.of(startupKey));
+                    var firstAttempts = node.calls.stream()
+                            .filter(call ->
+                                    !call.method().equals("GET") && seenKeys.add(call.header("Idempotency-Key")));
+                    assertThat(firstAttempts).extracting(FakeNode.Call::method).containsExactly("PUT", "POST", "POST");
                 });
     }
 

@@ -1,7 +1,7 @@
 package io.holdfast.spring;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.Content;
 import io.holdfast.client.FakeNode;
@@ -101,7 +101,7 @@ class QueueListenersTest {
                         AutoConfigurations.of(HoldfastAutoConfiguration.class, HoldfastQueueAutoConfiguration.class))
                 .withBean(Listeners.class, () -> listeners)
                 .withPropertyValues(
-                        "orders=sales", "holdfast.client.nodes=" + node.address(), "holdfast.client.request-limit=2s");
+                        "orders=sales", "holdfast.client.nodes=" + node.address(), "holdfast.client.request-limit=1m");
     }
 
     @AfterEach
@@ -146,7 +146,7 @@ class QueueListenersTest {
     }
 
     private Call settled(String queue, String end) {
-        await().until(() -> !node.calls("/receipts/" + queue + end).isEmpty());
+        eventually(() -> !node.calls("/receipts/" + queue + end).isEmpty());
         return node.calls("/receipts/" + queue + end).get(0);
     }
 
@@ -156,7 +156,7 @@ class QueueListenersTest {
             queue("sales").add(Map.of("customer", "Ann", "amount", 3));
             assertThat(listeners.seen.take()).isEqualTo(new Order("Ann", 3));
             assertThat(listeners.seen.take()).isEqualTo(7L);
-            await().until(() ->
+            eventually(() ->
                     !node.calls("DELETE /api/v1/queues/sales/receipts/sales").isEmpty());
             queue("texts").add("hello");
             assertThat(listeners.seen.take()).isEqualTo("hello");
@@ -238,7 +238,7 @@ class QueueListenersTest {
             queue("long").add("");
             assertThat(settled("long", "").method()).isEqualTo("PATCH");
             listeners.gate.countDown();
-            await().until(() ->
+            eventually(() ->
                     !node.calls("DELETE /api/v1/queues/long/receipts/long").isEmpty());
         });
     }
@@ -253,7 +253,7 @@ class QueueListenersTest {
             assertThat(listeners.seen.take()).isEqualTo("begun");
             listeners.gate.countDown();
             assertThat(listeners.seen.take()).isEqualTo("done");
-            await().until(() ->
+            eventually(() ->
                     !node.calls("DELETE /api/v1/queues/long/receipts/long").isEmpty());
             assertThat(node.calls("/receipts/long/fail")).isEmpty();
         });
@@ -289,7 +289,7 @@ class QueueListenersTest {
                 .run(context -> {
                     assertThat(node.calls).isEmpty();
                     context.getBean(QueueListeners.class).start();
-                    await().until(() -> !node.calls("/receive").isEmpty());
+                    eventually(() -> !node.calls("/receive").isEmpty());
                 });
     }
 

@@ -1,7 +1,7 @@
 package io.holdfast.spring;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.Holdfast;
 import io.holdfast.client.LockOptions;
@@ -98,6 +98,11 @@ class ServerTest {
     class LockRegistries extends LockRegistryContract {
 
         @Override
+        ServerCluster server() {
+            return server;
+        }
+
+        @Override
         List<Holdfast> processes() {
             return List.of(holdfast, other);
         }
@@ -154,24 +159,27 @@ class ServerTest {
         }
     }
 
-    private static LockRegistryLeaderInitiator candidate(Holdfast holdfast) {
+    private static LockRegistryLeaderInitiator candidate(Holdfast holdfast, Duration heartbeat) {
         var initiator = new LockRegistryLeaderInitiator(new HoldfastLockRegistry(holdfast));
         initiator.setLeaderEventPublisher(new DefaultLeaderEventPublisher(event -> {}));
+        initiator.setHeartBeatMillis(heartbeat.toMillis());
         initiator.start();
         return initiator;
     }
 
     @Test
     void leaderInitiatorElectsOneLeaderAtATime() {
-        var first = candidate(holdfast);
-        await().until(() -> first.getContext().isLeader());
-        var second = candidate(other);
-        await().during(Duration.ofSeconds(1)).until(() -> !second.getContext().isLeader());
+        var first = candidate(holdfast, Duration.ofMillis(500));
+        eventually(() -> first.getContext().isLeader());
+        // A candidate leaves the queue after each heartbeat, and the first could then succeed itself.
+        var second = candidate(other, Duration.ofMinutes(5));
+        server.awaitWaiters(second.getContext().getRole(), 1);
+        assertThat(second.getContext().isLeader()).isFalse();
         first.getContext().yield();
-        await().until(() -> second.getContext().isLeader());
+        eventually(() -> second.getContext().isLeader());
         assertThat(first.getContext().isLeader()).isFalse();
         second.stop();
-        await().until(() -> first.getContext().isLeader());
+        eventually(() -> first.getContext().isLeader());
         first.stop();
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.sample.Customers.Customer;
 import io.holdfast.spring.HoldfastConnectionDetails;
 import io.holdfast.spring.QueueListenerRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ class BillingApplicationTest {
         billing.sendInvoices();
         other.getBean(Billing.class).sendInvoices();
         var entries = new HashMap<String, String>();
-        await().until(() -> {
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
             entries.putAll(ledger.entries());
             entries.putAll(other.getBean(Ledger.class).entries());
             return entries.size() >= 3;

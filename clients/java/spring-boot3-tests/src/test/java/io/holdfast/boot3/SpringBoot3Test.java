@@ -1,5 +1,6 @@
 package io.holdfast.boot3;
 
+import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.ReceivedMessage;
@@ -145,9 +146,8 @@ class SpringBoot3Test {
 
     @Test
     void healthEndpointReportsTheCluster() {
-        assertThat(context.getBean(HealthEndpoint.class)
-                        .healthForPath("holdfast")
-                        .getStatus())
-                .isEqualTo(Status.UP);
+        var endpoint = context.getBean(HealthEndpoint.class);
+        // A node's first status response may take longer than a health check waits.
+        eventually(() -> endpoint.healthForPath("holdfast").getStatus().equals(Status.UP));
     }
 }
