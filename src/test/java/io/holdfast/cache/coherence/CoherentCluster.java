@@ -12,13 +12,17 @@ import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.partition.CachePrimitive;
+import io.holdfast.cache.protocol.HomeCopyView;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeMessenger;
+import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
+import io.holdfast.placement.Placement;
 import io.holdfast.raft.LocalDataGroups;
 import io.holdfast.testing.Eventually;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -28,19 +32,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.springframework.util.unit.DataSize;
 
 /** Three nodes in this JVM that keep copies of one cache's entries. */
 final class CoherentCluster implements AutoCloseable {
 
-    static final CacheName CACHE = new CacheName("things");
-    static final Duration LEASE = Duration.ofSeconds(1);
+    static final List<String> NODES = List.of("n1", "n2", "n3");
 
     private final Map<String, CoherentGroups> groups = new ConcurrentHashMap<>();
     private final Map<String, CoherentEntryAccess> lines = new ConcurrentHashMap<>();
@@ -49,17 +56,65 @@ final class CoherentCluster implements AutoCloseable {
     private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
 
     private final DataSize nearBytes;
+    private final Duration lease;
+    private CacheName cache;
+    private int caches;
+    private long firstTerm;
     final LocalDataGroups ports;
 
-    CoherentCluster(Path root, DataSize nearBytes) throws IOException {
+    CoherentCluster(Path root, DataSize nearBytes, Duration lease) throws IOException {
         this.nearBytes = nearBytes;
+        this.lease = lease;
         this.ports = new LocalDataGroups(root, 3, List.of(CachePrimitive.CACHE), this::moveIn).startAll();
-        ports.leader();
-        change("n1", new CacheCommand.Configure(CACHE, 1, 1, CacheSettings.DEFAULT, 1 << 20));
+    }
+
+    /** Switches to a new cache. Its home is the preferred leader, from which the leader balancer does not move it. */
+    void beginTest() {
+        ports.handOver(Placement.of(1, NODES, NODES.size()).leaders().getFirst());
+        if (caches == 0) {
+            firstTerm = term();
+        }
+        cache = new CacheName("things-" + ++caches);
+        change("n1", new CacheCommand.Configure(cache, 1, 1, CacheSettings.DEFAULT, 1 << 20));
+    }
+
+    boolean hasItsFirstHome() {
+        return term() == firstTerm;
+    }
+
+    private long term() {
+        return atHome(new CacheKey(new CacheName("any"), "any")).term();
+    }
+
+    /** The entry according to the current home. */
+    HomeCopyView atHome(CacheKey key) {
+        return await(() -> part(ports.leader()).home().view(key), Objects::nonNull);
+    }
+
+    /** Repeats the call until its result meets the condition, and after the failures that clients may retry. */
+    static <T> T await(Supplier<T> call, Predicate<T> condition) {
+        var result = new AtomicReference<T>();
+        var failure = new AtomicReference<RuntimeException>();
+        Eventually.until(
+                () -> {
+                    try {
+                        result.set(call.get());
+                        return condition.test(result.get());
+                    } catch (NoLeaderException | OutcomeUnknownException e) {
+                        failure.set(e);
+                        return false;
+                    }
+                },
+                () -> "last result: " + result.get() + "; last failure: " + failure.get());
+        return result.get();
+    }
+
+    private static <T> T retrying(Supplier<T> call) {
+        return await(call, _ -> true);
     }
 
     private void moveIn(String node, DataGroups data, NodeMessenger nodeMessenger, ProposalGates gates) {
-        var properties = new CoherenceProperties(nearBytes, LEASE, Duration.ofSeconds(3), 1_000, 1_000, LEASE);
+        var properties = new CoherenceProperties(nearBytes, lease, lease.multipliedBy(3), 1_000, 1_000, lease);
         var clock = SuspendAwareClock.ofThisMachine();
         var registry = new SimpleMeterRegistry();
         var part = new CoherentGroups(new CoherentGroups.Dependencies(
@@ -100,12 +155,16 @@ final class CoherentCluster implements AutoCloseable {
         unreachable.add(node);
     }
 
-    static CacheKey key(String key) {
-        return new CacheKey(CACHE, key);
+    CacheName cache() {
+        return cache;
+    }
+
+    CacheKey key(String key) {
+        return new CacheKey(cache, key);
     }
 
     ReadResult read(String node, String key) {
-        return lines.get(node).read(key(key), ReadConsistency.LINEARIZABLE);
+        return read(node, key(key));
     }
 
     ReadResult read(String node, String key, ReadConsistency readConsistency) {
@@ -113,12 +172,14 @@ final class CoherentCluster implements AutoCloseable {
     }
 
     ReadResult read(String node, CacheKey key) {
-        return lines.get(node).read(key, ReadConsistency.LINEARIZABLE);
+        return retrying(() -> lines.get(node).read(key, ReadConsistency.LINEARIZABLE));
     }
 
-    /** Inspects the entry on all nodes, from the given node. */
+    /** Inspects the entry from the given node, until all running nodes answer within the inspection's timeout. */
     CoherenceInspector.Views look(String node, String key) {
-        return new ClusterInspection(groups.get(node)).of(key(key), List.of("n1", "n2", "n3"));
+        return await(
+                () -> new ClusterInspection(groups.get(node)).of(key(key), NODES),
+                views -> views.nodes().stream().allMatch(one -> one.answered() || !groups.containsKey(one.node())));
     }
 
     /** Collects the number of copies on all nodes, from the given node. */
@@ -128,12 +189,12 @@ final class CoherentCluster implements AutoCloseable {
 
     /** Returns the node's counters for the invalidations that it sent as a home. */
     CoherenceInspector.InvalidationCounts invalidationCounts(String node) {
-        return new ClusterInspection(groups.get(node)).invalidationCounts(CACHE);
+        return new ClusterInspection(groups.get(node)).invalidationCounts(cache);
     }
 
     /** The refresh counters of the node. */
     CoherenceInspector.RefreshCounts refreshCounts(String node) {
-        return new ClusterInspection(groups.get(node)).refreshCounts(CACHE);
+        return new ClusterInspection(groups.get(node)).refreshCounts(cache);
     }
 
     static String text(ReadResult readResult) {
@@ -141,21 +202,31 @@ final class CoherentCluster implements AutoCloseable {
         return content == null ? "" : new String(content.value().bytes(), StandardCharsets.UTF_8);
     }
 
-    Result change(String node, CacheCommand command) {
+    private Request request(CacheCommand command) {
         long number = requests.incrementAndGet();
-        var request = new Request(
+        return new Request(
                 new IdempotencyKey("tests", IdempotencyKey.MINTED + "request-" + number), number, null, command);
-        return lines.get(node).change(0, request).result();
     }
 
-    CacheResult.Written write(String node, String key, String text, String... tags) {
-        return (CacheResult.Written) change(node, write(key, text, Freshness.NEVER_EXPIRES, List.of(tags)));
+    Result change(String node, CacheCommand command) {
+        var request = request(command);
+        return retrying(() -> lines.get(node).change(0, request)).result();
     }
 
-    static CacheCommand.Write write(String key, String text, Freshness freshness, List<String> tags) {
+    /** Writes as a node without a lease does: the writer keeps no copy. */
+    CacheResult.Written store(CacheKey key, String text, String... tags) {
+        var request = request(write(key, text, Freshness.NEVER_EXPIRES, List.of(tags)));
+        return (CacheResult.Written) retrying(() -> ports.group("n2").submit(request)).result();
+    }
+
+    CacheResult.Written write(String node, String key, String text) {
+        return (CacheResult.Written) change(node, write(key(key), text, Freshness.NEVER_EXPIRES, List.of()));
+    }
+
+    static CacheCommand.Write write(CacheKey key, String text, Freshness freshness, List<String> tags) {
         var content = new EntryContent("text/plain", false, new Payload(text.getBytes(StandardCharsets.UTF_8)));
         return new CacheCommand.Write(
-                key(key), new CacheCommand.NewEntry(content, freshness, tags), CacheCommand.ANY_VERSION, null);
+                key, new CacheCommand.NewEntry(content, freshness, tags), CacheCommand.ANY_VERSION, null);
     }
 
     CoherentGroups.Part part(String node) {
@@ -164,8 +235,7 @@ final class CoherentCluster implements AutoCloseable {
 
     /** Repeats the read until the node serves it from a local copy, and returns that result. */
     ReadResult cached(String node, String key) {
-        Eventually.until(() -> read(node, key).source() == ReadResult.Source.LOCAL, node + " keeps no copy of " + key);
-        return read(node, key);
+        return await(() -> read(node, key), result -> result.source() == ReadResult.Source.LOCAL);
     }
 
     /** Releases the leases, as a node does before it stops. */

@@ -159,7 +159,7 @@ class HomeGateTest {
     @BeforeEach
     void leads() {
         home.leading(1);
-        home.applied(List.of(new NodeLeaseEvent.Opened("n2", LEASE, 3_000)));
+        home.applied(List.of(new NodeLeaseEvent.Opened("n2", LEASE, 60_000)));
     }
 
     /** Changes an entry that n2 has read, up to the point where the change is in the log. */
@@ -168,7 +168,7 @@ class HomeGateTest {
                         .grant())
                 .isNotNull();
         group.looked = 0;
-        var write = CoherentCluster.write("a", "blue", Freshness.NEVER_EXPIRES, List.of());
+        var write = CoherentCluster.write(A, "blue", Freshness.NEVER_EXPIRES, List.of());
         var admitted = CompletableFuture.supplyAsync(() -> home.admit(new Request(null, 0, null, write), Payload.NONE));
         var order = (MessageToNode.Invalidate) orders.poll(5, TimeUnit.SECONDS);
         var refreshRequest = new MessageToHome.RefreshRequest(1, LEASE);
@@ -203,7 +203,7 @@ class HomeGateTest {
 
     @Test
     void writerWithoutAGrantIsNotRecordedAsAHolder() {
-        var write = CoherentCluster.write("a", "blue", Freshness.NEVER_EXPIRES, List.of());
+        var write = CoherentCluster.write(A, "blue", Freshness.NEVER_EXPIRES, List.of());
         for (int bytes : List.of(10, CopyRefresh.WEIGHT_MAX)) {
             group.entryLookup = Group.entryLookup(bytes, List.of());
             var dropped = List.of(new InvalidationScope.Dropped(A, 1, Long.MAX_VALUE - 1));

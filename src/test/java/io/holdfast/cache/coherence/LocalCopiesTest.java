@@ -117,13 +117,12 @@ class LocalCopiesTest {
         home.answers(1);
         node.fetch(A, soon());
         var refreshRequest = lose(node, 1);
-        home.answers(2);
-        var reading = CompletableFuture.supplyAsync(() -> node.fetch(A, soon()));
 
         node.applyBatch(offer(refreshRequest.id(), shown(2)));
 
-        assertThat(reading.join().held().lookup().version()).isEqualTo(2);
-        assertThat(node.readable(A)).isNotNull();
+        assertThat(Objects.requireNonNull(node.readable(A)).value().lookup().version())
+                .isEqualTo(2);
+        assertThat(home.asked).hasValue(1);
         assertThat(refreshMeters.of(A.cache())).isEqualTo(new RefreshCounts(1, 0));
     }
 
