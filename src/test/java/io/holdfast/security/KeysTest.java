@@ -2,9 +2,9 @@ package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,10 +19,12 @@ class KeysTest {
     private static final String KEYS = "/api/v1/keys";
     private static final String CLUSTER = "/api/v1/cluster";
 
+    private final InMemoryCoordinationGroup consensus;
     private final Http http;
     private Tenant admin;
 
     KeysTest(@Autowired InMemoryCoordinationGroup consensus, @LocalServerPort int port) {
+        this.consensus = consensus;
         consensus.lead();
         http = new Http(port);
     }
@@ -52,14 +54,16 @@ class KeysTest {
     }
 
     @Test
-    void aRevokedKeyIsRejectedAboutASecondLater() {
+    void aRevokedKeyIsRejectedAboutASecondLater() throws InterruptedException {
         var tenant = admin.with("writer");
         assertThat(tenant.get(CLUSTER).status()).isEqualTo(200);
 
         var revoked = admin.delete(KEYS + "/" + tenant.key());
 
         assertThat(revoked.string("state")).isEqualTo("REVOKED");
-        assertThat(millisUntilRefused(tenant)).isLessThan(1_500);
+        // A node caches a key for one second.
+        Thread.sleep(1_050);
+        assertThat(tenant.get(CLUSTER).status()).isEqualTo(401);
     }
 
     @Test
@@ -70,10 +74,8 @@ class KeysTest {
         assertThat(http.get(CLUSTER, "Authorization", "Bearer " + made.string("token"))
                         .status())
                 .isEqualTo(200);
-        long end = System.nanoTime() + Duration.ofSeconds(5).toNanos();
-        while (http.get(CLUSTER, "X-Api-Key", made.string("token")).status() != 401) {
-            assertThat(System.nanoTime()).isLessThan(end);
-        }
+        consensus.pass(1_000);
+        Eventually.until(() -> http.get(CLUSTER, "X-Api-Key", made.string("token")).status() == 401);
     }
 
     @Test
@@ -152,13 +154,5 @@ class KeysTest {
         assertThat(reader.get("/actuator/sbom").status()).isEqualTo(403);
         assertThat(reader.get("/actuator/env").status()).isEqualTo(403);
         assertThat(operator.get("/actuator/env").status()).isEqualTo(404);
-    }
-
-    private static long millisUntilRefused(Tenant tenant) {
-        long begun = System.nanoTime();
-        while (tenant.get(CLUSTER).status() == 200 && System.nanoTime() - begun < 5_000_000_000L) {
-            Thread.onSpinWait();
-        }
-        return (System.nanoTime() - begun) / 1_000_000;
     }
 }

@@ -39,7 +39,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** An in-memory coordination group of one replica with the real state machines. It is the leader unless a test changes that. */
+/**
+ * An in-memory coordination group of one replica with the real state machines. It is the leader unless a test changes
+ * that. Cluster time advances only by {@link #pass}, so nothing expires while a test is delayed, and the leases of
+ * earlier tests cause no events in the background.
+ */
 public final class InMemoryCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     public static final ClusterNode N1 = clusterNode("n1", 8081);
@@ -52,7 +56,6 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     private long index;
     private final Deque<Supplier<? extends RuntimeException>> failures = new ArrayDeque<>();
     private final List<Request> submitted = new ArrayList<>();
-    private final long startNanos = System.nanoTime();
     private volatile ClusterNode leader = N1;
     private volatile RaftRole role = RaftRole.LEADER;
     private volatile boolean dataGroupsAreLed = true;
@@ -93,9 +96,10 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
 
     /** Makes another node the leader; null means that there is none. */
     public void follow(ClusterNode other) {
-        leaderIsSilent = false;
         role = other == null ? RaftRole.CANDIDATE : RaftRole.FOLLOWER;
         leader = other;
+        // Last, or a waiting request could take the previous leader for responsive.
+        leaderIsSilent = false;
     }
 
     /** Makes another node the leader, from which no heartbeats arrive. */
@@ -130,9 +134,22 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
         leader = null;
     }
 
-    /** Advances cluster time. */
+    /** Advances cluster time, and expires everything that is due by then. */
     public synchronized void pass(long millis) {
         passedMillis += millis;
+        expire();
+    }
+
+    private void expire() {
+        while (replica.nextDeadline().orElse(Long.MAX_VALUE) <= nowMillis()) {
+            apply(List.of());
+        }
+    }
+
+    /** Makes this node the leader, and discards the injected failures that no request has consumed. */
+    synchronized void heal() {
+        lead();
+        failures.clear();
     }
 
     /** Makes the next client request fail before it changes anything. */
@@ -169,7 +186,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     /** Publishes the event several times. */
     public synchronized void fillFeed(Event event, int times) {
         for (int i = 0; i < times; i++) {
-            feed.append(++index, now(), List.of(event));
+            feed.append(++index, nowMillis(), List.of(event));
         }
     }
 
@@ -195,19 +212,15 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     }
 
     private List<RequestOutcome> apply(List<Request> requests) {
-        var entryOutcome = replica.apply(new LogEntry(now(), requests));
-        feed.append(++index, now(), entryOutcome.events());
+        var entryOutcome = replica.apply(new LogEntry(nowMillis(), requests));
+        feed.append(++index, nowMillis(), entryOutcome.events());
         pending.wake(entryOutcome.events());
         return entryOutcome.outcomes();
     }
 
     @Override
     public long nowMillis() {
-        return now();
-    }
-
-    private long now() {
-        return passedMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return passedMillis;
     }
 
     @Override
@@ -219,10 +232,8 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     @Override
     public synchronized <M extends Machine<?>, A> A readLocal(
             Primitive<?, M> primitive, StateReader<M, A> stateReader) {
-        if (replica.nextDeadline().orElse(Long.MAX_VALUE) <= now()) {
-            apply(List.of());
-        }
-        return stateReader.ask(replica.machine(primitive), now());
+        expire();
+        return stateReader.ask(replica.machine(primitive), nowMillis());
     }
 
     @Override

@@ -129,11 +129,12 @@ class ElectionControllerTest {
     }
 
     @Test
-    void anUnclaimedLeadershipPassesToTheNextCandidate() throws InterruptedException {
+    void anUnclaimedLeadershipPassesToTheNextCandidate() {
         var alice = campaign("{\"candidate\":\"alice\"}");
         var bob = campaign("?poll=0s", "{\"candidate\":\"bob\",\"wait\":\"1m\",\"claim\":\"1s\"}");
         office("resign", alice, "");
-        Eventually.until(() -> !state().string("state").equals("LED"));
+        consensus.pass(1_000);
+        assertThat(state().string("state")).isEqualTo("VACANT");
 
         assertThat(http.get(ticket(bob)).code()).isEqualTo("grant-unclaimed");
     }

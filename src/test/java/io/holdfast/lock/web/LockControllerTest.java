@@ -141,10 +141,14 @@ class LockControllerTest {
     }
 
     @Test
-    void aWaitThatTimesOutIsReported() {
+    void aWaitThatTimesOutIsReported() throws Exception {
         acquire("{\"owner\":\"alice\"}");
 
-        var answer = acquire("{\"owner\":\"bob\",\"wait\":\"100ms\"}");
+        var waiting = CompletableFuture.supplyAsync(
+                () -> acquire("{\"owner\":\"bob\",\"wait\":\"30s\"}"), Thread::startVirtualThread);
+        awaitWaiters(1);
+        consensus.pass(30_000);
+        var answer = waiting.get(20, TimeUnit.SECONDS);
 
         assertThat(answer.status()).isEqualTo(409);
         assertThat(answer.code()).isEqualTo("wait-timeout");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Ports;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
@@ -188,7 +189,7 @@ class SemaphoreControllerTest {
         var ticket = enqueue("bob", "");
         release(holder);
         var path = path("/tickets/" + ticket.string("ticket"));
-        consensus.follow(InMemoryCoordinationGroup.N2);
+        consensus.follow(InMemoryCoordinationGroup.clusterNode("n2", Ports.free()));
 
         var answer = http.get(path);
 
@@ -201,13 +202,14 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void anUnclaimedGrantPassesToTheNextWaiter() throws InterruptedException {
+    void anUnclaimedGrantPassesToTheNextWaiter() {
         var holder = acquire("{\"owner\":\"alice\",\"permits\":3}");
         var late = enqueue("bob", ",\"claim\":\"1s\"");
         enqueue("carol", "");
         release(holder);
         var path = path("/tickets/" + late.string("ticket"));
-        Eventually.until(() -> state().at("/holders/0/owner").asString("").equals("carol"));
+        consensus.pass(1_000);
+        assertThat(state().at("/holders/0/owner").asString()).isEqualTo("carol");
 
         var answer = http.get(path);
 
@@ -230,10 +232,14 @@ class SemaphoreControllerTest {
     }
 
     @Test
-    void aWaitThatTimesOutIsReported() {
+    void aWaitThatTimesOutIsReported() throws Exception {
         acquire("{\"owner\":\"alice\",\"permits\":3}");
 
-        var answer = acquire("{\"owner\":\"bob\",\"wait\":\"100ms\"}");
+        var waiting = CompletableFuture.supplyAsync(
+                () -> acquire("{\"owner\":\"bob\",\"wait\":\"30s\"}"), Thread::startVirtualThread);
+        awaitWaiters(1);
+        consensus.pass(30_000);
+        var answer = waiting.get(20, TimeUnit.SECONDS);
 
         assertThat(answer.status()).isEqualTo(409);
         assertThat(answer.code()).isEqualTo("wait-timeout");

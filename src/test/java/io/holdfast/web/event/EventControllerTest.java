@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -142,15 +143,23 @@ class EventControllerTest {
             var path = since.contains(".") ? "/api/v1/caches/" + lock + "/events" : "/api/v1/events";
             http.put("/api/v1/caches/" + lock, "{}");
 
-            var polled = http.get(path + "?wait=30s&since=" + since);
+            var before = http.get(path).string("last");
+            var polling = CompletableFuture.supplyAsync(
+                    () -> http.get(path + "?wait=30s&since=" + since), Thread::startVirtualThread);
             var streamed = http.get(path, "Accept", "text/event-stream", "Last-Event-ID", since);
+            var polled = polling.join();
+            var after = http.get(path).string("last");
 
             assertThat(polled.status()).as(polled.text()).isEqualTo(410);
             assertThat(polled.code()).isEqualTo("events-compacted");
             assertThat(streamed.status())
                     .as("an EventSource gives up at any other status")
                     .isEqualTo(200);
-            assertThat(streamed.text()).contains("id: " + polled.string("oldest") + "\nevent: gap\n");
+            var gap = idOf(streamed.text());
+            assertThat(streamed.text()).contains("id: " + gap + "\nevent: gap\n");
+            // Data groups have events at any time, when entries and messages of other tests expire.
+            assertIsBetween(gap, before, after);
+            assertIsBetween(polled.string("oldest"), before, after);
             acquire("{\"owner\":\"alice\"}");
             var next = http.get(path + "?since=" + polled.string("oldest"));
             assertThat(next.status()).as(next.text()).isEqualTo(200);
@@ -167,6 +176,21 @@ class EventControllerTest {
 
         assertThat(first.getFirst()).contains("event: lock.granted").contains("\"owner\":\"alice\"");
         assertThat(resumed.getFirst()).contains("event: lock.released");
+    }
+
+    /** Compares the position in each group of a feed. */
+    private static void assertIsBetween(String id, String earliest, String latest) {
+        var positions = positions(id);
+        var from = positions(earliest);
+        var to = positions(latest);
+        assertThat(positions).hasSameSizeAs(from);
+        for (int group = 0; group < positions.size(); group++) {
+            assertThat(positions.get(group)).isBetween(from.get(group), to.get(group));
+        }
+    }
+
+    private static List<EventFeed.EventId> positions(String id) {
+        return Stream.of(id.split("[.]", -1)).map(EventFeed.EventId::parse).toList();
     }
 
     private static String idOf(String event) {
@@ -219,7 +243,7 @@ class EventControllerTest {
 
         long ago = answer.path("nowMillis").asLong()
                 - answer.at("/events/0/atMillis").asLong();
-        assertThat(ago).isBetween(60_000L, 120_000L);
+        assertThat(ago).isEqualTo(60_000);
         assertThat(http.get("/api/v1/events?group=data-0").json().has("nowMillis"))
                 .isFalse();
     }
