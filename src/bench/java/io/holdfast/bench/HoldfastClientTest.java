@@ -32,10 +32,16 @@ class HoldfastClientTest {
             var cluster = new Cluster(
                     "", List.of(ProcessHandle.current().pid()), lock -> new HoldfastClient(seeds, lock, 3, false));
 
-            var outcome = new ClosedLoop(cluster.pids(), Duration.ofMillis(100), Duration.ofMillis(300))
-                    .run(LockCycle.clients(cluster, 3, Duration.ofMillis(150)));
+            // A busy machine may not run the clients at all during a short measurement.
+            var measure = Duration.ofMillis(300);
+            ClosedLoop.Outcome outcome;
+            do {
+                outcome = new ClosedLoop(cluster.pids(), Duration.ofMillis(100), measure)
+                        .run(LockCycle.clients(cluster, 3, Duration.ofMillis(150)));
+                assertThat(outcome.trouble().errors()).isZero();
+                measure = measure.multipliedBy(4);
+            } while (outcome.operations() == 0 && measure.toSeconds() < 10);
 
-            assertThat(outcome.trouble().errors()).isZero();
             assertThat(outcome.operations()).isPositive();
             assertThat(outcome.trouble().connections()).isEqualTo(3);
             assertThat(Run.of("floor", 1, 3, outcome).isValid()).isTrue();

@@ -66,12 +66,12 @@ class PeerNamesTest {
         hangs = true;
         long began = System.nanoTime();
 
-        for (int call = 0; call < 100; call++) {
+        for (int call = 0; call < 500; call++) {
             assertThat(resolved()).isEqualTo("10.0.0.1");
         }
 
         assertThat(Duration.ofNanos(System.nanoTime() - began))
-                .isLessThan(Duration.ofMillis(50 * PeerNames.KNOWN_WAIT_MILLIS));
+                .isLessThan(Duration.ofMillis(250 * PeerNames.KNOWN_WAIT_MILLIS));
         Eventually.until(() -> lookups.get() == 2);
     }
 

@@ -1,15 +1,15 @@
 package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +71,7 @@ class AuditTrailTest {
         assertThat(lineWith("second-" + lock).path("sequence").asString())
                 .startsWith("coordination=")
                 .isNotEqualTo(step(held));
-        assertThat(all().stream().filter(line -> line.contains("first-" + lock)))
+        assertThat(linesWith("first-" + lock, 2))
                 .as("a retry has the log position of the original request")
                 .hasSize(2)
                 .allMatch(line -> line.contains("\"sequence\":\"" + step(held) + "\""));
@@ -114,7 +114,11 @@ class AuditTrailTest {
 
     @Test
     void anUnauthenticatedRequestIsRecorded() {
-        http.get("/api/v1/locks/" + lock);
+        // Only a few such requests are recorded per second, and another test may just have used them up.
+        Eventually.until(() -> {
+            assertThat(http.get("/api/v1/locks/" + lock).status()).isEqualTo(401);
+            return all().stream().anyMatch(line -> line.contains(lock));
+        });
 
         assertThat(lineWith(lock).path("status").asInt()).isEqualTo(401);
     }
@@ -123,8 +127,8 @@ class AuditTrailTest {
     void aBackupIsRecorded() {
         admin.get("/api/v1/backup");
 
-        await().atMost(Duration.ofSeconds(10))
-                .until(() ->
+        Eventually.until(
+                () ->
                         all().stream().anyMatch(line -> line.contains("\"getBackup\"") && line.contains(admin.key())));
     }
 
@@ -138,16 +142,19 @@ class AuditTrailTest {
     }
 
     private static JsonNode lineWith(String text) {
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (System.nanoTime() < end) {
-            for (var line : all()) {
-                if (line.contains(text)) {
-                    return JsonMapper.shared().readTree(line);
-                }
-            }
-            Thread.onSpinWait();
-        }
-        throw new AssertionError("no line with " + text);
+        return JsonMapper.shared().readTree(linesWith(text, 1).getFirst());
+    }
+
+    /** Waits for the lines: a request is recorded after its response, so possibly after a later request. */
+    private static List<String> linesWith(String text, int count) {
+        var found = new LinkedHashSet<String>();
+        Eventually.until(
+                () -> {
+                    all().stream().filter(line -> line.contains(text)).forEach(found::add);
+                    return found.size() >= count;
+                },
+                () -> "expected " + count + " lines with " + text + ", but found " + found);
+        return List.copyOf(found);
     }
 
     private static List<String> all() {

@@ -3,6 +3,7 @@ package io.holdfast.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.jwk.RSAKey;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.web.EdgeApplication;
 import io.holdfast.web.Http;
@@ -82,6 +83,8 @@ class IssuerTest {
     void withTheIssuerTokensGrantTheirRoles() {
         ISSUER.start();
 
+        // The first fetch from a cold issuer may exceed the node's short timeout; the response then asks for a retry.
+        Eventually.until(() -> see(ISSUER.token(FIRST, "reader")).status() != 503);
         assertThat(see(ISSUER.token(FIRST, "reader")).status()).isEqualTo(200);
         var taken = http.post(
                 LOCK + "/acquire", "{\"owner\":\"c\"}", "Authorization", "Bearer " + ISSUER.token(FIRST, "reader"));
@@ -158,12 +161,12 @@ class IssuerTest {
     @Order(6)
     void jwksRequestsForUnknownKeyIdsAreRateLimited() {
         ISSUER.start();
-        var madeUp = FakeIssuer.key("made-up");
+        var madeUp = ISSUER.token(FakeIssuer.key("made-up"), "admin");
         int before = ISSUER.requests();
 
         var statuses = new HashSet<Integer>();
         for (int i = 0; i < 200; i++) {
-            statuses.add(see(ISSUER.token(madeUp, "admin")).status());
+            statuses.add(see(madeUp).status());
         }
 
         assertThat(statuses).isSubsetOf(401, 503);

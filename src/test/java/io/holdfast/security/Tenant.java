@@ -2,10 +2,10 @@ package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Eventually;
 import io.holdfast.web.Http;
 import io.holdfast.web.Http.Answer;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -33,11 +33,7 @@ final class Tenant {
     /** The administrator with the first key; waits until the key exists. */
     static Tenant admin(Http http) {
         var admin = new Tenant(http, "admin", ADMIN_KEY, ADMIN_KEY.substring(3, 19));
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (admin.get("/api/v1/cluster").status() != 200) {
-            assertThat(System.nanoTime()).as("the first key is valid").isLessThan(end);
-            Thread.onSpinWait();
-        }
+        Eventually.until(() -> admin.get("/api/v1/cluster").status() == 200, "the first key is not valid");
         return admin;
     }
 

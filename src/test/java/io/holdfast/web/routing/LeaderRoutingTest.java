@@ -44,12 +44,15 @@ class LeaderRoutingTest {
 
     private static final String PATH = "/api/v1/locks/demo/acquire";
 
+    /** The connect and request timeout, which no test is meant to reach. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
     private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup();
     private final FakeLeader n2 = new FakeLeader("n2");
     private final FakeLeader n3 = new FakeLeader("n3");
     private final CircuitBreakerRegistry breakers = CircuitBreakerRegistry.ofDefaults();
 
-    private EdgeProperties properties = properties(Mode.REDIRECT, Duration.ofMillis(300), Duration.ofSeconds(5), 10);
+    private EdgeProperties properties = properties(Mode.REDIRECT, Duration.ofMillis(300), TIMEOUT, 10);
     private final ConnectionDraining connectionDraining = new ConnectionDraining(Duration.ZERO);
     private Forwarder forwarder;
 
@@ -94,7 +97,7 @@ class LeaderRoutingTest {
 
     @Test
     void clientsAreNotRedirectedToAnUnresponsiveLeader() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), TIMEOUT, 10);
         consensus.followSilent(N2);
         Thread.startVirtualThread(() -> after(200, () -> consensus.follow(n3.clusterNode())));
 
@@ -174,7 +177,7 @@ class LeaderRoutingTest {
 
     @Test
     void propertySetsDefaultRoutingAndTheHeaderOverridesIt() throws Exception {
-        properties = properties(Mode.FORWARD, Duration.ofMillis(300), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.FORWARD, Duration.ofMillis(300), TIMEOUT, 10);
         consensus.follow(n2.clusterNode());
         var redirecting = post();
         redirecting.addHeader(Api.ROUTING, "redirect");
@@ -212,7 +215,7 @@ class LeaderRoutingTest {
 
     @Test
     void electionIsTransparentToTheClient() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), TIMEOUT, 10);
         consensus.follow(null);
         Thread.startVirtualThread(() -> after(100, consensus::lead));
 
@@ -221,7 +224,7 @@ class LeaderRoutingTest {
 
     @Test
     void unknownOutcomeIsRetriedOnTheNextLeader() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), TIMEOUT, 10);
         consensus.follow(n2.clusterNode());
         n2.then(exchange -> {
             consensus.follow(n3.clusterNode());
@@ -238,7 +241,7 @@ class LeaderRoutingTest {
 
     @Test
     void requestToAnUnreachableLeaderIsRetriedOnTheNext() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), TIMEOUT, 10);
         consensus.follow(InMemoryCoordinationGroup.clusterNode("n2", Ports.free()));
         Thread.startVirtualThread(() -> after(200, () -> consensus.follow(n3.clusterNode())));
 
@@ -274,7 +277,7 @@ class LeaderRoutingTest {
 
     @Test
     void requestOnABrokenConnectionIsRetriedOnceImmediately() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), TIMEOUT, 10);
         consensus.follow(n2.clusterNode());
         n2.then(HttpExchange::close).then(200, "{\"state\":\"HELD\"}");
 
@@ -299,7 +302,7 @@ class LeaderRoutingTest {
 
     @Test
     void requestIsRetriedIfTheNewLeaderIsNotReady() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ofSeconds(20), TIMEOUT, 10);
         consensus.follow(n2.clusterNode());
         for (int i = 0; i < 5; i++) {
             n2.then(503, "{\"code\":\"no-leader\"}");
@@ -360,7 +363,7 @@ class LeaderRoutingTest {
 
     @Test
     void repeatedFailuresOpenTheCircuitBreaker() throws Exception {
-        properties = properties(Mode.REDIRECT, Duration.ZERO, Duration.ofSeconds(5), 10);
+        properties = properties(Mode.REDIRECT, Duration.ZERO, TIMEOUT, 10);
         consensus.follow(InMemoryCoordinationGroup.clusterNode("n2", Ports.free()));
         for (int i = 0; i < 5; i++) {
             send(forwarding());
@@ -453,7 +456,7 @@ class LeaderRoutingTest {
                 requestTimeout,
                 Duration.ZERO,
                 new EdgeProperties.Http(DataSize.ofKilobytes(64), 0),
-                new EdgeProperties.Forward(Duration.ofSeconds(1), concurrent, Duration.ofSeconds(30)));
+                new EdgeProperties.Forward(TIMEOUT, concurrent, Duration.ofSeconds(30)));
     }
 
     private static JsonNode json(MockHttpServletResponse answer) throws IOException {
