@@ -58,11 +58,6 @@ public final class Problem {
         return detail;
     }
 
-    /** A member that was added with {@link #with}; null if there is none. */
-    public @Nullable Object member(String field) {
-        return fields.get(field);
-    }
-
     HttpHeaders headers() {
         return headers;
     }

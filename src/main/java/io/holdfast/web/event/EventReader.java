@@ -278,8 +278,8 @@ public final class EventReader {
         return Problem.of(
                         COMPACTED,
                         "events up to " + oldest
-                                + " are no longer retained here; read the state again, and continue with" + " since="
-                                + oldest)
+                                + " are no longer retained here; read the state again, and continue with since="
+                                + OLDEST)
                 .with("oldest", oldest);
     }
 }

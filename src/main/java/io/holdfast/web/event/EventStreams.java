@@ -111,10 +111,10 @@ public final class EventStreams {
             if (!e.problem().type().equals(EventReader.COMPACTED)) {
                 throw e;
             }
-            var oldest = String.valueOf(e.problem().member(EventReader.OLDEST));
+            // The client reconnects with this id. On a busy feed, the oldest event would be gone again by then.
+            var newest = cursors.after(null).last();
             begin(response);
-            // The client continues after this id when it reconnects.
-            write(new EventView(oldest, GAP, "", 0, Map.of("missedAfter", seen)), response.getOutputStream());
+            write(new EventView(newest, GAP, "", 0, Map.of("missedAfter", seen)), response.getOutputStream());
         }
     }
 

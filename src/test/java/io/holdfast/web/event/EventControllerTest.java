@@ -136,6 +136,20 @@ class EventControllerTest {
         assertThat(http.get("/api/v1/events?limit=1&since=oldest").status()).isEqualTo(200);
     }
 
+    @Test
+    void aStreamResumesAfterAGapWhileAFullFeedMovesOn() {
+        var since = http.get("/api/v1/events").string("last");
+        var held = acquire("{\"owner\":\"alice\"}");
+        var event = consensus.events().after(EventFeed.EventId.parse(since), 1).getFirst().event();
+        consensus.fillFeed(event, EventFeed.KEPT_MAX);
+
+        var gap = http.get("/api/v1/events", "Accept", "text/event-stream", "Last-Event-ID", since).text();
+        release(held);
+
+        assertThat(gap).contains("event: gap");
+        assertThat(http.get("/api/v1/events?since=" + idOf(gap)).text()).contains("lock.released");
+    }
+
     /** Otherwise a client would wait forever for events after its cluster was replaced. */
     @Test
     void futureEventIdReturns410() {
