@@ -7,6 +7,7 @@ import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.Primitive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** The nodes of one cluster in this JVM, with one data group, for tests that use only the ports. */
@@ -21,6 +22,8 @@ public final class LocalDataGroups implements AutoCloseable {
 
     public LocalDataGroups(Path root, int nodes, List<Primitive<?, ?>> primitives, Tenant tenant) throws IOException {
         cluster = new LocalCluster(root, nodes, primitives)
+                // Tests read the leader's in-memory state, which an election after a short stall would reset.
+                .electingAfter(Duration.ofSeconds(1), Duration.ofSeconds(2))
                 .prepare((node, raftNode) ->
                         tenant.moveIn(node, raftNode.ports(), raftNode.messenger(), raftNode.gates()));
     }
