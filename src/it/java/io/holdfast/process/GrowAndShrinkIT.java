@@ -265,12 +265,18 @@ class GrowAndShrinkIT {
 
     /** Also returns if that move is already complete, because it may begin and end between two polls. */
     private void awaitSecondMoveTo(String node) {
-        Await.until(TIMEOUT, "a second data group to move to " + node, this::clusters, all -> all.stream()
-                .map(body -> members(body.path("groups")).values())
-                .anyMatch(settled -> {
-                    long has = settled.stream().filter(nodes -> nodes.contains(node)).count();
-                    return has > 1 || (has == 1 && settled.size() < GROUPS);
-                }));
+        Await.until(
+                TIMEOUT,
+                "a second data group to move to " + node,
+                this::clusters,
+                all -> all.stream()
+                        .map(body -> members(body.path("groups")).values())
+                        .anyMatch(settled -> {
+                            long has = settled.stream()
+                                    .filter(nodes -> nodes.contains(node))
+                                    .count();
+                            return has > 1 || (has == 1 && settled.size() < GROUPS);
+                        }));
     }
 
     /** The members of each data group, excluding moves in progress. */

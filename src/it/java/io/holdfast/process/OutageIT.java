@@ -25,7 +25,8 @@ class OutageIT {
                 ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("outage", 1).with("holdfast.data-groups", 1)));
         try (var api = new RetryingClient(cluster)) {
             // The node registers in the background. A reader that missed this event would rightly get 410.
-            assertThat(api.get("n1", "/events?since=oldest&types=node.enlisted&wait=15s").path("events"))
+            assertThat(api.get("n1", "/events?since=oldest&types=node.enlisted&wait=15s")
+                            .path("events"))
                     .isNotEmpty();
             api.put("n1", "/queues/jobs", Map.of());
             api.put("n1", "/caches/tokens", Map.of());

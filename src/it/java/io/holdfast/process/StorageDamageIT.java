@@ -312,8 +312,10 @@ class StorageDamageIT {
 
     /** Either of the other nodes may lead when the follower returns. */
     private void writeUntilPurgedPast(long index) {
-        writeUntil("a log that is purged past " + index, () -> cluster.namesWithout(follower).stream()
-                .allMatch(node -> NodeLogFiles.of(cluster, node).logStart() > index));
+        writeUntil(
+                "a log that is purged past " + index,
+                () -> cluster.namesWithout(follower).stream()
+                        .allMatch(node -> NodeLogFiles.of(cluster, node).logStart() > index));
     }
 
     private static void writeUntil(String wanted, BooleanSupplier isThere) {

@@ -201,7 +201,8 @@ final class LocalCluster implements AutoCloseable {
     void awaitContact() {
         Eventually.until(
                 () -> running().stream()
-                        .allMatch(node -> others(node).stream().allMatch(raftNode(node).clusterMembership()::isAlive)),
+                        .allMatch(node ->
+                                others(node).stream().allMatch(raftNode(node).clusterMembership()::isAlive)),
                 this::describe);
     }
 

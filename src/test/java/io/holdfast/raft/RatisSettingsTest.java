@@ -35,11 +35,14 @@ class RatisSettingsTest {
     @Test
     void aLeaderToleratesPausesUpToTheElectionTimeout() {
         var configured = Map.of("raft.election-timeout-min", "5s", "raft.election-timeout-max", "8s");
-        var tuning = new Binder(new MapConfigurationPropertySource(configured)).bindOrCreate("raft", ConsensusProperties.class);
+        var tuning = new Binder(new MapConfigurationPropertySource(configured))
+                .bindOrCreate("raft", ConsensusProperties.class);
 
         var settings = RatisSettings.properties(tuning, new RatisSettings.Place(Path.of("unused"), 1 << 20, false));
 
-        assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(settings).toLong(TimeUnit.SECONDS)).isEqualTo(5);
+        assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(settings)
+                        .toLong(TimeUnit.SECONDS))
+                .isEqualTo(5);
     }
 
     @Test

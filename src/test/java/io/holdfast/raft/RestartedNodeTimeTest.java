@@ -45,7 +45,9 @@ class RestartedNodeTimeTest {
 
     private static boolean write(LocalCluster cluster) {
         var request = new Request(null, 0, null, new Add("counter", 1, Payload.NONE));
-        return LocalCluster.acrossElections(() -> cluster.group("n1", 0).submit(request)).sequence() > 0;
+        return LocalCluster.acrossElections(() -> cluster.group("n1", 0).submit(request))
+                        .sequence()
+                > 0;
     }
 
     private static long offset(Path file) {

@@ -115,7 +115,10 @@ class SnapshotReceptionTest {
                 // Bypass the transport, which would reject the chunk. Ratis then considers the operation in progress
                 // forever.
                 var late = chunk(leader, follower, "late", 5);
-                return new Refusal(leader, name, catchThrowable(() -> follower.getRaftServer().installSnapshot(late)));
+                return new Refusal(
+                        leader,
+                        name,
+                        catchThrowable(() -> follower.getRaftServer().installSnapshot(late)));
             });
             assertThat(refusal.failure()).isInstanceOf(IOException.class);
             var stuck = division(cluster, refusal.follower());

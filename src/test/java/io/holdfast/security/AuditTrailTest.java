@@ -128,8 +128,7 @@ class AuditTrailTest {
         admin.get("/api/v1/backup");
 
         Eventually.until(
-                () ->
-                        all().stream().anyMatch(line -> line.contains("\"getBackup\"") && line.contains(admin.key())));
+                () -> all().stream().anyMatch(line -> line.contains("\"getBackup\"") && line.contains(admin.key())));
     }
 
     @Test

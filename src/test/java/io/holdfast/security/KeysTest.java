@@ -75,7 +75,8 @@ class KeysTest {
                         .status())
                 .isEqualTo(200);
         consensus.pass(1_000);
-        Eventually.until(() -> http.get(CLUSTER, "X-Api-Key", made.string("token")).status() == 401);
+        Eventually.until(
+                () -> http.get(CLUSTER, "X-Api-Key", made.string("token")).status() == 401);
     }
 
     @Test

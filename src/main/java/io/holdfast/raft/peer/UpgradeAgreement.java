@@ -108,7 +108,10 @@ public final class UpgradeAgreement implements FeatureLevel {
         heard.values().forEach(answer -> raiseTo(answer.agreed()));
         heard.values().forEach(this::checkRecord);
         if (isComplete) {
-            raiseTo(others.stream().mapToInt(other -> levelOf(other, heard.get(other.node()))).min().orElse(FeatureBound.CURRENT));
+            raiseTo(others.stream()
+                    .mapToInt(other -> levelOf(other, heard.get(other.node())))
+                    .min()
+                    .orElse(FeatureBound.CURRENT));
         }
         if (agreed < FeatureBound.CURRENT) {
             others.forEach(this::ask);

@@ -57,7 +57,9 @@ public final class RatisSettings {
         // Ten seconds by default: after a network partition heals, the cluster would wait that long for its leader to
         // stand again. It is also the pause after which a leader steps down, which in a single-node cluster would only
         // interrupt its clients. A pause that followers tolerate must not depose the leader either.
-        long stepDownMillis = Math.max(isAlone ? PAUSE_ALONE_MILLIS : STEP_DOWN_WAIT_MILLIS, tuning.electionTimeoutMin().toMillis());
+        long stepDownMillis = Math.max(
+                isAlone ? PAUSE_ALONE_MILLIS : STEP_DOWN_WAIT_MILLIS,
+                tuning.electionTimeoutMin().toMillis());
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, millis(stepDownMillis));
         RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
         // IdempotencyTable recognises repeated requests; Ratis' cache need only outlive its own retries, of which there

@@ -216,7 +216,8 @@ final class CoherentCluster implements AutoCloseable {
     /** Writes as a node without a lease does: the writer keeps no copy. */
     CacheResult.Written store(CacheKey key, String text, String... tags) {
         var request = request(write(key, text, Freshness.NEVER_EXPIRES, List.of(tags)));
-        return (CacheResult.Written) retrying(() -> ports.group("n2").submit(request)).result();
+        return (CacheResult.Written)
+                retrying(() -> ports.group("n2").submit(request)).result();
     }
 
     CacheResult.Written write(String node, String key, String text) {

@@ -21,7 +21,6 @@ import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.CoherenceInspector.AtNode;
 import io.holdfast.cache.access.CoherenceInspector.RefreshCounts;
 import io.holdfast.cache.access.ReadConsistency;
-import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.access.ReadResult.Source;
 import io.holdfast.cache.access.ReadResult.State;
 import io.holdfast.cache.protocol.HomeCopyView;

@@ -157,7 +157,8 @@ class BatchControllerTest {
             http.post(cache + "/entries/%7Ba%7D" + i + "/increment", "{}");
         }
 
-        Eventually.until(() -> http.get(cache + "/entries").json().required("keys").size() <= 5, "too few evictions");
+        Eventually.until(
+                () -> http.get(cache + "/entries").json().required("keys").size() <= 5, "too few evictions");
     }
 
     /** The other items are written, unless the batch is atomic. */

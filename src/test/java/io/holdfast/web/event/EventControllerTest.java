@@ -140,10 +140,15 @@ class EventControllerTest {
     void aStreamResumesAfterAGapWhileAFullFeedMovesOn() {
         var since = http.get("/api/v1/events").string("last");
         var held = acquire("{\"owner\":\"alice\"}");
-        var event = consensus.events().after(EventFeed.EventId.parse(since), 1).getFirst().event();
+        var event = consensus
+                .events()
+                .after(EventFeed.EventId.parse(since), 1)
+                .getFirst()
+                .event();
         consensus.fillFeed(event, EventFeed.KEPT_MAX);
 
-        var gap = http.get("/api/v1/events", "Accept", "text/event-stream", "Last-Event-ID", since).text();
+        var gap = http.get("/api/v1/events", "Accept", "text/event-stream", "Last-Event-ID", since)
+                .text();
         release(held);
 
         assertThat(gap).contains("event: gap");
