@@ -91,7 +91,7 @@ public final class Holdfast implements AutoCloseable {
     /**
      * Returns the state of the cluster as one node sees it.
      *
-     * @throws ClusterUnavailableException if no node responds within three seconds
+     * @throws ClusterUnavailableException if no attempt succeeds within three seconds; each attempt has one second
      */
     public ClusterStatus status() {
         return ClusterStatus.of(
