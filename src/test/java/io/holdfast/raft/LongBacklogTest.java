@@ -116,7 +116,7 @@ class LongBacklogTest {
         stores.place(data);
         try (var opened = stores.open(null)) {
             var saved = new AtomicReference<Snapshot>();
-            long heap = UsedHeap.keptBy(() -> {
+            long heap = UsedHeap.roughlyKeptBy(() -> {
                 var replica = Replicas.of(List.of(QUEUES), GroupStorage.of(opened));
                 fill(replica);
                 saved.set(Snapshot.of(replica));
