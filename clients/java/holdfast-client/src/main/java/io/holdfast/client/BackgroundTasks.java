@@ -34,12 +34,18 @@ final class BackgroundTasks implements AutoCloseable {
         };
     }
 
-    /** Runs an internal task. Closing the client interrupts it; once the client is closed, the task is dropped. */
-    void execute(InterruptibleTask task) {
+    /**
+     * Runs an internal task, which closing the client interrupts.
+     *
+     * @return false if the task was dropped because the client is closed
+     */
+    boolean execute(InterruptibleTask task) {
         try {
             workers.execute(() -> run(task));
+            return true;
         } catch (RejectedExecutionException e) {
             LOG.log(Level.DEBUG, "dropped a task because the client is closed");
+            return false;
         }
     }
 

@@ -32,7 +32,7 @@ public final class Holdfast implements AutoCloseable {
     private final ClientContext context;
     private final Locks locks;
     private final CacheCircuitBreaker cacheBreaker;
-    private final SendInterceptor sendInterceptor;
+    private final Queues queues;
 
     Holdfast(
             ClusterClient cluster,
@@ -41,7 +41,7 @@ public final class Holdfast implements AutoCloseable {
             SendInterceptor sendInterceptor,
             Duration cacheLimit) {
         this.cluster = cluster;
-        this.sendInterceptor = sendInterceptor;
+        queues = new Queues(cluster, background, sendInterceptor);
         var sessions = new Sessions(cluster, background, counters, session);
         context = new ClientContext(cluster, background, sessions, new Cleanups(cluster, background));
         locks = new Locks(new LockRequests(context, counters), host);
@@ -80,7 +80,7 @@ public final class Holdfast implements AutoCloseable {
 
     /** Returns a handle to the named queue, without creating it. */
     public MessageQueue queue(String name) {
-        return new MessageQueue(cluster, background, sendInterceptor, name, null);
+        return queues.get(name);
     }
 
     /** Returns a handle to the named cache, without creating it. */
