@@ -37,8 +37,9 @@ const one = {
   title: ({names}) => names[0],
   load: async ({names: [name], query: {cursor}}, read) => ({
     stats: await read(path`/caches/${name}/stats`), page: await read(path`/caches/${name}/entries`, {cursor}),
+    clients: hasRole('reader', 'cache', '') && (await read(path`/caches/${name}`)).clientCopies && (await read(path`/cache-clients`)).clients,
   }),
-  view: ({stats, page}, {names: [name]}) => html`
+  view: ({stats, page, clients}, {names: [name]}) => html`
     <${Panel} title="Statistics" get=${path`/caches/${name}/stats`} side=${hasRole('operator', 'cache', name) && html`<${Action} action=${clear(name)}>Clear<//>`}>
       <${Facts} of=${[['Entries', number(stats.entries)], ['Size', `${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}`],
     ['Evicted', number(stats.counts.evicted)], ['Expired', number(stats.counts.expired)], ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
@@ -46,7 +47,10 @@ const one = {
     ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)])]} /><//>
     <${List} title="Entries" get=${path`/caches/${name}/entries`} rows=${page.keys} id=${one => one.key} none="No entries." columns=${[
   text('Key', one => html`<${Link} to=${['caches', name, one.key]} />`), text('Version', 'version'), text('State', 'state'), size('Size', 'bytes')]} />
-      <${Pages} cursor=${page.cursor} />`,
+      <${Pages} cursor=${page.cursor} />
+    ${clients && html`<${List} title="Clients that keep copies" get=${path`/cache-clients`} rows=${clients} id=${one => `${one.node} ${one.client}`}
+      none="No client has a lease. The Java client opens one for withLocalCopies()." columns=${[
+  text('Client', 'client'), text('Node', 'node'), count('Copies of all caches', one => one.copies), count('Unconfirmed invalidations', one => one.unconfirmed)]} />`}`,
 };
 
 /** The MESI states of a copy. */
@@ -76,7 +80,8 @@ const entry = {
       ${' '}Home node: ${line.home ?? 'none'}.${pending.length > 0 && html` <${Mark} kind="warn">Waiting for ${pending.join(', ')} to acknowledge an invalidation.<//>`}</p>
     <${List} title="Copies" get=${`${of}/line`} rows=${line.nodes} id=${one => one.node} none="No node has a copy in memory. The first read creates one." columns=${[
   text('Node', 'node'), text('State', one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`),
-  text('Version', one => one.readable && one.version), left('Lease left', one => one.readable && one.leaseMillis)]} />
+  text('Version', one => one.readable && one.version), left('Lease left', one => one.readable && one.leaseMillis),
+  text('Clients with a copy', one => one.clients?.join(', '))]} />
     <${Panel} title="Value" get=${of}>${shown.of === of && shown.version === line.version ? html`<pre class="command">${shown.text}</pre>`
     : html`<p><button onClick=${() => show(of)}>Load value</button>
       <small> This creates a copy on this node.</small></p>`}<//>`;

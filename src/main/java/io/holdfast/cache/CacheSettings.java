@@ -1,6 +1,8 @@
 package io.holdfast.cache;
 
 import io.holdfast.core.Bounds;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Since;
 
 /**
  * The configuration of a cache.
@@ -11,8 +13,15 @@ import io.holdfast.core.Bounds;
  *     entries do not all expire at once
  * @param negativeMillis how long a negative entry ("there is none") is fresh if it is written without a lifetime
  * @param backing the backing store, if any
+ * @param clientCopies whether clients may keep copies of entries
  */
-public record CacheSettings(long bytesMax, Freshness windows, int jitterPercent, long negativeMillis, Backing backing) {
+public record CacheSettings(
+        long bytesMax,
+        Freshness windows,
+        int jitterPercent,
+        long negativeMillis,
+        Backing backing,
+        @Since(FeatureBound.REVISED_RULES) boolean clientCopies) {
 
     /** The kind of backing store. */
     public enum Backing {
@@ -26,6 +35,10 @@ public record CacheSettings(long bytesMax, Freshness windows, int jitterPercent,
     /** The default cache settings. */
     public static final CacheSettings DEFAULT =
             new CacheSettings(1L << 30, Freshness.NEVER_EXPIRES, 0, 60_000, Backing.NONE);
+
+    public CacheSettings(long bytesMax, Freshness windows, int jitterPercent, long negativeMillis, Backing backing) {
+        this(bytesMax, windows, jitterPercent, negativeMillis, backing, false);
+    }
 
     public CacheSettings {
         Bounds.check("maxBytes", bytesMax, 1, CacheLimits.BYTES_MAX);

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -45,8 +46,8 @@ final class AuditTrail implements Audit, SmartLifecycle {
     private static final int FORBIDDEN = 403;
     private static final int UNAUTHENTICATED_PER_SECOND = 20;
 
-    /** Keep-alives come every few seconds and are not recorded. */
-    private static final String KEEPALIVE = "keepSessionAlive";
+    /** Frequent operations that change no data, although they are not a GET. */
+    private static final Set<String> UNRECORDED = Set.of("keepSessionAlive", "getCacheEntries", "pollCacheLease");
 
     /** The only read that is recorded, because it exports all data. */
     private static final String BACKUP = "getBackup";
@@ -92,7 +93,7 @@ final class AuditTrail implements Audit, SmartLifecycle {
         var operation = operation(request);
         if (response.getStatus() == FORBIDDEN
                 || operation.equals(BACKUP)
-                || (changes && !operation.equals(KEEPALIVE))) {
+                || (changes && !UNRECORDED.contains(operation))) {
             enqueue(line(request, Caller.of(request), operation, response.getStatus(), "", response));
         }
     }

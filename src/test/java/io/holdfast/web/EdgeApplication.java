@@ -46,6 +46,11 @@ public class EdgeApplication {
     }
 
     @Bean
+    InMemoryClientLeases clientLeases() {
+        return new InMemoryClientLeases();
+    }
+
+    @Bean
     SwitchableFeatureLevel featureLevel() {
         return new SwitchableFeatureLevel();
     }

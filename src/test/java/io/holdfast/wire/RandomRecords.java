@@ -89,7 +89,8 @@ final class RandomRecords {
                     next(Freshness.class),
                     random.nextInt(CacheSettings.JITTER_PERCENT_MAX),
                     random.nextLong(1, CacheLimits.WINDOW_MILLIS_MAX),
-                    draw(List.of(CacheSettings.Backing.values())));
+                    draw(List.of(CacheSettings.Backing.values())),
+                    random.nextBoolean());
         }
         return type == QueueSettings.class ? queueSettings() : null;
     }

@@ -18,8 +18,21 @@ public interface CoherenceInspector {
      * @param version of its copy; 0 if it has none
      * @param readable whether the copy may be read now
      * @param leaseMillis remaining time of the node's lease by its own clock; zero or negative if it has none
+     * @param clients the clients of the node that may have a copy
      */
-    record AtNode(String node, boolean answered, String state, long version, boolean readable, long leaseMillis) {}
+    record AtNode(
+            String node,
+            boolean answered,
+            String state,
+            long version,
+            boolean readable,
+            long leaseMillis,
+            List<String> clients) {
+
+        public AtNode {
+            clients = List.copyOf(clients);
+        }
+    }
 
     /**
      * The state of an entry according to its home.

@@ -14,4 +14,7 @@ import java.time.Duration;
 public record ReadConsistency(boolean noCache, boolean onlyIfCached, Duration maxStale, Duration staleIfError) {
 
     public static final ReadConsistency LINEARIZABLE = new ReadConsistency(false, false, Duration.ZERO, Duration.ZERO);
+
+    /** Reads this node's valid copy, and never asks the home. */
+    public static final ReadConsistency LOCAL_COPY = new ReadConsistency(false, true, Duration.ZERO, Duration.ZERO);
 }

@@ -4,7 +4,6 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.protocol.CopyState;
-import io.holdfast.core.Payload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Asks nodes which copies they have. The answers are not a consistent snapshot: each node answers at its own time. */
@@ -31,22 +27,25 @@ final class ClusterInspection implements CoherenceInspector {
 
     @Override
     public Views of(CacheKey key, List<String> nodes) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        var asked = nodes.stream().map(node -> groups.look(node, key, TIMEOUT)).toList();
+        var request =
+                new CoherenceMessage.InspectEntry(groups.of(key).node().group().name(), key);
+        var asked =
+                nodes.stream().map(node -> groups.ask(node, request, TIMEOUT)).toList();
         AtHome home = null;
         var views = new ArrayList<AtNode>();
         for (int i = 0; i < nodes.size(); i++) {
-            var seen = await(asked.get(i), end, CoherenceMessage.EntryStatus.class);
+            var seen = asked.get(i).join() instanceof CoherenceMessage.EntryStatus status ? status : null;
             views.add(
                     seen == null
-                            ? new AtNode(nodes.get(i), false, "", 0, false, 0)
+                            ? new AtNode(nodes.get(i), false, "", 0, false, 0, List.of())
                             : new AtNode(
                                     nodes.get(i),
                                     true,
                                     seen.state(),
                                     seen.version(),
                                     seen.readable(),
-                                    seen.leaseMillis()));
+                                    seen.leaseMillis(),
+                                    seen.clients()));
             var said = seen == null ? null : seen.home();
             // A home that does not know yet that it was deposed has a lower term.
             if (said != null && (home == null || said.term() > home.term())) {
@@ -82,13 +81,11 @@ final class ClusterInspection implements CoherenceInspector {
 
     @Override
     public Map<String, List<CopyCounts>> copyCountsByNode(Set<String> nodes) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        var asked = new TreeMap<String, CompletableFuture<Payload>>();
-        nodes.forEach(node -> asked.put(node, groups.survey(node, TIMEOUT)));
+        var asked = new TreeMap<String, CompletableFuture<@Nullable CoherenceMessage>>();
+        nodes.forEach(node -> asked.put(node, groups.ask(node, new CoherenceMessage.Survey(), TIMEOUT)));
         var copyCountsByNode = new TreeMap<String, List<CopyCounts>>();
         asked.forEach((node, answer) -> {
-            var said = await(answer, end, CoherenceMessage.Surveyed.class);
-            if (said != null) {
+            if (answer.join() instanceof CoherenceMessage.Surveyed said) {
                 copyCountsByNode.put(node, said.copyCountsByNode());
             }
         });
@@ -100,18 +97,5 @@ final class ClusterInspection implements CoherenceInspector {
         return groups.parts().stream()
                 .mapToLong(part -> part.leaseRenewal().lapses())
                 .sum();
-    }
-
-    private <T extends CoherenceMessage> @Nullable T await(CompletableFuture<Payload> answer, long end, Class<T> type) {
-        try {
-            var payload = answer.get(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
-            var coherenceMessage = groups.messageCodec().read(payload);
-            return type.isInstance(coherenceMessage) ? type.cast(coherenceMessage) : null;
-        } catch (ExecutionException | TimeoutException _) {
-            return null;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return null;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.cache.coherence;
 
 import io.holdfast.cache.access.BackingStore;
+import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
@@ -11,6 +12,7 @@ import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.cluster.ShutdownPhases;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -78,6 +80,20 @@ class CoherenceConfiguration {
                 .description("Entries in this node's directories, which record the nodes that have copies")
                 .register(registry);
         return made;
+    }
+
+    @Bean
+    ClientLeases clientLeases(CoherentGroups groups, MeterRegistry registry) {
+        Gauge.builder("holdfast.cache.clients", groups.clients(), ClientCopies::leaseCount)
+                .description("Clients that have a lease from this node")
+                .register(registry);
+        Gauge.builder("holdfast.cache.client.copies", groups.clients(), ClientCopies::copyCount)
+                .description("Copies of entries that the clients of this node may have")
+                .register(registry);
+        FunctionCounter.builder("holdfast.cache.client.penalties", groups.clients(), ClientCopies::penalized)
+                .description("Leases that this node stopped renewing because their client delayed a change")
+                .register(registry);
+        return new RoutedClientLeases(groups);
     }
 
     /** Replaces the direct entry access, which queries the home on every read. */

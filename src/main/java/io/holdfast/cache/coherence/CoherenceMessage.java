@@ -3,12 +3,17 @@ package io.holdfast.cache.coherence;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.protocol.ClientIdentity;
+import io.holdfast.cache.protocol.ClientRenewal;
+import io.holdfast.cache.protocol.ClientView;
 import io.holdfast.cache.protocol.CopyGrant;
 import io.holdfast.cache.protocol.InvalidationScope;
 import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
+import io.holdfast.core.Since;
 import io.holdfast.wire.Codec;
 import java.util.Arrays;
 import java.util.List;
@@ -86,9 +91,15 @@ sealed interface CoherenceMessage {
      * The state of an entry on a node.
      *
      * @param home what the node knows as the home of the entry; null if it is not its home
+     * @param clients the clients of the node that may have a copy
      */
     record EntryStatus(
-            String state, long version, boolean readable, long leaseMillis, CoherenceInspector.@Nullable AtHome home)
+            String state,
+            long version,
+            boolean readable,
+            long leaseMillis,
+            CoherenceInspector.@Nullable AtHome home,
+            @Since(FeatureBound.REVISED_RULES) List<String> clients)
             implements CoherenceMessage {}
 
     /** Asks a node how many copies it has, and how long its leases last. */
@@ -96,6 +107,30 @@ sealed interface CoherenceMessage {
 
     /** The number of copies on a node, by data group. */
     record Surveyed(List<CoherenceInspector.CopyCounts> copyCountsByNode) implements CoherenceMessage {}
+
+    /** Acknowledges invalidations for which a node had to wait for its clients. */
+    record LateDone(String group, String node, Done done) implements CoherenceMessage {}
+
+    /** A request for the node that has opened a client's lease. */
+    sealed interface ClientRequest extends CoherenceMessage {
+        String lease();
+    }
+
+    record PollLease(String lease, ClientIdentity client, long confirmed) implements ClientRequest {}
+
+    record LeaseRenewed(ClientRenewal renewal) implements CoherenceMessage {}
+
+    record CloseLease(String lease, ClientIdentity client) implements ClientRequest {}
+
+    record GrantCopies(String lease, ClientIdentity client, List<CacheKey> keys) implements ClientRequest {}
+
+    /** @param lifetimes as returned by {@link io.holdfast.cache.access.ClientLeases#grant} */
+    record CopiesGranted(List<Long> lifetimes) implements CoherenceMessage {}
+
+    /** Asks a node for the leases of its clients. */
+    record ListClients() implements CoherenceMessage {}
+
+    record ClientsListed(List<ClientView> clients) implements CoherenceMessage {}
 
     List<Class<? extends Record>> TYPES = List.of(
             Read.class,
@@ -109,7 +144,15 @@ sealed interface CoherenceMessage {
             EntryStatus.class,
             Writer.class,
             Survey.class,
-            Surveyed.class);
+            Surveyed.class,
+            LateDone.class,
+            PollLease.class,
+            LeaseRenewed.class,
+            CloseLease.class,
+            GrantCopies.class,
+            CopiesGranted.class,
+            ListClients.class,
+            ClientsListed.class);
 
     /** Encodes and decodes messages. */
     final class MessageCodec {

@@ -28,6 +28,12 @@ record CoherenceProperties(
         @DefaultValue("8") int uselessCopies,
         @DefaultValue("1s") Duration unshared) {
 
+    /**
+     * The longest lease of a client. A node that starts must assume that clients of its previous process have such a
+     * lease, so this value must never decrease.
+     */
+    static final long CLIENT_LEASE_MILLIS_MAX = 1_500;
+
     private static final long RESEND_MILLIS = 250;
     private static final long SLACK_MILLIS = 100;
 
@@ -65,6 +71,19 @@ record CoherenceProperties(
                 directoryLines > 0 ? directoryLines : linesWithin(heapBytes / PART_FOR_LINES / groups),
                 uselessCopies,
                 unshared.toMillis());
+    }
+
+    /**
+     * The lease of a client. It fits into the two thirds that remain of the node's lease when that is renewed, and ends
+     * before a home would consider the waiting node unresponsive.
+     */
+    long clientLeaseMillis() {
+        return Math.min(lease.toMillis() / 2, CLIENT_LEASE_MILLIS_MAX);
+    }
+
+    /** Memory for recording the copies that clients hold. */
+    long clientDirectoryBytes() {
+        return nearBytes.toBytes() / 2;
     }
 
     private static int linesWithin(long bytes) {

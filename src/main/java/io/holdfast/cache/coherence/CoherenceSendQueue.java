@@ -52,7 +52,7 @@ final class CoherenceSendQueue implements AutoCloseable {
 
     private record Refresh(String group, Supplier<CoherenceMessage.Offer> offer) implements Item {}
 
-    private record Hint(String group, MessageToHome.Evicted hint) implements Item {}
+    private record Report(String group, MessageToHome report) implements Item {}
 
     /**
      * The queue for one node.
@@ -93,8 +93,9 @@ final class CoherenceSendQueue implements AutoCloseable {
         offer(node, new Refresh(group, offer));
     }
 
-    void hint(String node, String group, MessageToHome.Evicted hint) {
-        offer(node, new Hint(group, hint));
+    /** Sends an eviction hint or a delayed acknowledgement to a home. */
+    void report(String node, String group, MessageToHome report) {
+        offer(node, new Report(group, report));
     }
 
     private void offer(String node, Item item) {
@@ -132,6 +133,12 @@ final class CoherenceSendQueue implements AutoCloseable {
         batch.forEach(item ->
                 byGroup.computeIfAbsent(item.group(), _ -> new ArrayList<>()).add(item));
         for (var items : byGroup.entrySet()) {
+            var done = new CoherenceMessage.Done(
+                    reports(items.getValue(), MessageToHome.Invalidated.class),
+                    reports(items.getValue(), MessageToHome.TagsInvalidated.class));
+            if (!done.lines().isEmpty() || !done.tags().isEmpty()) {
+                sendAndAwait(queue.node(), new CoherenceMessage.LateDone(items.getKey(), nodeMessenger.self(), done));
+            }
             var orders = orders(items.getKey(), items.getValue());
             if (!orders.lines().isEmpty()
                     || !orders.tags().isEmpty()
@@ -140,14 +147,21 @@ final class CoherenceSendQueue implements AutoCloseable {
             } else if (!orders.offers().isEmpty()) {
                 sendRefreshes(queue, orders);
             }
-            var hints = items.getValue().stream()
-                    .filter(Hint.class::isInstance)
-                    .map(item -> ((Hint) item).hint())
-                    .toList();
+            var hints = reports(items.getValue(), MessageToHome.Evicted.class);
             if (!hints.isEmpty()) {
                 sendAndAwait(queue.node(), new CoherenceMessage.Hints(items.getKey(), nodeMessenger.self(), hints));
             }
         }
+    }
+
+    private static <T extends MessageToHome> List<T> reports(List<Item> items, Class<T> type) {
+        var reports = new ArrayList<T>();
+        for (var item : items) {
+            if (item instanceof Report one && type.isInstance(one.report())) {
+                reports.add(type.cast(one.report()));
+            }
+        }
+        return reports;
     }
 
     private static CoherenceMessage.HomeBatch orders(String group, List<Item> items) {

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     private final CoherenceMessage.MessageCodec messageCodec = new CoherenceMessage.MessageCodec();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CoherenceSendQueue coherenceSendQueue;
+    private final ClientCopies clients;
+    private final LocalClientLeases clientLeases;
     private final List<Part> parts = new ArrayList<>();
     private final PeriodicTask ticker = PeriodicTask.selfPaced("cache-leases", TICK, this::tickAll);
     private volatile boolean closed;
@@ -73,18 +76,31 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         var clock = dependencies.clock();
         var timeout = properties.lease().multipliedBy(3);
         var settings = properties.home(Runtime.getRuntime().maxMemory(), Math.max(1, entryRouter.count()));
+        var predecessor =
+                Duration.ofMillis(CoherenceProperties.lengthened(CoherenceProperties.CLIENT_LEASE_MILLIS_MAX));
+        this.clients = new ClientCopies(
+                properties, predecessor, group -> parts.get(group).node().leaseMillis(), System::nanoTime);
+        this.clientLeases = new LocalClientLeases(clients, key -> of(key).node(), threads);
         for (int number = 0; number < entryRouter.count(); number++) {
             var group = entryRouter.group(number);
             var home = new HomeGate(group, settings, this, meters, messageCodec, timeout);
             dependencies.gates().install(group.name(), home);
             var route = new RoutedHomeClient(group, home, nodeMessenger, messageCodec);
             long bytes = properties.nearBytes().toBytes() / entryRouter.count();
-            var node = new LocalCopies(group, bytes, clock, route, refreshMeters, threads, hint -> {
-                var leader = group.leader();
-                if (leader != null && !closed) {
-                    coherenceSendQueue.hint(leader.node(), group.name(), hint);
-                }
-            });
+            var node = new LocalCopies(
+                    group,
+                    bytes,
+                    clock,
+                    route,
+                    refreshMeters,
+                    threads,
+                    new LocalCopies.Clients(clients, number),
+                    report -> {
+                        var leader = group.leader();
+                        if (leader != null && !closed) {
+                            coherenceSendQueue.report(leader.node(), group.name(), report);
+                        }
+                    });
             parts.add(new Part(node, home, new LeaseRenewal(nodeMessenger.self(), node, clock, threads, properties)));
         }
         nodeMessenger.receive(this::answer);
@@ -96,6 +112,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
 
     /** Returns the delay before the next tick. */
     private Duration tickAll() {
+        clients.tick();
         parts.forEach(CoherentGroups::tick);
         return isInUse() ? TICK : IDLE_TICK;
     }
@@ -105,6 +122,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
      * groups have recorded the release, or after the timeout.
      */
     void giveUpLeases(Duration timeout) {
+        clients.stop();
         var returns = parts.stream()
                 .map(part -> CompletableFuture.runAsync(part.leaseRenewal()::giveUp, threads))
                 .toArray(CompletableFuture<?>[]::new);
@@ -123,7 +141,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                 return true;
             }
         }
-        return false;
+        return clients.leaseCount() > 0;
     }
 
     private static void tick(Part part) {
@@ -141,6 +159,10 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
 
     List<Part> parts() {
         return parts;
+    }
+
+    ClientCopies clients() {
+        return clients;
     }
 
     Part of(CacheKey key) {
@@ -178,6 +200,12 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                 named(hints.group()).home().hinted(hints.node(), hints.lines());
                 yield new CoherenceMessage.Noted();
             }
+            case CoherenceMessage.LateDone late -> {
+                named(late.group()).home().done(late.node(), late.done());
+                yield new CoherenceMessage.Noted();
+            }
+            case CoherenceMessage.ClientRequest request -> clientLeases.answer(request);
+            case CoherenceMessage.ListClients _ -> new CoherenceMessage.ClientsListed(clients.views());
             case CoherenceMessage.InspectEntry look -> seen(named(look.group()), look.key());
             case CoherenceMessage.Survey _ ->
                 new CoherenceMessage.Surveyed(
@@ -201,18 +229,13 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return part.node().seen(key, home);
     }
 
-    /** Asks a node, which may be this one, for the state of an entry. */
-    CompletableFuture<Payload> look(String node, CacheKey key, Duration timeout) {
-        return nodeMessenger.ask(
-                node,
-                messageCodec.write(
-                        new CoherenceMessage.InspectEntry(of(key).node().group().name(), key)),
-                timeout);
-    }
-
-    /** Asks a node, which may be this one, how many copies it has. */
-    CompletableFuture<Payload> survey(String node, Duration timeout) {
-        return nodeMessenger.ask(node, messageCodec.write(new CoherenceMessage.Survey()), timeout);
+    /** Sends a request to a node, which may be this one. The result is null if there is no answer in time. */
+    CompletableFuture<@Nullable CoherenceMessage> ask(String node, CoherenceMessage request, Duration timeout) {
+        return nodeMessenger
+                .ask(node, messageCodec.write(request), timeout)
+                .<@Nullable CoherenceMessage>thenApply(messageCodec::read)
+                .exceptionally(_ -> null)
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     CoherenceInspector.InvalidationCounts invalidationCounts(CacheName cache) {
@@ -221,10 +244,6 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
 
     CoherenceInspector.RefreshCounts refreshCounts(CacheName cache) {
         return refreshMeters.of(cache);
-    }
-
-    CoherenceMessage.MessageCodec messageCodec() {
-        return messageCodec;
     }
 
     private CoherenceMessage answerRead(CoherenceMessage.Read read) {

@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,8 @@ final class LeaseRenewal {
 
     /** Maximum attempts to release the lease, since one or two renewals may still be in flight. */
     private static final int END_ATTEMPTS_MAX = 3;
+
+    private static final long CLIENT_CHECK_NANOS = 5_000_000;
 
     private final String node;
     private final LocalCopies localCopies;
@@ -79,7 +82,7 @@ final class LeaseRenewal {
             localCopies.lost();
             return;
         }
-        boolean isDue = isWanted && now - renewedMillis >= leaseMillis / 3;
+        boolean isDue = isWanted && now - renewedMillis >= leaseMillis / 3 && (isOpen || localCopies.mayEndLease());
         if (isDue && isAsking.compareAndSet(false, true)) {
             threads.execute(() -> {
                 try {
@@ -112,10 +115,10 @@ final class LeaseRenewal {
         long asked = clock.millis();
         renewedMillis = asked;
         long incarnation = localCopies.incarnation();
-        if (incarnation == 0) {
-            open(asked);
-        } else {
+        if (incarnation != 0) {
             renew(incarnation, asked);
+        } else if (localCopies.mayEndLease()) {
+            open(asked);
         }
     }
 
@@ -168,12 +171,19 @@ final class LeaseRenewal {
 
     /**
      * Releases the lease permanently and stops serving its copies, so that no change must wait for it to expire.
+     * First waits until clients have dropped their copies, which takes one client lease at most.
      *
      * @throws ClusterException if the release could not be committed; changes then wait until the lease expires
      */
     void giveUp() {
         givenUp = true;
         long incarnation = localCopies.close();
+        while (incarnation != 0 && !localCopies.mayEndLease()) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            LockSupport.parkNanos(CLIENT_CHECK_NANOS);
+        }
         if (incarnation != 0) {
             end(incarnation, renewals.get());
         }

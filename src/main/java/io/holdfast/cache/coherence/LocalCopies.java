@@ -7,6 +7,7 @@ import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.coherence.RemoteRead.Outcome;
 import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CachedCopy;
+import io.holdfast.cache.protocol.ClientIdentity;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cluster.DataGroup;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,17 @@ final class LocalCopies {
     /** The result of a read, and the state of the local copy afterwards. */
     record LocalRead(CachedValue held, CopyState state) {}
 
+    /**
+     * The clients of this node.
+     *
+     * @param group the number of the data group in their directory
+     */
+    record Clients(ClientCopies copies, int group) {}
+
     private final DataGroup group;
+    private final ClientCopies clients;
+    private final int groupNumber;
+    private final Consumer<MessageToHome> toHome;
     private final NearCache near;
     private final CacheAgent<CachedValue> agent;
     private final SuspendAwareClock clock;
@@ -39,7 +51,7 @@ final class LocalCopies {
     private boolean closed;
     private volatile long lastReadMillis = Long.MIN_VALUE;
 
-    /** @param evicted receives copies that were evicted for lack of space */
+    /** @param toHome receives eviction hints, and acknowledgements that had to wait for clients */
     LocalCopies(
             DataGroup group,
             long bytesMax,
@@ -47,24 +59,34 @@ final class LocalCopies {
             HomeClient homeClient,
             RefreshMeters refreshMeters,
             Executor threads,
-            java.util.function.Consumer<MessageToHome.Evicted> evicted) {
+            Clients clients,
+            Consumer<MessageToHome> toHome) {
         this.group = group;
+        this.clients = clients.copies();
+        this.groupNumber = clients.group();
+        this.toHome = toHome;
         this.clock = clock;
         this.homeClient = homeClient;
-        this.near = new NearCache(bytesMax, threads, (key, cachedCopy) -> evicted.accept(lost(key, cachedCopy)));
+        this.near = new NearCache(bytesMax, threads, this::evicted);
         // A home may answer a refresh request after this node was restarted; that answer must not match a new read.
         this.agent = new CacheAgent<>(near, System.currentTimeMillis() << 10);
         this.remoteReads = new RemoteReads(near, agent, clock, homeClient, refreshMeters, lock);
-        this.changes = new LocalWrites(group, agent, clock, homeClient, lock);
+        this.changes = new LocalWrites(group, agent, clock, homeClient, this.clients, lock);
     }
 
-    private MessageToHome.Evicted lost(CacheKey key, CachedCopy<CachedValue> cachedCopy) {
+    /** The home is not told while a client has the entry: it must continue to send invalidations to this node. */
+    private void evicted(CacheKey key, CachedCopy<CachedValue> cachedCopy) {
+        MessageToHome.Evicted hint;
         lock.lock();
         try {
-            return agent.evicted(key, cachedCopy);
+            hint = agent.evicted(key, cachedCopy);
+            if (clients.isHeld(key)) {
+                return;
+            }
         } finally {
             lock.unlock();
         }
+        toHome.accept(hint);
     }
 
     DataGroup group() {
@@ -88,6 +110,36 @@ final class LocalCopies {
         cachedCopy.use();
         noteRead(now);
         return cachedCopy;
+    }
+
+    /**
+     * Registers a client as a holder of an entry of which this node has a readable copy.
+     *
+     * @return how long the client's copy may be read; 0 if the client must not keep one
+     */
+    long grant(String lease, ClientIdentity client, CacheKey key) {
+        lock.lock();
+        try {
+            var cachedCopy = readable(key);
+            if (cachedCopy == null
+                    || !clients.grant(
+                            lease,
+                            client,
+                            key,
+                            groupNumber,
+                            cachedCopy.value().lookup().tags())) {
+                return 0;
+            }
+            long until = cachedCopy.untilMillis();
+            return until == Long.MAX_VALUE ? until : Math.max(0, CoherenceProperties.shortened(until - clock.millis()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Whether no client relies on this node's last lease, so that it may be replaced or released. */
+    boolean mayEndLease() {
+        return clients.mayEndNodeLease(groupNumber);
     }
 
     /** The copy of the entry even if it may not be read: it may be outdated. */
@@ -120,9 +172,12 @@ final class LocalCopies {
         return changes.change(key, request);
     }
 
-    /** Ends refreshes that were not answered in time. */
+    /** Ends refreshes that were not answered in time, and keeps the lease in use while clients have copies. */
     void tick() {
         remoteReads.tick();
+        if (clients.isHeld(groupNumber)) {
+            noteRead(clock.millis());
+        }
     }
 
     /** Reads the entry from its home regardless of local copies, and leaves those as they are. */
@@ -132,7 +187,10 @@ final class LocalCopies {
         return new LocalRead(new CachedValue(shown.lookup(), asked), CopyState.INVALID);
     }
 
-    /** Applies a batch of invalidations, downgrades and refreshes from a home. */
+    /**
+     * Applies a batch of invalidations, downgrades and refreshes from a home. Invalidations of copies that clients hold
+     * are acknowledged later, so that they do not delay the others.
+     */
     CoherenceMessage.Done applyBatch(CoherenceMessage.HomeBatch orders) {
         var lines = new ArrayList<MessageToHome.Invalidated>(orders.lines().size());
         var tags = new ArrayList<MessageToHome.TagsInvalidated>(orders.tags().size());
@@ -140,9 +198,19 @@ final class LocalCopies {
         lock.lock();
         try {
             orders.offers().forEach(offer -> remoteReads.take(offer, answered));
-            orders.lines().forEach(order -> lines.add(remoteReads.invalidate(order)));
+            for (var order : orders.lines()) {
+                var done = remoteReads.invalidate(order);
+                if (clients.invalidate(order, () -> toHome.accept(done))) {
+                    lines.add(done);
+                }
+            }
             orders.downgrades().forEach(agent::downgrade);
-            orders.tags().forEach(order -> tags.add(agent.invalidate(order)));
+            for (var order : orders.tags()) {
+                var done = agent.invalidate(order);
+                if (clients.invalidate(groupNumber, order, () -> toHome.accept(done))) {
+                    tags.add(done);
+                }
+            }
         } finally {
             lock.unlock();
         }
@@ -186,6 +254,7 @@ final class LocalCopies {
             closed = true;
             long incarnation = agent.incarnation();
             agent.stopped();
+            clients.invalidate(groupNumber);
             return incarnation;
         } finally {
             lock.unlock();
@@ -205,6 +274,7 @@ final class LocalCopies {
         lock.lock();
         try {
             agent.lost();
+            clients.invalidate(groupNumber);
         } finally {
             lock.unlock();
         }
@@ -219,14 +289,16 @@ final class LocalCopies {
             boolean isReadable = cachedCopy != null && agent.isReadable(cachedCopy, now);
             long version = cachedCopy == null ? 0 : cachedCopy.value().lookup().version();
             return new CoherenceMessage.EntryStatus(
-                    agent.view(key).state(), version, isReadable, leaseMillis(now), home);
+                    agent.view(key).state(), version, isReadable, leaseMillis(), home, clients.holders(key));
         } finally {
             lock.unlock();
         }
     }
 
-    private long leaseMillis(long now) {
-        return agent.incarnation() == 0 ? 0 : agent.leaseUntilMillis() - now;
+    /** The remaining time of the lease; zero or negative if there is none. Takes no lock. */
+    long leaseMillis() {
+        long until = agent.leaseUntilMillis();
+        return until == Long.MIN_VALUE ? 0 : until - clock.millis();
     }
 
     /** The number of copies of the group's entries, and the remaining time of the lease. */
@@ -234,7 +306,7 @@ final class LocalCopies {
         var lines = lines();
         return new CoherenceInspector.CopyCounts(
                 group.name(),
-                leaseMillis(clock.millis()),
+                leaseMillis(),
                 lines.getOrDefault(CopyState.SHARED, 0),
                 lines.getOrDefault(CopyState.EXCLUSIVE, 0),
                 lines.getOrDefault(CopyState.MODIFIED, 0));

@@ -23,6 +23,7 @@ final class LocalWrites {
     private final CacheAgent<CachedValue> agent;
     private final SuspendAwareClock clock;
     private final HomeClient homeClient;
+    private final ClientCopies clients;
     private final ReentrantLock lock;
     private final Timeouts timeouts = new Timeouts();
     /**
@@ -37,11 +38,13 @@ final class LocalWrites {
             CacheAgent<CachedValue> agent,
             SuspendAwareClock clock,
             HomeClient homeClient,
+            ClientCopies clients,
             ReentrantLock lock) {
         this.group = group;
         this.agent = agent;
         this.clock = clock;
         this.homeClient = homeClient;
+        this.clients = clients;
         this.lock = lock;
     }
 
@@ -103,14 +106,18 @@ final class LocalWrites {
     }
 
     /**
-     * Starts an exclusive write; null if other nodes are known to have the entry, or a request for it is in flight
-     * here.
+     * Starts an exclusive write; null if other nodes or this node's clients are known to have the entry, or a request
+     * for it is in flight here.
      */
     private CacheAgent.@Nullable Write beginAlone(CacheKey key, CompletableFuture<@Nullable Outcome> landing) {
         lock.lock();
         try {
             var view = agent.view(key);
-            if (agent.incarnation() == 0 || view.copyState() == CopyState.SHARED || view.reads() || view.writes()) {
+            if (agent.incarnation() == 0
+                    || view.copyState() == CopyState.SHARED
+                    || view.reads()
+                    || view.writes()
+                    || clients.isHeld(key)) {
                 return null;
             }
             changes.put(key, landing);

@@ -5,21 +5,17 @@ import io.holdfast.cache.CacheCommand.DeleteAll;
 import io.holdfast.cache.CacheCommand.Item;
 import io.holdfast.cache.CacheCommand.Removal;
 import io.holdfast.cache.CacheCommand.WriteAll;
-import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheResult.Batched;
 import io.holdfast.cache.CacheResult.ItemResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.access.EntryAccess;
-import io.holdfast.cache.access.ReadConsistency;
-import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -28,25 +24,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
-/** Reads or changes many entries, split by data group; the groups work in parallel. */
+/** Changes many entries, split by data group; the groups work in parallel. */
 @Component
 public final class BatchOperations {
-
-    /** The result of reading one key. */
-    public sealed interface ItemRead {
-
-        /** @param value uncompressed */
-        record Found(String key, ReadResult entry, ByteBuffer value, String contentType) implements ItemRead {}
-
-        record Missing(String key, ReadResult.State state) implements ItemRead {}
-
-        /**
-         * Omitted because the values exceed the size limit of a response.
-         *
-         * @param version 0 if the entry was not read
-         */
-        record Omitted(String key, long version) implements ItemRead {}
-    }
 
     /**
      * The result of writing or deleting one key.
@@ -54,12 +34,6 @@ public final class BatchOperations {
      * @param applied false if the item belongs to an atomic batch that was refused
      */
     public record ItemChange(String key, ItemResult result, boolean applied) {}
-
-    /** Maximum size of all values in one response. */
-    private static final long ANSWER_BYTES_MAX = 4L << 20;
-
-    /** Number of entries to read at a time while their sizes are unknown. */
-    private static final int READ_TOGETHER = 16;
 
     /** The items of a request that go to one group in one step, with their positions in the request. */
     private record Part<T>(int group, int number, List<T> items, List<Integer> places) {}
@@ -75,49 +49,11 @@ public final class BatchOperations {
     private final CacheRouter cacheRouter;
     private final EntryAccess entryAccess;
     private final Eviction eviction;
-    private final ReadCounters readCounters;
 
-    BatchOperations(CacheRouter cacheRouter, EntryAccess entryAccess, Eviction eviction, ReadCounters readCounters) {
-
+    BatchOperations(CacheRouter cacheRouter, EntryAccess entryAccess, Eviction eviction) {
         this.cacheRouter = cacheRouter;
         this.entryAccess = entryAccess;
         this.eviction = eviction;
-        this.readCounters = readCounters;
-    }
-
-    public List<ItemRead> read(CacheDefinition cache, List<CacheKey> names) {
-        names.forEach(name -> cacheRouter.ensurePartition(cache, cacheRouter.homeOf(name)));
-        var results = new ArrayList<ItemRead>();
-        long bytes = 0;
-        while (results.size() < names.size() && bytes <= ANSWER_BYTES_MAX) {
-            int read = results.size();
-            var some = names.subList(read, Math.min(names.size(), read + together(read, bytes)));
-            for (var readResult :
-                    cacheRouter.each(some, name -> entryAccess.read(name, ReadConsistency.LINEARIZABLE))) {
-                readCounters.count(cache.cache(), ReadCounters.Kind.of(readResult));
-                var key = names.get(results.size()).key();
-                var content = readResult.content();
-                if (readResult.state() != ReadResult.State.PRESENT || content == null) {
-                    results.add(new ItemRead.Missing(key, readResult.state()));
-                    continue;
-                }
-                var plain = ValueCompression.plain(content);
-                bytes += plain.remaining();
-                results.add(
-                        bytes > ANSWER_BYTES_MAX
-                                ? new ItemRead.Omitted(key, readResult.version())
-                                : new ItemRead.Found(key, readResult, plain, content.type()));
-            }
-        }
-        names.subList(results.size(), names.size()).forEach(name -> results.add(new ItemRead.Omitted(name.key(), 0)));
-        return results;
-    }
-
-    /** How many entries to read next, estimated from the remaining space and the sizes read so far. */
-    private static int together(int read, long bytes) {
-        return read == 0
-                ? READ_TOGETHER
-                : (int) Math.max(READ_TOGETHER, (ANSWER_BYTES_MAX - bytes) * read / Math.max(read, bytes));
     }
 
     public List<ItemChange> write(

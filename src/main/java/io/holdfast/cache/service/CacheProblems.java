@@ -6,6 +6,7 @@ import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.cache.catalog.CacheCatalogResult;
+import io.holdfast.cache.protocol.ClientRenewal;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemType;
 
@@ -32,6 +33,12 @@ public final class CacheProblems {
             new ProblemType("store-unreachable", 503, "The backing store cannot be reached");
     static final ProblemType NO_STORE = new ProblemType("no-backing-store", 422, "There is no such backing store");
     static final ProblemType CACHE_FULL = new ProblemType("cache-full", 507, "The cache is full");
+
+    static final ProblemType COPIES_DISABLED =
+            new ProblemType("client-copies-disabled", 409, "Clients may not keep copies of this cache");
+    static final ProblemType LEASE_GONE = new ProblemType("cache-lease-gone", 410, "The lease for copies has ended");
+    static final ProblemType LEASE_REFUSED =
+            new ProblemType("cache-lease-refused", 429, "The client may not keep copies now");
 
     private CacheProblems() {}
 
@@ -107,6 +114,40 @@ public final class CacheProblems {
     public static Problem notJson(CacheKey key) {
         return Problem.of(NOT_JSON, key.key() + " is not JSON, so it cannot be patched; replace it with PUT")
                 .with("key", key.key());
+    }
+
+    static Problem copiesDisabled(CacheName cache) {
+        return Problem.of(
+                        COPIES_DISABLED,
+                        "clients may not keep copies of " + cache
+                                + "; set clientCopies in its settings, or read without a lease")
+                .with("cache", cache.value());
+    }
+
+    static Problem refused(ClientRenewal.Refusal refusal, long retryMillis) {
+        int seconds = (int) Math.ceilDiv(retryMillis, 1_000);
+        return switch (refusal) {
+            case GONE ->
+                Problem.of(
+                        LEASE_GONE,
+                        "the lease has ended, or its node cannot be reached; drop all copies, close the lease and open another");
+            case SLOW ->
+                Problem.of(
+                                LEASE_REFUSED,
+                                "this client, or several with its principal, confirmed invalidations too late and delayed changes;"
+                                        + " drop all copies, close the lease, and read without one for " + seconds
+                                        + " s")
+                        .retryAfterSeconds(seconds);
+            case FULL ->
+                Problem.of(
+                                LEASE_REFUSED,
+                                "this node has the maximum number of leases; read without one, or use another node")
+                        .retryAfterSeconds(seconds);
+            case UNKNOWN_SEQUENCE ->
+                Problem.of(
+                        ProblemType.BAD_REQUEST,
+                        "\"confirmed\" is beyond the last invalidation of this lease; each lease counts from 0");
+        };
     }
 
     static Problem apart() {

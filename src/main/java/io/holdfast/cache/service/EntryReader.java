@@ -54,8 +54,6 @@ public final class EntryReader {
         }
     }
 
-    private static final ReadConsistency HERE = new ReadConsistency(false, true, Duration.ZERO, Duration.ZERO);
-
     private final String node;
     private final CacheRouter cacheRouter;
     private final EntryAccess entryAccess;
@@ -73,7 +71,7 @@ public final class EntryReader {
 
     /** This node's copy of the entry; never asks the home. */
     public ReadResult copy(CacheKey key) {
-        return entryAccess.read(key, HERE);
+        return entryAccess.read(key, ReadConsistency.LOCAL_COPY);
     }
 
     /** This node's name. */

@@ -29,7 +29,20 @@ class BatchController {
     @Schema(name = "CacheBatchGetRequest")
     record GetRequest(
             @Schema(description = "1 to 1,000 keys", example = "[\"alice\", \"bob\"]")
-            List<String> keys) implements JsonInput.Itemized {}
+            List<String> keys,
+
+            @Schema(
+                    description =
+                            "Whether to return all values in base64, which preserves the exact bytes of JSON values")
+            @Nullable
+            Boolean base64,
+
+            @Schema(description = "With `lease`: the name of the client that wants to keep copies") @Nullable
+            String client,
+
+            @Schema(description = "With `client`: the id of its lease") @Nullable
+            String lease)
+            implements JsonInput.Itemized {}
 
     /** The entries to write. */
     @Schema(name = "CacheBatchPutRequest")
@@ -107,9 +120,10 @@ class BatchController {
     @PostMapping("/batch-get")
     @Operation(operationId = "getCacheEntries", summary = "Read several entries", description = """
             Each read is linearizable, but the batch is not a consistent snapshot. When the values exceed 4 MiB in \
-            total, the rest are omitted with status 413: read those entries individually.""")
+            total, the rest are omitted with status 413: read those entries individually. With `client` and `lease`, \
+            the client may keep a copy of each item that has `copyMillis`.""")
     ResponseEntity<Object> get(@PathVariable String cache, @RequestBody GetRequest body) {
-        return ResponseEntity.ok(new ItemsView(replies.get(cacheRouter.cache(cache), body.keys())));
+        return ResponseEntity.ok(new ItemsView(replies.get(cacheRouter.cache(cache), body)));
     }
 
     @PostMapping("/batch-put")

@@ -5,14 +5,16 @@ import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.Removal;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
-import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.service.BatchOperations;
 import io.holdfast.cache.service.BatchOperations.ItemChange;
-import io.holdfast.cache.service.BatchOperations.ItemRead;
+import io.holdfast.cache.service.BatchReader;
+import io.holdfast.cache.service.BatchReader.ItemRead;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.ClientLeasing;
 import io.holdfast.cache.web.BatchController.DeleteItem;
+import io.holdfast.cache.web.BatchController.GetRequest;
 import io.holdfast.cache.web.BatchController.PutItem;
 import io.holdfast.cache.web.CacheResponses.ItemView;
 import io.holdfast.web.Precondition;
@@ -34,39 +36,48 @@ final class BatchReplies {
     private static final int TOO_LARGE = 413;
 
     private final CacheRouter cacheRouter;
+    private final BatchReader reader;
     private final BatchOperations operations;
     private final JsonValues values;
 
-    BatchReplies(CacheRouter cacheRouter, BatchOperations operations, JsonMapper mapper) {
+    BatchReplies(CacheRouter cacheRouter, BatchReader reader, BatchOperations operations, JsonMapper mapper) {
         this.cacheRouter = cacheRouter;
+        this.reader = reader;
         this.operations = operations;
         this.values = new JsonValues(mapper);
     }
 
     /** Reads entries. Each counts as a separate read in the metrics. */
-    List<ItemView> get(CacheDefinition cache, @Nullable List<String> keys) {
-        var all = BatchItems.of(checked("keys", keys), key -> key, key -> CacheRouter.key(cache, key));
+    List<ItemView> get(CacheDefinition cache, GetRequest request) {
+        var all = BatchItems.of(checked("keys", request.keys()), key -> key, key -> CacheRouter.key(cache, key));
+        boolean isBase64 = Boolean.TRUE.equals(request.base64());
+        var holder = request.client() == null && request.lease() == null
+                ? null
+                : ClientLeasing.holder(
+                        RequestInput.required("client", request.client()),
+                        RequestInput.required("lease", request.lease()));
         return all.answer(
                 false,
                 CacheKey::key,
-                names -> operations.read(cache, names).stream().map(this::view).toList());
+                names -> reader.read(cache, names, holder).stream()
+                        .map(read -> view(read, isBase64))
+                        .toList());
     }
 
-    private ItemView view(ItemRead read) {
+    private ItemView view(ItemRead read, boolean isBase64) {
         return switch (read) {
-            case ItemRead.Found(var key, var entry, var value, var type) -> values.view(key, entry, value, type);
-            case ItemRead.Missing(var key, var state) -> missing(key, state);
+            case ItemRead.Found found -> values.view(found, isBase64);
+            case ItemRead.Missing missing -> missing(missing);
             case ItemRead.Omitted(var key, long version) -> ItemView.of(key, TOO_LARGE, "body-too-large", version);
         };
     }
 
-    private static ItemView missing(String key, ReadResult.State state) {
-        var why = switch (state) {
-            case UNREACHED -> CacheProblems.STORE_UNREACHABLE;
-            case NEGATIVE -> CacheProblems.ENTRY_ABSENT;
-            default -> CacheProblems.ENTRY_UNKNOWN;
+    private static ItemView missing(ItemRead.Missing missing) {
+        return switch (missing.state()) {
+            case UNREACHED -> ItemView.missing(missing.key(), CacheProblems.STORE_UNREACHABLE, 0);
+            case NEGATIVE -> ItemView.missing(missing.key(), CacheProblems.ENTRY_ABSENT, missing.copyMillis());
+            default -> ItemView.missing(missing.key(), CacheProblems.ENTRY_UNKNOWN, missing.copyMillis());
         };
-        return ItemView.of(key, why.status(), why.code(), 0);
     }
 
     private static <T> List<T> checked(String field, @Nullable List<T> list) {

@@ -1,5 +1,6 @@
 package io.holdfast.cache.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -12,6 +13,112 @@ import org.jspecify.annotations.Nullable;
 final class CacheNodeResponses {
 
     private CacheNodeResponses() {}
+
+    /** An entry, its home and the nodes that have copies. */
+    @Schema(name = "CacheLine")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record LineView(
+            String key,
+
+            @Schema(description = "present, kept, absent or nothing")
+            String state,
+
+            String version,
+
+            @Schema(description = "The data group that stores the entry")
+            String group,
+
+            @Schema(description = "The node that leads the group: the entry's home") @Nullable
+            String home,
+
+            @Schema(description = "Whether this version has yet to be written to the backing store")
+            boolean dirty,
+
+            long ageMillis,
+
+            @Schema(
+                    description =
+                            "Remaining time for which the entry is fresh; negative if it is stale, null if it never expires")
+            @Nullable
+            Long freshMillis,
+
+            @Schema(description = "The state of this node's copy: M, E, S or I")
+            String local,
+
+            @Schema(description = "The home's directory entry; null if no node claims to be the home") @Nullable
+            HomeLineView directory,
+
+            @Schema(description = "The state on each node, as that node reports it")
+            List<NodeLineView> nodes) {}
+
+    /** The home's directory entry for a cache entry. */
+    @Schema(name = "CacheLineAtHome")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record HomeLineView(
+            String node,
+            long term,
+
+            @Schema(description = "Nodes that may have a copy")
+            List<String> sharers,
+
+            @Schema(description = "The node that has the only copy, if there is one") @Nullable
+            String owner,
+
+            @Schema(description = "Nodes that have not yet acknowledged the invalidation of their copy")
+            List<String> pendingAcknowledgements,
+
+            @Schema(description = "Changes of the entry in flight")
+            int changes,
+
+            @Schema(description = "Whether a purge or clear of its cache is in flight")
+            boolean sweeping) {
+
+        static @Nullable HomeLineView of(CoherenceInspector.@Nullable AtHome home) {
+            return home == null
+                    ? null
+                    : new HomeLineView(
+                            home.node(),
+                            home.term(),
+                            home.holders(),
+                            home.owner(),
+                            home.awaited(),
+                            home.changes(),
+                            home.sweeping());
+        }
+    }
+
+    /** The state of an entry on one node. */
+    @Schema(name = "CacheLineAtNode")
+    record NodeLineView(
+            String node,
+
+            @Schema(
+                    description =
+                            "M, E, S or I; IS_D, IS_DI, IM_P, IM_PI while a request is in flight; UNKNOWN if the node did not answer")
+            String state,
+
+            @Schema(description = "The version of its copy; 0 if it has none")
+            String version,
+
+            @Schema(description = "Whether the copy may be read now")
+            boolean readable,
+
+            @Schema(description = "Remaining time of the node's lease; 0 if it has none")
+            long leaseMillis,
+
+            @Schema(description = "Clients of the node that may have a copy")
+            List<String> clients) {
+
+        static NodeLineView of(CoherenceInspector.AtNode node) {
+            return new NodeLineView(
+                    node.node(),
+                    node.answered() ? node.state() : "UNKNOWN",
+                    Long.toString(node.version()),
+                    node.readable(),
+                    Math.max(0, node.leaseMillis()),
+                    node.clients());
+        }
+    }
 
     /** Nodes that may keep copies. */
     @Schema(name = "CacheNodes")

@@ -1,11 +1,13 @@
 package io.holdfast.cache.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.web.CacheSummaries.SummaryView;
 import io.holdfast.web.Problem;
+import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
@@ -41,6 +43,9 @@ final class CacheResponses {
             long negativeTtlMillis,
             String backing,
 
+            @Schema(description = "Whether clients may keep copies")
+            boolean clientCopies,
+
             @Schema(
                     description =
                             "Data groups that could not be reached; they get the settings when they are available again")
@@ -67,6 +72,7 @@ final class CacheResponses {
                     settings.jitterPercent(),
                     settings.negativeMillis(),
                     RequestInput.word(settings.backing()),
+                    settings.clientCopies(),
                     pending,
                     stats);
         }
@@ -148,10 +154,27 @@ final class CacheResponses {
             @Nullable Long ageMillis,
 
             @Schema(description = "Remaining time for which the entry is fresh; null if it never expires") @Nullable
-            Long remainingMillis) {
+            Long remainingMillis,
+
+            @Schema(
+                    description =
+                            "How long the client may read its copy, counted from when it sent the request, and only while its lease lasts; omitted if it must not keep one")
+            @Nullable
+            Long copyMillis) {
+
+        /** Limits the lifetime of a copy to a number that every client can represent. */
+        static @Nullable Long copyMillis(long lifetime) {
+            return lifetime == 0 ? null : Math.min(lifetime, CacheLimits.WINDOW_MILLIS_MAX);
+        }
+
+        static ItemView missing(String key, ProblemType why, long lifetime) {
+            return new ItemView(
+                    key, why.status(), why.code(), null, "0", null, null, null, null, null, null, copyMillis(lifetime));
+        }
 
         static ItemView of(String key, int status, @Nullable String code, long version) {
-            return new ItemView(key, status, code, null, Long.toString(version), null, null, null, null, null, null);
+            return new ItemView(
+                    key, status, code, null, Long.toString(version), null, null, null, null, null, null, null);
         }
 
         /** @param version 0 if there is no entry */
@@ -163,6 +186,7 @@ final class CacheResponses {
                     type.code(),
                     problem.detail(),
                     Long.toString(version),
+                    null,
                     null,
                     null,
                     null,
@@ -195,108 +219,6 @@ final class CacheResponses {
             @JsonInclude(JsonInclude.Include.ALWAYS)
             @Nullable
             String cursor) {}
-
-    /** An entry, its home and the nodes that have copies. */
-    @Schema(name = "CacheLine")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record LineView(
-            String key,
-
-            @Schema(description = "present, kept, absent or nothing")
-            String state,
-
-            String version,
-
-            @Schema(description = "The data group that stores the entry")
-            String group,
-
-            @Schema(description = "The node that leads the group: the entry's home") @Nullable
-            String home,
-
-            @Schema(description = "Whether this version has yet to be written to the backing store")
-            boolean dirty,
-
-            long ageMillis,
-
-            @Schema(
-                    description =
-                            "Remaining time for which the entry is fresh; negative if it is stale, null if it never expires")
-            @Nullable
-            Long freshMillis,
-
-            @Schema(description = "The state of this node's copy: M, E, S or I")
-            String local,
-
-            @Schema(description = "The home's directory entry; null if no node claims to be the home") @Nullable
-            HomeLineView directory,
-
-            @Schema(description = "The state on each node, as that node reports it")
-            List<NodeLineView> nodes) {}
-
-    /** The home's directory entry for a cache entry. */
-    @Schema(name = "CacheLineAtHome")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record HomeLineView(
-            String node,
-            long term,
-
-            @Schema(description = "Nodes that may have a copy")
-            List<String> sharers,
-
-            @Schema(description = "The node that has the only copy, if there is one") @Nullable
-            String owner,
-
-            @Schema(description = "Nodes that have not yet acknowledged the invalidation of their copy")
-            List<String> pendingAcknowledgements,
-
-            @Schema(description = "Changes of the entry in flight")
-            int changes,
-
-            @Schema(description = "Whether a purge or clear of its cache is in flight")
-            boolean sweeping) {
-
-        static @Nullable HomeLineView of(CoherenceInspector.@Nullable AtHome home) {
-            return home == null
-                    ? null
-                    : new HomeLineView(
-                            home.node(),
-                            home.term(),
-                            home.holders(),
-                            home.owner(),
-                            home.awaited(),
-                            home.changes(),
-                            home.sweeping());
-        }
-    }
-
-    /** The state of an entry on one node. */
-    @Schema(name = "CacheLineAtNode")
-    record NodeLineView(
-            String node,
-
-            @Schema(
-                    description =
-                            "M, E, S or I; IS_D, IS_DI, IM_P, IM_PI while a request is in flight; UNKNOWN if the node did not answer")
-            String state,
-
-            @Schema(description = "The version of its copy; 0 if it has none")
-            String version,
-
-            @Schema(description = "Whether the copy may be read now")
-            boolean readable,
-
-            @Schema(description = "Remaining time of the node's lease; 0 if it has none")
-            long leaseMillis) {
-
-        static NodeLineView of(CoherenceInspector.AtNode node) {
-            return new NodeLineView(
-                    node.node(),
-                    node.answered() ? node.state() : "UNKNOWN",
-                    Long.toString(node.version()),
-                    node.readable(),
-                    Math.max(0, node.leaseMillis()));
-        }
-    }
 
     /** The size and counters of a cache. */
     @Schema(name = "CacheStats")

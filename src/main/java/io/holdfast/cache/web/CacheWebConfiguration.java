@@ -7,6 +7,9 @@ import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryReader;
 import io.holdfast.cache.service.ReadCounters;
+import io.holdfast.cache.web.CacheClientResponses.ClientLeaseView;
+import io.holdfast.cache.web.CacheClientResponses.ClientsView;
+import io.holdfast.cache.web.CacheNodeResponses.LineView;
 import io.holdfast.cache.web.CacheNodeResponses.NodesView;
 import io.holdfast.cache.web.CacheResponses.CachePageView;
 import io.holdfast.cache.web.CacheResponses.CacheView;
@@ -14,7 +17,6 @@ import io.holdfast.cache.web.CacheResponses.CountView;
 import io.holdfast.cache.web.CacheResponses.DeletedView;
 import io.holdfast.cache.web.CacheResponses.ItemsView;
 import io.holdfast.cache.web.CacheResponses.KeyPageView;
-import io.holdfast.cache.web.CacheResponses.LineView;
 import io.holdfast.cache.web.CacheResponses.PurgeView;
 import io.holdfast.cache.web.CacheResponses.StatsView;
 import io.holdfast.cache.web.CacheResponses.WrittenView;
@@ -53,6 +55,11 @@ class CacheWebConfiguration {
                 Map.of("entries/", CacheLimits.VALUE_BYTES_MAX, "entries/batch-put", BATCH_BYTES_MAX));
     }
 
+    @Bean
+    AnyNodeCollection belowCacheClients() {
+        return new AnyNodeCollection(CacheClientController.PATH, Map.of());
+    }
+
     /** Runs after authentication. */
     @Bean
     FilterRegistrationBean<CacheHitFilter> hitFilter(
@@ -75,6 +82,15 @@ class CacheWebConfiguration {
                 OperationDocs.of("getCacheLine", LineView.class),
                 OperationDocs.of("getCacheStats", StatsView.class),
                 OperationDocs.of("listCacheNodes", NodesView.class),
+                OperationDocs.of("listCacheClients", ClientsView.class).needsNoMajority(),
+                OperationDocs.of("openCacheLease", ClientLeaseView.class)
+                        .anywhere()
+                        .reads(),
+                OperationDocs.of("pollCacheLease", ClientLeaseView.class)
+                        .anywhere()
+                        .reads()
+                        .needsNoMajority(),
+                OperationDocs.of("closeCacheLease").removes().anywhere().reads().needsNoMajority(),
                 OperationDocs.of("listCacheEvents", EventsView.class).needsNoMajority(),
                 OperationDocs.of("purgeCache", PurgeView.class).removes().anywhere(),
                 OperationDocs.of("purgeCacheTag", PurgeView.class).removes().anywhere(),

@@ -38,7 +38,13 @@ record DefineCacheRequest(
         String negativeTtl,
 
         @Schema(description = "The backing store: none, the default, or redis. It cannot be changed later") @Nullable
-        String backing) {
+        String backing,
+
+        @Schema(
+                description =
+                        "Whether clients may keep copies: by default false. A client that fails then delays the next write of its keys by up to 1.5 s")
+        @Nullable
+        Boolean clientCopies) {
 
     CacheSettings parse() {
         var other = CacheSettings.DEFAULT;
@@ -54,6 +60,7 @@ record DefineCacheRequest(
                                 "staleIfError", staleIfError, other.windows().errorMillis())),
                 jitter == null ? other.jitterPercent() : jitter,
                 Durations.millis("negativeTtl", negativeTtl, other.negativeMillis()),
-                RequestInput.choice("backing", backing, other.backing())));
+                RequestInput.choice("backing", backing, other.backing()),
+                Boolean.TRUE.equals(clientCopies)));
     }
 }

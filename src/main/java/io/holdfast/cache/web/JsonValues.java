@@ -2,6 +2,7 @@ package io.holdfast.cache.web;
 
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.service.BatchReader.ItemRead;
 import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.cache.web.BatchController.PutItem;
 import io.holdfast.cache.web.CacheResponses.ItemView;
@@ -73,12 +74,15 @@ final class JsonValues {
         }
     }
 
-    ItemView view(String key, ReadResult readResult, ByteBuffer value, String contentType) {
-        var kind = contentType.toLowerCase(Locale.ROOT);
-        JsonNode node = kind.contains("json") ? json(value) : null;
+    /** @param isBase64 whether to encode any value in base64 */
+    ItemView view(ItemRead.Found found, boolean isBase64) {
+        var readResult = found.entry();
+        var value = found.value();
+        var kind = found.contentType().toLowerCase(Locale.ROOT);
+        JsonNode node = !isBase64 && kind.contains("json") ? json(value) : null;
         var encoding = node == null ? Encoding.TEXT : Encoding.JSON;
         if (node == null) {
-            var text = utf8(value);
+            var text = isBase64 ? null : utf8(value);
             encoding = text == null ? Encoding.BASE64 : Encoding.TEXT;
             node = JsonNodeFactory.instance.stringNode(
                     text == null
@@ -88,17 +92,18 @@ final class JsonValues {
                             : text);
         }
         return new ItemView(
-                key,
+                found.key(),
                 OK,
                 null,
                 null,
                 Long.toString(readResult.version()),
                 node,
                 RequestInput.word(encoding),
-                contentType,
+                found.contentType(),
                 readResult.tags(),
                 readResult.ageMillis(),
-                readResult.remainingMillis() == ReadResult.NEVER_EXPIRES ? null : readResult.remainingMillis());
+                readResult.remainingMillis() == ReadResult.NEVER_EXPIRES ? null : readResult.remainingMillis(),
+                ItemView.copyMillis(found.copyMillis()));
     }
 
     private @Nullable JsonNode json(ByteBuffer value) {

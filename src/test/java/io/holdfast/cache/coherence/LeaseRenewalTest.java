@@ -51,6 +51,7 @@ class LeaseRenewalTest {
             new RenewingHome(),
             new RefreshMeters(new SimpleMeterRegistry()),
             Runnable::run,
+            NoClients.create(),
             _ -> {});
     private final LeaseRenewal leaseRenewal = new LeaseRenewal(
             "n1",

@@ -56,7 +56,14 @@ class LocalCopiesTest {
 
     private LocalCopies node(long incarnation) {
         var made = new LocalCopies(
-                null, 1 << 20, SuspendAwareClock.ofThisMachine(), home, refreshMeters, Runnable::run, _ -> {});
+                null,
+                1 << 20,
+                SuspendAwareClock.ofThisMachine(),
+                home,
+                refreshMeters,
+                Runnable::run,
+                NoClients.create(),
+                _ -> {});
         made.opened(incarnation, 60_000);
         return made;
     }

@@ -58,7 +58,8 @@ class LocalWritesTest {
     private final SuspendAwareClock clock = SuspendAwareClock.ofThisMachine();
     private final NearCache near = new NearCache(1 << 20, Runnable::run, (_, _) -> {});
     private final CacheAgent<CachedValue> agent = new CacheAgent<>(near, 0);
-    private final LocalWrites changes = new LocalWrites(null, agent, clock, new WritingHome(), lock);
+    private final LocalWrites changes = new LocalWrites(
+            null, agent, clock, new WritingHome(), NoClients.create().copies(), lock);
 
     /** Commits every change as version 1, and allows the node to cache the value. */
     private static final class WritingHome implements HomeClient {

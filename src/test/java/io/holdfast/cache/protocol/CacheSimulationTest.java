@@ -2,16 +2,20 @@ package io.holdfast.cache.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cache.model.ClientRule;
 import io.holdfast.cache.model.Rule;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Slow;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CacheSimulationTest {
@@ -57,7 +61,13 @@ class CacheSimulationTest {
             SimulatedCaches.run(seed, STEPS, Rules.ALL).forEach((what, times) -> seen.merge(what, times, Integer::sum));
         }
 
+        for (long seed = 1; seed <= 50; seed++) {
+            SimulatedCaches.runWithClients(seed, STEPS, null)
+                    .forEach((what, times) -> seen.merge(what, times, Integer::sum));
+        }
+
         assertThat(seen.keySet())
+                .contains("client kept a copy", "client discarded a read", "client refused", "acknowledged late")
                 .contains("read", "put", "committed", "put at a deposed home", "elected", "restarted", "paused")
                 .contains(
                         "opened",
@@ -72,6 +82,24 @@ class CacheSimulationTest {
                 .contains("confirmed by the asker", "confirmed by others", "not confirmed", "deposed by its own vote")
                 .contains("disk lost", "admitted", "not ready")
                 .contains("lost", "repeated");
+    }
+
+    @Test
+    void clientsNeverHoldAnOutdatedCopy() {
+        SeededRandom.seeds(SEEDS, SEEDS_SOAKING)
+                .forEach(seed -> assertThatCode(() -> SimulatedCaches.runWithClients(seed, STEPS, null))
+                        .as("seed " + seed)
+                        .doesNotThrowAnyException());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Slow
+    void removingAClientRuleLeavesAnOutdatedCopy(ClientRule rule) {
+        assertThatThrownBy(() -> LongStream.rangeClosed(1, SEEDS_WITHOUT_A_RULE)
+                        .forEach(seed -> SimulatedCaches.runWithClients(seed, STEPS, rule)))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageStartingWith("client");
     }
 
     static Stream<Rule> needed() {

@@ -1,6 +1,7 @@
 package io.holdfast.cache.protocol;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.model.ClientRule;
 import io.holdfast.cache.model.Rule;
 import io.holdfast.cache.protocol.SimulatedLog.Content;
 import io.holdfast.cache.protocol.SimulatedLog.Order;
@@ -10,9 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates three nodes, three entries, a leader and its predecessors, and a network that loses, duplicates and
+ * Simulates three nodes, their {@linkplain SimulatedClients clients}, three entries, a leader and its predecessors, and a network that loses, duplicates and
  * reorders messages. Everything is drawn from one seed, and the invariants are checked after each step.
  */
 final class SimulatedCaches {
@@ -27,6 +29,7 @@ final class SimulatedCaches {
     private final SimulatedGroup group;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimulatedHome> homes = new ArrayList<>();
+    private final SimulatedClients clients;
     private final List<Letter> network = new ArrayList<>();
     private final Map<String, Integer> seen = new TreeMap<>();
     /** The lease deadline that each renewal establishes, measured from the time at which the renewal was sent. */
@@ -55,7 +58,7 @@ final class SimulatedCaches {
     private long starts;
     private boolean calm;
 
-    private SimulatedCaches(long seed, Rules rules) {
+    private SimulatedCaches(long seed, Rules rules, int clientCount, @Nullable ClientRule without) {
         this.random = new SeededRandom(seed);
         this.rules = rules;
         this.log = new SimulatedLog(rules);
@@ -70,15 +73,26 @@ final class SimulatedCaches {
         for (int i = 0; i < NODES; i++) {
             nodes.add(newNode(i));
         }
+        this.clients =
+                new SimulatedClients(clientCount, without, random, nodes, log, () -> now, this::send, this::note);
         elect();
         nodes.forEach(this::renew);
     }
 
     /** Runs the simulation for one seed, and throws if an invariant is violated. */
     static Map<String, Integer> run(long seed, int steps, Rules rules) {
-        var world = new SimulatedCaches(seed, rules);
+        return run(new SimulatedCaches(seed, rules, 0, null), steps);
+    }
+
+    /** Like {@link #run}, with two clients that keep copies. */
+    static Map<String, Integer> runWithClients(long seed, int steps, @Nullable ClientRule without) {
+        return run(new SimulatedCaches(seed, Rules.ALL, 2, without), steps);
+    }
+
+    private static Map<String, Integer> run(SimulatedCaches world, int steps) {
         for (int i = 0; i < steps; i++) {
             world.step();
+            world.clients.step();
             world.look();
         }
         world.end();
@@ -152,7 +166,9 @@ final class SimulatedCaches {
             return;
         }
         var key = key();
-        var write = node.write(key, now);
+        var write = clients.mayDropForWrite(node, key)
+                ? node.write(key, now)
+                : new CacheAgent.Write(List.of(key), -1, 0, now, List.of());
         var order = new Order.Write(++lastWrite, key, random.percent(15), random.percent(40), random.percent(40));
         var put = new Letter.Put(node.name, write, order);
         send(put);
@@ -229,7 +245,7 @@ final class SimulatedCaches {
                 toNode(down.node(), letter, () -> {
                     var word = node(down.node()).follow(down.order(), now);
                     if (word != null) {
-                        send(new Letter.Up(down.node(), word));
+                        clients.acknowledge(node(down.node()), down.order(), new Letter.Up(down.node(), word));
                     }
                 });
             case Letter.Up up ->
@@ -315,6 +331,7 @@ final class SimulatedCaches {
             case Order.Renew renew -> {
                 if (renew.incarnation() == node.controller.incarnation()) {
                     node.lost();
+                    clients.leaseLost(node);
                     opening[node.number()] = 0;
                     note("lease lost");
                 }
@@ -331,7 +348,8 @@ final class SimulatedCaches {
         Order order;
         long incarnation = node.controller.incarnation();
         if (incarnation == 0) {
-            if (opening[node.number()] != 0 && now - node.openingSince < TIMEOUT_MILLIS) {
+            if (!clients.mayEndLease(node)
+                    || (opening[node.number()] != 0 && now - node.openingSince < TIMEOUT_MILLIS)) {
                 return;
             }
             node.openingSince = now;
@@ -351,6 +369,7 @@ final class SimulatedCaches {
             for (var home : homes) {
                 home.pass(random.percent(90) ? 1 : 0);
             }
+            clients.tick();
             if (now % 70 == 0) {
                 nodes.forEach(this::renew);
             }
@@ -429,13 +448,14 @@ final class SimulatedCaches {
         }
         opening[node.number()] = 0;
         var order = new Order.Expire(node.name, incarnation, node.renewals);
-        send(new Letter.Renewal(node.name, order, 0));
+        clients.releaseLease(node, new Letter.Renewal(node.name, order, 0));
         note("parted");
     }
 
     private void evict(SimulatedNode node) {
-        var word = node.evict(key());
-        if (word != null) {
+        var key = key();
+        var word = node.evict(key);
+        if (word != null && clients.mayReportEviction(node, key)) {
             send(new Letter.Up(node.name, word));
             note("evicted");
         }
@@ -464,6 +484,7 @@ final class SimulatedCaches {
             group.restart(number, now);
         }
         nodes.set(number, newNode(number));
+        clients.restarted(nodes.get(number));
         opening[number] = 0;
         note("restarted");
         if (leads) {
@@ -528,6 +549,7 @@ final class SimulatedCaches {
     }
 
     private void look() {
+        clients.look();
         for (var node : nodes) {
             for (var key : Keys.ALL) {
                 if (!node.canRead(key, now) || node.pausedUntil > now) {
@@ -574,6 +596,7 @@ final class SimulatedCaches {
                 look();
             }
             if (round == 20) {
+                // By now the leases of all clients have expired.
                 Keys.ALL.forEach(key -> send(new Letter.Put(
                         "n0",
                         nodes.getFirst().write(key, now),

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedHome implements HomeEffects {
 
+    /** The tags of tagged content. */
+    static final List<String> TAGS = List.of("t");
+
     static final long SLACK_MILLIS = 3;
     private static final HomeSettings SETTINGS = new HomeSettings(SimulatedNode.LEASE_MILLIS, 20, 2, 3, 60);
 
@@ -201,8 +204,7 @@ final class SimulatedHome implements HomeEffects {
         } else {
             change(
                     put,
-                    new InvalidationScope(
-                            List.of(), List.of(new InvalidationScope.Sweep(Keys.CACHE, List.of("t"))), null),
+                    new InvalidationScope(List.of(), List.of(new InvalidationScope.Sweep(Keys.CACHE, TAGS)), null),
                     now);
         }
         acknowledgeFalsely();
