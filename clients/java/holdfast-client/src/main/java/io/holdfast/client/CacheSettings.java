@@ -62,6 +62,11 @@ public final class CacheSettings {
         return new CacheSettings(values.with("backing", store));
     }
 
+    /** Sets whether clients may keep {@linkplain SharedCache#withLocalCopies local copies}. The default is false. */
+    public CacheSettings clientCopies(boolean allowed) {
+        return new CacheSettings(values.with("clientCopies", allowed));
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof CacheSettings settings && values.equals(settings.values);

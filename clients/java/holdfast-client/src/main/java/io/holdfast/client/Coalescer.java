@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Combines concurrent calls into shared requests. A call that finds no request in flight is sent at once, on its own
@@ -52,11 +53,16 @@ final class Coalescer<I, R> {
         /** Completed with a function that the caller's thread runs to get the result. */
         private final CompletableFuture<Wait.Call<R>> outcome = new CompletableFuture<>();
 
-        private final Wait wait;
+        private final Wait.Call<R> alone;
 
-        private Call(I item, Wait wait) {
+        private Call(I item, Wait.Call<R> alone) {
             this.item = item;
-            this.wait = wait;
+            this.alone = alone;
+        }
+
+        /** Lets the caller send the item alone, unless the call is complete. */
+        void returnToCaller() {
+            outcome.complete(alone);
         }
 
         /** Returns false if the caller was interrupted and will not receive the result. */
@@ -71,6 +77,7 @@ final class Coalescer<I, R> {
 
     private final Operation<I, R> operation;
     private final BackgroundTasks background;
+    private final LongSupplier nanoTime;
 
     private final Set<Call<I, R>> queued = new LinkedHashSet<>();
 
@@ -80,6 +87,11 @@ final class Coalescer<I, R> {
     private long inFlightSinceNanos;
 
     Coalescer(Operation<I, R> operation, BackgroundTasks background) {
+        this(operation, background, System::nanoTime);
+    }
+
+    Coalescer(Operation<I, R> operation, BackgroundTasks background, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.operation = operation;
         this.background = background;
     }
@@ -89,7 +101,7 @@ final class Coalescer<I, R> {
      * that is sent alone. After an interrupt, the item may have been sent.
      */
     R call(I item, Wait wait) throws InterruptedException {
-        var call = new Call<I, R>(item, wait);
+        var call = new Call<I, R>(item, () -> operation.sendAlone(item, wait));
         if (beginOrEnqueue(call)) {
             return sendAlone(call);
         }
@@ -126,11 +138,11 @@ final class Coalescer<I, R> {
 
     private void begin(Object request) {
         inFlight = request;
-        inFlightSinceNanos = System.nanoTime();
+        inFlightSinceNanos = nanoTime.getAsLong();
     }
 
     private boolean isStalled() {
-        return System.nanoTime() - inFlightSinceNanos >= STALL_NANOS;
+        return nanoTime.getAsLong() - inFlightSinceNanos >= STALL_NANOS;
     }
 
     private void overtakeStalledRequest() {
@@ -143,7 +155,7 @@ final class Coalescer<I, R> {
 
     private R sendAlone(Call<I, R> call) throws InterruptedException {
         try {
-            return operation.sendAlone(call.item, call.wait);
+            return call.alone.call();
         } finally {
             sendInBackground(next(call));
         }
@@ -191,7 +203,7 @@ final class Coalescer<I, R> {
         if (!first.isEmpty() && !background.execute(() -> sendWhileQueued(first))) {
             // No thread is available, so each caller sends its own item.
             for (var batch = first; !batch.isEmpty(); batch = next(batch)) {
-                returnToCallers(batch);
+                batch.forEach(Call::returnToCaller);
             }
         }
     }
@@ -200,7 +212,7 @@ final class Coalescer<I, R> {
         for (var batch = first; !batch.isEmpty(); batch = next(batch)) {
             try {
                 operation.sendTogether(batch);
-                returnToCallers(batch);
+                batch.forEach(Call::returnToCaller);
             } catch (InterruptedException e) {
                 batch.forEach(call -> call.fail(new ClientClosedException()));
                 Thread.currentThread().interrupt();
@@ -208,14 +220,6 @@ final class Coalescer<I, R> {
                 batch.forEach(call -> call.fail(e));
             } catch (Error e) {
                 batch.forEach(call -> call.fail(new IllegalStateException("a shared request failed", e)));
-            }
-        }
-    }
-
-    private void returnToCallers(List<Call<I, R>> batch) {
-        for (var call : batch) {
-            if (!call.outcome.isDone()) {
-                call.outcome.complete(() -> operation.sendAlone(call.item, call.wait));
             }
         }
     }

@@ -45,6 +45,10 @@ public final class EntryOptions {
         return '"' + tag.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
+    int tagBytes() {
+        return tags.stream().mapToInt(tag -> 2 * tag.length() + 3).sum();
+    }
+
     String query() {
         return ttl == null ? "" : "?ttl=" + Request.duration(ttl);
     }

@@ -7,12 +7,12 @@ public final class FillLease {
 
     private static final System.Logger LOG = System.getLogger(FillLease.class.getName());
 
-    private final SharedCache cache;
+    private final CacheRequests cache;
     private final BackgroundTasks background;
     private final String key;
     private final String id;
 
-    FillLease(SharedCache cache, BackgroundTasks background, String key, String id) {
+    FillLease(CacheRequests cache, BackgroundTasks background, String key, String id) {
         this.cache = cache;
         this.background = background;
         this.key = key;
@@ -29,7 +29,7 @@ public final class FillLease {
         try {
             var request = value == null
                     ? Request.put(cache.path(key) + "?absent=true", new byte[0], Content.JSON)
-                    : cache.putRequest(key, value, options);
+                    : cache.put(key, value, options);
             cache.send(key, request.header("Fill-Lease", id));
             return true;
         } catch (RuntimeException e) {

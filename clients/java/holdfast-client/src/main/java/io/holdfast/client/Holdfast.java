@@ -31,7 +31,7 @@ public final class Holdfast implements AutoCloseable {
     private final ClusterClient cluster;
     private final ClientContext context;
     private final Locks locks;
-    private final CacheCircuitBreaker cacheBreaker;
+    private final Caches caches;
     private final Queues queues;
 
     Holdfast(
@@ -39,13 +39,21 @@ public final class Holdfast implements AutoCloseable {
             Map<String, ?> session,
             String host,
             SendInterceptor sendInterceptor,
-            Duration cacheLimit) {
+            Duration cacheLimit,
+            long localCopyBytes) {
         this.cluster = cluster;
         queues = new Queues(cluster, background, sendInterceptor);
         var sessions = new Sessions(cluster, background, counters, session);
         context = new ClientContext(cluster, background, sessions, new Cleanups(cluster, background));
         locks = new Locks(new LockRequests(context, counters), host);
-        cacheBreaker = new CacheCircuitBreaker(cluster, background, cacheLimit);
+        var lease = new CopyLease(cluster, background, processName(session.get("name"), host), localCopyBytes);
+        caches = new Caches(new CacheCircuitBreaker(cluster, background, cacheLimit), background, lease);
+    }
+
+    /** Returns a valid name, whatever the session and the host are called. */
+    private static String processName(Object session, String host) {
+        var name = (ProcessHandle.current().pid() + "@" + host + ":" + session).replaceAll("[^\\w.@:-]", "_");
+        return name.substring(0, Math.min(name.length(), 255));
     }
 
     /** Creates a client with default settings and no API key. It connects when it is first used. */
@@ -85,7 +93,7 @@ public final class Holdfast implements AutoCloseable {
 
     /** Returns a handle to the named cache, without creating it. */
     public SharedCache cache(String name) {
-        return new SharedCache(cacheBreaker, background, name);
+        return caches.get(name);
     }
 
     /**
@@ -129,6 +137,7 @@ public final class Holdfast implements AutoCloseable {
             try (background;
                     cluster) {
                 background.stopLoops();
+                caches.close();
                 context.sessions().close(timeout);
             }
         }

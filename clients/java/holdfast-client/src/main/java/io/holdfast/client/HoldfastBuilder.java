@@ -27,6 +27,7 @@ public final class HoldfastBuilder {
     private Duration lockDelay = Duration.ZERO;
     private Duration requestLimit = Duration.ofSeconds(15);
     private Duration cacheRequestLimit;
+    private long localCopyBytes = 64 << 20;
     private SendInterceptor sendInterceptor = (queue, message, send) -> send.apply(message);
 
     HoldfastBuilder() {}
@@ -128,6 +129,15 @@ public final class HoldfastBuilder {
         return time;
     }
 
+    /** Sets the memory for the {@linkplain SharedCache#withLocalCopies local copies} of all caches. The default is 64 MiB. */
+    public HoldfastBuilder localCopyBytes(long bytes) {
+        if (bytes <= 0) {
+            throw new IllegalArgumentException("localCopyBytes must be positive, but is " + bytes);
+        }
+        localCopyBytes = bytes;
+        return this;
+    }
+
     /** Sets an interceptor for all messages that are sent to queues. */
     public HoldfastBuilder sendInterceptor(SendInterceptor interceptor) {
         sendInterceptor = interceptor;
@@ -160,7 +170,12 @@ public final class HoldfastBuilder {
                         Long.toString(ProcessHandle.current().pid())));
         var cluster = new ClusterClient(new Nodes(nodes), key, tls, requestLimit);
         return new Holdfast(
-                cluster, session, host, sendInterceptor, Objects.requireNonNullElse(cacheRequestLimit, requestLimit));
+                cluster,
+                session,
+                host,
+                sendInterceptor,
+                Objects.requireNonNullElse(cacheRequestLimit, requestLimit),
+                localCopyBytes);
     }
 
     private static boolean isExposed(URI node) {

@@ -1,20 +1,27 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.CacheRequests.ANY_KEY;
+
+import io.holdfast.client.EntryWrites.Condition;
+import io.holdfast.client.EntryWrites.Write;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A cache that is shared by all clients of the cluster. A read sees every write that was acknowledged before it began;
- * the client keeps no local copies.
+ * A cache that is shared by all clients of the cluster. A read sees every write that was acknowledged before it began,
+ * also when it is served from a {@linkplain #withLocalCopies local copy}. Concurrent calls share requests.
  *
  * <p>Once a request has exceeded the {@linkplain HoldfastBuilder#cacheRequestLimit cache request limit}, further requests
  * throw {@link ClusterUnavailableException} immediately, until a background probe finds the cache available again.
@@ -23,21 +30,68 @@ public final class SharedCache {
 
     private static final System.Logger LOG = System.getLogger(SharedCache.class.getName());
 
-    private static final Duration POLL = Duration.ofSeconds(20);
-    private static final int VALUE_BYTES_MAX = 1 << 20;
+    private static final Duration DEFINE_LIMIT = Duration.ofSeconds(3);
 
-    /** The key that is probed after the failure of a request that has no single key. */
-    private static final String ANY_KEY = "holdfast-probe";
+    /** Members of a cache's description that are not settings. */
+    private static final Set<String> NOT_SETTINGS = Set.of("cache", "version", "birth");
 
-    private final CacheCircuitBreaker breaker;
-    private final BackgroundTasks background;
+    private final Caches.Parts parts;
+    private final CacheRequests requests;
+    private final EntryReads reads;
     private final String name;
     private final Set<String> loggedCodes = ConcurrentHashMap.newKeySet();
 
-    SharedCache(CacheCircuitBreaker breaker, BackgroundTasks background, String name) {
-        this.breaker = breaker;
-        this.background = background;
-        this.name = name;
+    SharedCache(Caches.Parts parts, EntryReads reads) {
+        this.parts = parts;
+        this.reads = reads;
+        requests = parts.requests();
+        name = requests.cache();
+    }
+
+    /**
+     * Returns a view of this cache that keeps copies of the entries it reads in this process, including missing and absent
+     * ones. Reads remain linearizable: every change waits until the copies are dropped. In return, if this process dies
+     * or is paused, it delays the next change of those entries by up to 1.5 seconds.
+     *
+     * <p>The cache must {@linkplain CacheSettings#clientCopies allow client copies}. Otherwise, and whenever this client
+     * has no lease from a node, the view reads from the cluster. {@link #getAll} uses existing copies, but adds none.
+     *
+     * @see HoldfastBuilder#localCopyBytes
+     */
+    public SharedCache withLocalCopies() {
+        return new SharedCache(parts, parts.readsWithCopies());
+    }
+
+    /**
+     * Sets {@linkplain CacheSettings#clientCopies clientCopies} on the existing cache, and keeps its other settings.
+     *
+     * @throws HoldfastException if the caller may not define the cache, or a node does not support client copies
+     */
+    public void allowClientCopies() {
+        var path = Request.path("caches", name);
+        while (true) {
+            var current = send(ANY_KEY, Request.get(path));
+            var description = current.json().members();
+            if (Boolean.TRUE.equals(description.get("clientCopies"))) {
+                return;
+            }
+            var settings = new LinkedHashMap<String, Object>();
+            description.forEach((member, value) -> {
+                var setting = member.toString().replaceFirst("(Millis|Percent)$", "");
+                settings.put(setting, member.toString().endsWith("Millis") ? value + "ms" : value);
+            });
+            settings.keySet().removeAll(NOT_SETTINGS);
+            settings.put("clientCopies", true);
+            // The circuit breaker is bypassed: an unfinished upgrade is a 503 too, but no outage of the cache.
+            var request = Request.put(path, settings).header("If-Match", current.header("ETag"));
+            if (requests.breaker()
+                            .cluster
+                            .send(request.accepting(412).within(DEFINE_LIMIT))
+                            .status()
+                    != 412) {
+                return;
+            }
+        }
     }
 
     /** Returns the name of the cache. */
@@ -52,8 +106,8 @@ public final class SharedCache {
 
     /** Like {@link #createIfMissing(CacheSettings)}, with the settings named as in the HTTP API. */
     public boolean createIfMissing(Map<String, ?> settings) {
-        return sendConditional(
-                ANY_KEY, Request.put(Request.path("caches", name), settings).header("If-None-Match", "*"));
+        var request = Request.put(Request.path("caches", name), settings).header("If-None-Match", "*");
+        return send(ANY_KEY, request.accepting(412)).status() != 412;
     }
 
     /** Creates the cache or replaces all of its settings. Settings that are not given revert to their defaults. */
@@ -63,7 +117,7 @@ public final class SharedCache {
 
     /** Returns the entry for the key, or empty if there is none. */
     public Optional<CacheEntry> get(String key) {
-        return lookup(key, send(key, getRequest(key))).entry();
+        return Wait.uninterruptibly(() -> reads.read(key, Wait.NONE)).entry();
     }
 
     /**
@@ -79,19 +133,10 @@ public final class SharedCache {
      * @throws Exception if the loader throws it; the next waiting caller then loads the value
      */
     public Content get(String key, EntryOptions options, Callable<Content> loader) throws Exception {
-        // A plain read comes first: it is cheaper for the node, and times out sooner than a long poll.
-        var wait = Wait.of(Duration.ZERO);
-        var found = lookup(key, breaker.send(name, key, getRequest(key), wait));
-        var entry = found.entry().filter(candidate -> !candidate.isStale());
-        while (entry.isEmpty() && found.lease().isEmpty() && !found.isAbsent()) {
-            var poll =
-                    getRequest(key).header("Prefer", "wait=" + POLL.toSeconds()).held(POLL);
-            found = lookup(key, breaker.send(name, key, poll, wait));
-            entry = found.entry();
-        }
+        var found = parts.fillWaits().await(key, reads);
         return found.lease().isPresent()
                 ? load(key, found.lease().get(), options, loader)
-                : entry.map(CacheEntry::value).orElse(null);
+                : found.entry().map(CacheEntry::value).orElse(null);
     }
 
     private Content load(String key, FillLease lease, EntryOptions options, Callable<Content> loader) throws Exception {
@@ -116,78 +161,53 @@ public final class SharedCache {
      * caller's load, so it suits loaders that are asynchronous.
      */
     public CacheLookup getOrLease(String key) {
-        return lookup(key, send(key, getRequest(key).header("Prefer", "wait=0")));
-    }
-
-    private Request getRequest(String key) {
-        return Request.get(path(key)).accepting(404);
-    }
-
-    private CacheLookup lookup(String key, Reply reply) {
-        var lease = Optional.of(reply.header("Fill-Lease"))
-                .filter(header -> !header.isEmpty())
-                .map(header -> new FillLease(this, background, key, header.split(";")[0]));
-        if (reply.status() != 404) {
-            var content = new Content(reply.header("Content-Type"), reply.body());
-            boolean isStale = reply.header("Cache-Status").contains("detail=stale");
-            return new CacheLookup(Optional.of(new CacheEntry(content, version(reply), isStale)), lease, false);
-        }
-        var problem = reply.problem();
-        if (!isMiss(problem.code())) {
-            throw problem;
-        }
-        return new CacheLookup(Optional.empty(), lease, problem.code().equals("entry-absent"));
-    }
-
-    private static boolean isMiss(String code) {
-        return code.equals("entry-unknown") || code.equals("entry-absent");
-    }
-
-    private static long version(Reply reply) {
-        return Long.parseUnsignedLong(reply.header("ETag").replace("\"", ""));
+        var found = reads.keepsCopies() ? Wait.uninterruptibly(() -> reads.read(key, Wait.NONE)) : null;
+        return found != null && FillWaits.isFresh(found)
+                ? found
+                : reads.lookup(key, send(key, requests.get(key).header("Prefer", "wait=0")));
     }
 
     /**
      * Reads up to 1,000 entries in one request. Each read is linearizable, but together they are not a snapshot. JSON
-     * values are returned without insignificant white space.
+     * values may be returned without insignificant white space.
      *
      * @return the entries that exist, in the order of the keys
      */
     public Map<String, CacheEntry> getAll(Collection<String> keys) {
         var entries = new LinkedHashMap<String, CacheEntry>();
-        if (keys.isEmpty()) {
-            return entries;
-        }
-        var batch = sendBatch(Request.post(
-                        path("batch-get"),
-                        Map.of("keys", keys.stream().distinct().toList()))
-                .readOnly());
-        for (var item : batch.results()) {
-            var key = item.text("key");
-            if (Batch.status(item) == 200) {
-                boolean isStale = item.number("remainingMillis", 1) <= 0;
-                entries.put(key, new CacheEntry(Content.decode(item, "value"), item.token("version"), isStale));
-            } else if (Batch.status(item) == 413) { // the response had no room for this value
-                get(key).ifPresent(entry -> entries.put(key, entry));
-            } else if (!isMiss(item.text("code"))) {
-                throw batch.problem(item);
+        var remote = new ArrayList<String>();
+        for (var key : new LinkedHashSet<>(keys)) {
+            var copy = reads.copy(key);
+            entries.put(key, copy == null ? null : copy.entry().orElse(null));
+            if (copy == null) {
+                remote.add(key);
             }
         }
+        if (!remote.isEmpty()) {
+            readAll(remote, entries);
+        }
+        entries.values().removeIf(Objects::isNull);
         return entries;
     }
 
-    Request putRequest(String key, Content value, EntryOptions options) {
-        if (value.bytes().length > VALUE_BYTES_MAX) {
-            var message = "the value for the key " + key + " in the cache " + name + " has " + value.bytes().length
-                    + " bytes, but the limit is " + VALUE_BYTES_MAX + "; store a smaller value";
-            throw new HoldfastException("body-too-large", 413, message, Map.of(), null);
+    private void readAll(List<String> keys, Map<String, CacheEntry> entries) {
+        var batch = sendBatch(
+                Request.post(requests.path("batch-get"), Map.of("keys", keys)).readOnly());
+        for (var item : batch.results()) {
+            var key = item.text("key");
+            if (Batch.status(item) == 200) {
+                entries.put(key, EntryReads.entry(item));
+            } else if (Batch.status(item) == 413) { // the response had no room for this value
+                get(key).ifPresent(entry -> entries.put(key, entry));
+            } else if (!EntryReads.isMiss(item.text("code"))) {
+                throw batch.problem(item);
+            }
         }
-        return options.tag(Request.put(path(key) + options.query(), value.bytes(), value.type()));
     }
 
     /** Writes an entry, and returns its version. */
     public long put(String key, Content value, EntryOptions options) {
-        return version(send(key, putRequest(key, value, options)));
+        return put(key, value, options, null).getAsLong();
     }
 
     /** Writes an entry with the cache's default time to live, and returns its version. */
@@ -202,23 +222,19 @@ public final class SharedCache {
      */
     public void putAll(Map<String, Content> values, EntryOptions options) {
         var items = new ArrayList<Map<String, Object>>();
-        values.forEach((key, value) -> {
-            var item = options.members();
-            item.putAll(Map.of(
-                    "key", key, "value", value.base64(), "valueEncoding", "base64", "contentType", value.type()));
-            items.add(item);
-        });
+        values.forEach(
+                (key, value) -> items.add(new Write(key, Objects.requireNonNull(value), options, null).toBatchItem()));
         changeAll("batch-put", items);
     }
 
     /** Writes an entry if the key has none, and returns whether it did. */
     public boolean putIfAbsent(String key, Content value, EntryOptions options) {
-        return sendConditional(key, putRequest(key, value, options).header("If-None-Match", "*"));
+        return put(key, value, options, Condition.NO_ENTRY).isPresent();
     }
 
     /** Replaces an entry if it still has the given version, and returns whether it did. */
     public boolean replace(String key, long version, Content value, EntryOptions options) {
-        return sendConditional(key, putRequest(key, value, options).header("If-Match", etag(version)));
+        return put(key, value, options, Condition.version(version)).isPresent();
     }
 
     /** Atomically adds to a counter, and returns the new value. A missing or stale entry counts as zero. */
@@ -233,18 +249,20 @@ public final class SharedCache {
      * @throws HoldfastException with the code {@code not-a-number} or {@code number-overflow} if the addition is impossible
      */
     public long increment(String key, long delta, EntryOptions options) {
-        var request = Request.post(path(key) + "/increment" + options.query(), Map.of("by", delta));
+        var request = Request.post(requests.path(key) + "/increment" + options.query(), Map.of("by", delta));
         return Long.parseLong(send(key, options.tag(request)).json().text("value"));
     }
 
     /** Deletes an entry if it exists. Once this method has returned, no node serves the entry. */
     public void delete(String key) {
-        send(key, Request.delete(path(key)));
+        parts.deletes().write(new Write(key, null, null, null));
     }
 
     /** Deletes an entry if it still has the given version, and returns whether it did. */
     public boolean delete(String key, long version) {
-        return sendConditional(key, Request.delete(path(key)).header("If-Match", etag(version)));
+        return parts.deletes()
+                .write(new Write(key, null, null, Condition.version(version)))
+                .isPresent();
     }
 
     /**
@@ -263,11 +281,13 @@ public final class SharedCache {
 
     private void changeAll(String operation, List<?> items) {
         if (!items.isEmpty()) {
-            sendBatch(Request.post(path(operation), Map.of("items", items))).requireSuccess();
+            sendBatch(Request.post(requests.path(operation), Map.of("items", items)))
+                    .requireSuccess();
         }
     }
 
     private Batch sendBatch(Request request) {
+        var breaker = requests.breaker();
         var batch = Batch.send(
                 breaker.cluster,
                 request,
@@ -280,20 +300,12 @@ public final class SharedCache {
         return batch;
     }
 
-    private boolean sendConditional(String key, Request request) {
-        return send(key, request.accepting(412)).status() != 412;
+    private OptionalLong put(String key, Content value, EntryOptions options, Condition condition) {
+        return parts.puts().write(new Write(key, Objects.requireNonNull(value, "value"), options, condition));
     }
 
-    Reply send(String key, Request request) {
-        return Wait.uninterruptibly(() -> breaker.send(name, key, request, Wait.NONE));
-    }
-
-    private static String etag(long version) {
-        return "\"" + Long.toUnsignedString(version) + "\"";
-    }
-
-    String path(String key) {
-        return Request.path("caches", name, "entries", key);
+    private Reply send(String key, Request request) {
+        return requests.send(key, request);
     }
 
     @Override

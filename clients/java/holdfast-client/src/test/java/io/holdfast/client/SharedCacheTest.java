@@ -11,8 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.holdfast.client.FakeNode.Answer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +91,66 @@ class SharedCacheTest {
         assertEquals("3.2.f", node.calls(PUT).get(0).header("Fill-Lease"));
         assertEquals("", node.calls(GET).get(0).header("Prefer"), "a hit must not be a long poll");
         assertEquals("wait=20", node.calls(GET).get(1).header("Prefer"));
+    }
+
+    @Test
+    void threadsThatMissOneKeyShareTheirReadsAndOnePoll() throws Exception {
+        var filled = new CountDownLatch(1);
+        node.on(GET, call -> {
+            if (!call.header("Prefer").isEmpty()) {
+                Waits.await(filled);
+            }
+            return filled.getCount() == 0 ? FOUND : MISS;
+        });
+        // Like a node of an earlier version, which reformats JSON values.
+        node.on(
+                "/batch-get",
+                call -> Answer.json(
+                        200,
+                        Map.of(
+                                "items",
+                                List.of(
+                                        filled.getCount() == 0
+                                                ? Map.of(
+                                                        "key",
+                                                        "a/b",
+                                                        "status",
+                                                        200,
+                                                        "valueEncoding",
+                                                        "json",
+                                                        "value",
+                                                        "reformatted")
+                                                : Map.of("key", "a/b", "status", 404, "code", "entry-unknown")))));
+        var results = new ArrayList<FutureTask<Content>>();
+        var threads = new ArrayList<Thread>();
+        for (int i = 0; i < 40; i++) {
+            results.add(new FutureTask<>(() -> load(null)));
+            threads.add(new Thread(results.get(i)));
+        }
+        threads.forEach(Thread::start);
+
+        Waits.eventually(() ->
+                threads.stream().filter(SharedCacheTest::awaitsAnotherThread).count() == 39 && polls() > 0);
+        assertEquals(1, polls());
+        filled.countDown();
+
+        for (var result : results) {
+            assertEquals("{\"n\":1}", result.get().text());
+        }
+    }
+
+    private long polls() {
+        return node.calls(GET).stream()
+                .filter(call -> !call.header("Prefer").isEmpty())
+                .count();
+    }
+
+    private static boolean awaitsAnotherThread(Thread thread) {
+        var callers = Stream.of(thread.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .toList();
+        int wait = callers.indexOf(Wait.class.getName());
+        return wait >= 0 && callers.get(wait + 1).equals(FillWaits.class.getName());
     }
 
     @Test
