@@ -12,8 +12,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends the requests of one Spring cache to the cluster. All methods that send a request block. */
 final class CacheStore {
@@ -21,6 +24,9 @@ final class CacheStore {
     /** Marks the entries of the starter, so that clearing needs no administrative permission and keeps other entries. */
     private static final String TAG = "spring";
 
+    private static final Logger LOG = LoggerFactory.getLogger(HoldfastCache.class);
+
+    private static final Duration ALLOW_RETRY = Duration.ofMinutes(5);
     private static final Duration PLACEHOLDER_TTL = Duration.ofMinutes(5);
 
     final SharedCache cache;
@@ -31,18 +37,20 @@ final class CacheStore {
 
     private final Map<String, ?> settings;
     private final EntryOptions options;
+    private final boolean keepsCopies;
     private volatile boolean isCreated;
 
-    /**
-     * @param initialTtl the time to live of the cache if it must be created, or null for the cluster's default
-     * @param entryTtl the time to live of each entry, or null for that of the cache
-     */
-    CacheStore(SharedCache cache, CacheEntryFormat format, Duration initialTtl, Duration entryTtl) {
-        this.cache = cache;
+    /** The time of the next attempt to allow client copies; null if none is needed. */
+    private final AtomicReference<Long> allowCopiesAtNanos = new AtomicReference<>();
+
+    /** @param initialTtl the time to live of the cache if it must be created, or null for the cluster's default */
+    CacheStore(SharedCache cache, CacheEntryFormat format, Duration initialTtl, CacheOptions chosen) {
+        this.cache = chosen.localCopies ? cache.withLocalCopies() : cache;
         this.format = format;
+        keepsCopies = chosen.localCopies;
         settings = initialTtl == null ? Map.of() : Map.of("ttl", initialTtl.toMillis() + "ms");
         var tagged = EntryOptions.defaults().tags(TAG);
-        options = entryTtl == null ? tagged : tagged.ttl(entryTtl);
+        options = chosen.ttl == null ? tagged : tagged.ttl(chosen.ttl);
     }
 
     /** Creates the cache on first use, so that the application starts without the cluster, and again if it was deleted. */
@@ -50,8 +58,10 @@ final class CacheStore {
         boolean wasCreated = isCreated;
         if (!wasCreated) {
             cache.createIfMissing(settings);
+            allowCopiesAtNanos.set(keepsCopies ? System.nanoTime() : null);
             isCreated = true;
         }
+        allowCopiesIfDue();
         try {
             return request.get();
         } catch (HoldfastException e) {
@@ -60,6 +70,26 @@ final class CacheStore {
             }
             isCreated = false;
             return call(request);
+        }
+    }
+
+    /** A failure, as during an upgrade of the cluster, only costs the copies until a later attempt succeeds. */
+    private void allowCopiesIfDue() {
+        var due = allowCopiesAtNanos.get();
+        if (due == null
+                || System.nanoTime() - due < 0
+                || !allowCopiesAtNanos.compareAndSet(due, System.nanoTime() + ALLOW_RETRY.toNanos())) {
+            return;
+        }
+        try {
+            cache.allowClientCopies();
+            allowCopiesAtNanos.set(null);
+        } catch (HoldfastException e) {
+            LOG.warn(
+                    "could not set clientCopies on the cache {}, which local-copies requires; retrying in {} minutes: {}",
+                    cache.name(),
+                    ALLOW_RETRY.toMinutes(),
+                    e.getMessage());
         }
     }
 

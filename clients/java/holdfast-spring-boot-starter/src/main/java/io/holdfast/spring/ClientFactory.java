@@ -53,6 +53,7 @@ final class ClientFactory implements ApplicationListener<ContextClosedEvent>, Di
         });
         apply("request-limit", properties.requestLimit(), builder::requestLimit);
         apply("cache-request-limit", properties.cacheRequestLimit(), builder::cacheRequestLimit);
+        apply("local-copy-bytes", properties.localCopyBytes(), size -> builder.localCopyBytes(size.toBytes()));
         apply("session.name", sessionName, builder::sessionName);
         apply("session.ttl", sessionTtl, builder::sessionTtl);
         apply("session.lock-delay", properties.session().lockDelay(), builder::lockDelay);

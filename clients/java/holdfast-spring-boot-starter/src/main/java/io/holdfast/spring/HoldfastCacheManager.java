@@ -89,7 +89,7 @@ public final class HoldfastCacheManager
         var chosen = options.getOrDefault(name, defaults);
         var format = new CacheEntryFormat(
                 name, Objects.requireNonNullElse(chosen.codec, defaultCodec), chosen.cacheNullValues);
-        var store = new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen.ttl);
+        var store = new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen);
         return new HoldfastCache(name, store, executors, isTransactionAware);
     }
 

@@ -39,8 +39,9 @@ record HoldfastCacheProperties(
      * @param ttl the time to live of each entry written; 0 for no expiry; by default that of the cache in the cluster
      * @param cacheNullValues whether null results are cached; true by default
      * @param codec the name of a CacheCodec bean that replaces the default codec
+     * @param localCopies whether this process keeps coherent copies of the entries that it reads; false by default
      */
-    record Options(Duration ttl, Boolean cacheNullValues, String codec) {
+    record Options(Duration ttl, Boolean cacheNullValues, String codec, Boolean localCopies) {
 
         Options {
             if (ttl != null) {
@@ -52,6 +53,9 @@ record HoldfastCacheProperties(
             var options = ttl == null ? inherited : inherited.ttl(ttl);
             if (cacheNullValues != null) {
                 options = options.cacheNullValues(cacheNullValues);
+            }
+            if (localCopies != null) {
+                options = options.localCopies(localCopies);
             }
             if (codec == null) {
                 return options;

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties of the client. The prefix is not just {@code holdfast}, because a Kubernetes service of that
@@ -16,6 +17,7 @@ import org.springframework.util.Assert;
  * @param sslBundle Name of the SSL bundle to use for TLS.
  * @param requestLimit Maximum time for a request, including retries on other nodes.
  * @param cacheRequestLimit Maximum time for a cache request. Defaults to the request limit.
+ * @param localCopyBytes Memory for the local copies of all caches.
  * @param shutdownTimeout Maximum time to wait at shutdown for running work to release its locks.
  * @param namePrefix Prefix for the names of caches and of the locks of ShedLock, Spring Integration and the template.
  * @param queuePrefix Prefix for the queue names of listeners, declarations and the template.
@@ -29,6 +31,7 @@ record HoldfastClientProperties(
         String sslBundle,
         @DefaultValue("15s") Duration requestLimit,
         Duration cacheRequestLimit,
+        @DefaultValue("64MB") DataSize localCopyBytes,
         @DefaultValue("10s") Duration shutdownTimeout,
         @DefaultValue("") String namePrefix,
         @DefaultValue("") String queuePrefix,
