@@ -153,6 +153,7 @@ final class ClusterClient implements AutoCloseable {
                     return reply;
                 }
                 request.mayHaveTakenEffect = isUncertain;
+                request.isUncertain |= isUncertain;
                 if (isFirst && !request.hold.isZero()) {
                     timeout = Wait.of(Duration.ofNanos(timeout.nanos())); // the time that it was held does not count
                 }

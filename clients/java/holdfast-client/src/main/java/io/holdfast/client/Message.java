@@ -2,7 +2,9 @@ package io.holdfast.client;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** A message to send to a queue. Instances are immutable; each method returns a modified copy. */
 public final class Message {
@@ -13,6 +15,12 @@ public final class Message {
             "priority", "Holdfast-Priority",
             "delay", "Holdfast-Delay",
             "ttl", "Holdfast-Ttl");
+
+    /** Far below the server's limit on headers, even if every character is percent-encoded. */
+    private static final int SHORT_METADATA_CHARS = 700;
+
+    private static final Pattern PLAIN_TYPE = Pattern.compile("(?!(?i)application/cloudevents)[!-~]([ -~]*[!-~])?");
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
     private final Content body;
     private final Settings options;
@@ -71,6 +79,46 @@ public final class Message {
                 .forEach((name, value) ->
                         request.header("Holdfast-Attribute-" + name, Request.encode(value.toString())));
         return request;
+    }
+
+    /** Returns the approximate size in bytes. */
+    int size() {
+        return body.bytes().length + metadataChars();
+    }
+
+    private int metadataChars() {
+        int chars = body.type().length();
+        for (var value : options.members().values()) {
+            chars += value.toString().length();
+        }
+        for (var attribute : attributes.members().entrySet()) {
+            chars += attribute.getKey().length() + attribute.getValue().toString().length();
+        }
+        return chars;
+    }
+
+    /**
+     * Returns whether the server certainly treats this message alike in a batch and alone. Only alone is it subject to
+     * the rules for headers, parsed as a CloudEvent, and checked for unpaired surrogates in JSON.
+     */
+    boolean isSameInBatch() {
+        var names = attributes.members().keySet();
+        return metadataChars() <= SHORT_METADATA_CHARS
+                && PLAIN_TYPE.matcher(body.type()).matches()
+                && names.stream().allMatch(name -> PLAIN_NAME.matcher(name).matches())
+                && names.stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().count() == names.size()
+                && !(body.type().toLowerCase(Locale.ROOT).contains("json") && mayHaveSurrogate(body.bytes()));
+    }
+
+    /** Looks for the start of a surrogate, as a JSON escape or in UTF-8. */
+    private static boolean mayHaveSurrogate(byte[] json) {
+        for (int at = 0; at + 2 < json.length; at++) {
+            boolean isEscaped = json[at] == '\\' && json[at + 1] == 'u' && (json[at + 2] | ' ') == 'd';
+            if (isEscaped || (json[at] == (byte) 0xed && (json[at + 1] & 0xff) >= 0xa0)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Map<String, Object> toBatchItem() {

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,29 +8,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 
-/** A message queue. Each message is delivered to one consumer at a time, and is redelivered until acknowledged. */
+/**
+ * A message queue. Each message is delivered to one consumer at a time, and is redelivered until acknowledged.
+ *
+ * <p>Concurrent calls of one client share requests, unless they are guarded. Each call keeps its own result.
+ */
 public final class MessageQueue {
 
     /** The maximum number of messages in a batch. */
     public static final int BATCH_MAX = 100;
 
-    private static final Duration POLL_MAX = Duration.ofSeconds(20);
+    private static final System.Logger LOG = System.getLogger(MessageQueue.class.getName());
 
-    private final ClusterClient cluster;
     final BackgroundTasks background;
+    private final Queues.Shared shared;
+    private final QueueEndpoint endpoint;
+    private final ClusterClient cluster;
     private final SendInterceptor interceptor;
     private final String name;
-    private final Guard guard;
 
-    MessageQueue(
-            ClusterClient cluster, BackgroundTasks background, SendInterceptor interceptor, String name, Guard guard) {
-        this.cluster = cluster;
+    /** A guard applies to a whole request and can fail at only some of its shards, so guarded calls share none. */
+    private final boolean isGuarded;
+
+    MessageQueue(Queues.Shared shared, BackgroundTasks background, SendInterceptor interceptor, Guard guard) {
+        this.shared = shared;
         this.background = background;
         this.interceptor = interceptor;
-        this.name = name;
-        this.guard = guard;
+        cluster = shared.endpoint().cluster();
+        name = shared.endpoint().name();
+        endpoint = new QueueEndpoint(cluster, name, guard);
+        isGuarded = guard != null;
     }
 
     /** Returns the name of the queue. */
@@ -39,7 +48,7 @@ public final class MessageQueue {
 
     /** Returns a view of this queue whose sends, receives and settlements fail once the guard's lock is lost. */
     public MessageQueue guardedBy(Guard guard) {
-        return new MessageQueue(cluster, background, interceptor, name, guard);
+        return new MessageQueue(shared, background, interceptor, guard);
     }
 
     /** Creates the queue if it does not exist, and returns whether it did. An existing queue keeps its settings. */
@@ -64,12 +73,7 @@ public final class MessageQueue {
      * @return the id of the message; for a duplicate, the id of the original
      */
     public String send(Message message) {
-        return interceptor.send(this, message, this::post);
-    }
-
-    private String post(Message message) {
-        var request = message.toRequest(Request.path("queues", name, "messages"));
-        return cluster.send(request.guardedBy(guard)).json().text("id");
+        return interceptor.send(this, message, isGuarded ? endpoint::send : shared.sends()::send);
     }
 
     /** Sends a message without options, and returns its id. */
@@ -84,18 +88,20 @@ public final class MessageQueue {
      * @throws BatchException if some messages were not accepted
      */
     public List<String> sendAll(List<Message> messages) {
+        requireBatchSize(messages);
+        return messages.isEmpty() ? List.of() : interceptor.sendAll(this, messages, this::postAll);
+    }
+
+    private static void requireBatchSize(List<?> messages) {
         if (messages.size() > BATCH_MAX) {
             throw new IllegalArgumentException(
                     "a batch must have at most " + BATCH_MAX + " messages, but has " + messages.size() + "; split it");
         }
-        return messages.isEmpty() ? List.of() : interceptor.sendAll(this, messages, this::postAll);
     }
 
     private List<String> postAll(List<Message> messages) {
-        var items = messages.stream().map(Message::toBatchItem).toList();
-        var request = Request.post(Request.path("queues", name, "messages", "batch"), Map.of("messages", items));
         var batch = Batch.send(
-                cluster, request, cluster.limit, sent -> send(sent).json().objects("messages"));
+                cluster, endpoint.batchRequest(messages), cluster.limit, sent -> endpoint.send(sent).json().objects("messages"));
         return batch.requireSuccess().stream().map(result -> result.text("id")).toList();
     }
 
@@ -108,26 +114,43 @@ public final class MessageQueue {
      * @return the messages, or an empty list if the wait timed out
      */
     public List<ReceivedMessage> receive(int max, Duration wait) throws InterruptedException {
-        var deadline = Wait.of(Objects.requireNonNull(wait, "wait"));
-        var pollTime = new AtomicReference<Duration>();
-        do {
-            var reply = cluster.poll(
-                    () -> receiveRequest(max, pollTime.updateAndGet(last -> deadline.remaining(POLL_MAX))), deadline);
-            if (reply.status() != 204) {
-                var messages = new ArrayList<ReceivedMessage>();
-                reply.json().objects("messages").forEach(message -> messages.add(new ReceivedMessage(this, message)));
-                return messages;
-            }
-        } while (pollTime.get().equals(POLL_MAX) && !deadline.isOver());
-        return List.of();
+        return acknowledgeAndReceive(List.of(), max, wait);
     }
 
-    /** Without an idempotency key, the server requeues undelivered messages at once and does not count the attempt. */
-    private Request receiveRequest(int max, Duration wait) {
-        return Request.post(Request.path("queues", name, "receive"), Map.of("max", max, "wait", Request.duration(wait)))
-                .guardedBy(guard)
-                .withoutIdempotencyKey()
-                .held(wait);
+    /**
+     * Acknowledges messages and {@linkplain #receive receives} the next ones, normally in one request. The
+     * acknowledgements take effect before the wait begins.
+     *
+     * <p>When this method returns or throws, {@link ReceivedMessage#isSettled()} is true for the messages that are known
+     * to be acknowledged. Any other message has been redelivered, or will be unless it is acknowledged again.
+     *
+     * @param done up to {@value #BATCH_MAX} messages of this queue; may be empty
+     * @param max the maximum number of messages, from 1 to 100
+     * @param wait the maximum time to wait for the first message
+     * @return the next messages, or an empty list if the wait timed out
+     */
+    public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
+            throws InterruptedException {
+        Objects.requireNonNull(wait, "wait");
+        requireBatchSize(done);
+        var unsent = List.copyOf(done);
+        unsent.forEach(ReceivedMessage::stopRenewal);
+        if (!unsent.isEmpty() && !shared.receives().mayCombine()) {
+            acknowledge(unsent);
+            unsent = List.of();
+        }
+        var receiver = new Receiver(unsent, max, Wait.of(wait));
+        var received = isGuarded
+                ? endpoint.receive(receiver, receiver.deadline)
+                : shared.receives().receive(receiver);
+        try {
+            acknowledge(receiver.undecided());
+        } catch (HoldfastException e) { // the caller must still get the received messages
+            LOG.log(Level.WARNING, "messages of " + name + " could not be acknowledged: " + e.getMessage());
+        }
+        var messages = new ArrayList<ReceivedMessage>();
+        received.forEach(message -> messages.add(new ReceivedMessage(this, message)));
+        return messages;
     }
 
     /**
@@ -142,12 +165,11 @@ public final class MessageQueue {
             byReceipt.put(message.receipt(), message);
         }
         var stale = new ArrayList<ReceivedMessage>();
-        if (byReceipt.isEmpty()) {
+        if (byReceipt.size() <= 1) {
+            byReceipt.values().forEach(message -> acknowledge(message, stale));
             return stale;
         }
-        var reply = cluster.send(
-                Request.post(Request.path("queues", name, "settle"), Map.of("acks", List.copyOf(byReceipt.keySet())))
-                        .guardedBy(guard));
+        var reply = endpoint.send(Request.post(endpoint.path("/settle"), Map.of("acks", List.copyOf(byReceipt.keySet()))));
         for (var outcome : reply.json().objects("outcomes")) {
             var message = byReceipt.get(outcome.text("receipt"));
             switch (outcome.text("outcome")) {
@@ -159,9 +181,10 @@ public final class MessageQueue {
         return stale;
     }
 
-    private static void acknowledge(ReceivedMessage message, List<ReceivedMessage> stale) {
+    private void acknowledge(ReceivedMessage message, List<ReceivedMessage> stale) {
         try {
-            message.acknowledge();
+            settle(new Settlement(Settlement.Kind.ACKNOWLEDGE, message.receipt(), Map.of()));
+            message.markSettled();
         } catch (HoldfastException e) {
             if (!e.code().equals("stale-receipt")) {
                 throw e;
@@ -170,8 +193,12 @@ public final class MessageQueue {
         }
     }
 
-    Reply send(Request request) {
-        return cluster.send(request.guardedBy(guard));
+    void settle(Settlement settlement) {
+        if (isGuarded) {
+            endpoint.settle(settlement);
+        } else {
+            shared.settlements().settle(settlement);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.Settlement.Kind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -89,9 +90,9 @@ public final class ReceivedMessage {
         return message.text("receipt");
     }
 
-    private void settle(Request request) {
+    private void settle(Kind kind, Map<String, ?> options) {
         stopRenewal();
-        queue.send(request);
+        queue.settle(new Settlement(kind, receipt(), options));
         markSettled();
     }
 
@@ -106,7 +107,7 @@ public final class ReceivedMessage {
 
     /** Acknowledges the message, which deletes it. */
     public void acknowledge() {
-        settle(Request.delete(receipt("")));
+        settle(Kind.ACKNOWLEDGE, Map.of());
     }
 
     /**
@@ -114,24 +115,24 @@ public final class ReceivedMessage {
      * failed too often.
      */
     public void fail(String reason) {
-        settle(Request.post(receipt("/fail"), reasonBody(reason)));
+        settle(Kind.FAIL, reasonBody(reason));
     }
 
     /** Reports a failure, with a redelivery delay that replaces the queue's backoff. */
     public void fail(String reason, Duration delay) {
         var body = reasonBody(reason);
         body.put("delay", Request.duration(delay));
-        settle(Request.post(receipt("/fail"), body));
+        settle(Kind.FAIL, body);
     }
 
     /** Returns the message to the queue immediately, without counting a failure. */
     public void release() {
-        settle(Request.post(receipt("/release"), Map.of()));
+        settle(Kind.RELEASE, Map.of());
     }
 
     /** Makes the message a dead letter immediately. Use this for messages that can never be processed. */
     public void bury(String reason) {
-        settle(Request.post(receipt("/dead"), reasonBody(reason)));
+        settle(Kind.BURY, reasonBody(reason));
     }
 
     /** Accepts null and truncates long reasons, so that any exception message can be passed. */
@@ -145,11 +146,7 @@ public final class ReceivedMessage {
 
     /** Keeps the message hidden from other consumers for the given time from now. */
     public void extend(Duration visibility) {
-        queue.send(Request.patch(receipt(""), Map.of("visibility", Request.duration(visibility))));
-    }
-
-    private String receipt(String action) {
-        return Request.path("queues", queue.name(), "receipts", receipt()) + action;
+        queue.settle(new Settlement(Kind.EXTEND, receipt(), Map.of("visibility", Request.duration(visibility))));
     }
 
     @Override

@@ -36,6 +36,9 @@ final class Request {
     /** Whether a node may have processed the request, for a caller that was interrupted while sending it. */
     boolean mayHaveTakenEffect;
 
+    /** Whether an attempt has ended without a definite response, so that a later rejection proves nothing. */
+    boolean isUncertain;
+
     private Request(String method, String target) {
         this.method = method;
         this.target = target;

@@ -1,0 +1,71 @@
+package io.holdfast.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Sends the requests of one queue, each for a single caller.
+ *
+ * @param guard the precondition of every request, or null
+ */
+record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
+
+    private static final Duration POLL_MAX = Duration.ofSeconds(20);
+
+    String path(String operation) {
+        return Request.path("queues", name) + operation;
+    }
+
+    Reply send(Request request) {
+        return cluster.send(request.guardedBy(guard));
+    }
+
+    /** Sends a message, and returns its id. */
+    String send(Message message) {
+        return send(message.toRequest(path("/messages"))).json().text("id");
+    }
+
+    Request batchRequest(List<Message> messages) {
+        var items = messages.stream().map(Message::toBatchItem).toList();
+        return Request.post(path("/messages/batch"), Map.of("messages", items));
+    }
+
+    void settle(Settlement settlement) {
+        send(settlement.toRequest(path("/receipts/")));
+    }
+
+    /** Sends the receiver's acknowledgements, and receives messages. The node waits for them until {@code polling} ends. */
+    List<JsonObject> receive(Receiver receiver, Wait polling) throws InterruptedException {
+        while (true) {
+            boolean isLast = polling.remainingNanos() <= POLL_MAX.toNanos();
+            var reply = cluster.poll(
+                    () -> {
+                        var time = polling.remaining(POLL_MAX);
+                        var options = Map.of("max", receiver.max, "wait", Request.duration(time));
+                        return receiveRequest(receiver.receipts(), options).held(time);
+                    },
+                    receiver.deadline);
+            var response = bodyOf(reply);
+            receiver.onAcknowledged(response.objects("outcomes"));
+            var messages = response.objects("messages");
+            // The response names only the code of a failed receive. A plain receive retries it or reports it in full.
+            boolean hasFailed = !response.text("receiveCode").isEmpty();
+            if (!messages.isEmpty() || (!hasFailed && (isLast || polling.isOver()))) {
+                return messages;
+            }
+        }
+    }
+
+    /** Without an idempotency key, the server requeues undelivered messages at once and does not count the attempt. */
+    Request receiveRequest(List<String> acknowledged, Map<String, ?> options) {
+        var request = acknowledged.isEmpty()
+                ? Request.post(path("/receive"), options)
+                : Request.post(path("/settle"), Map.of("acks", acknowledged, "receive", options));
+        return request.guardedBy(guard).withoutIdempotencyKey();
+    }
+
+    static JsonObject bodyOf(Reply reply) {
+        return reply.status() == 204 ? JsonObject.of(null) : reply.json();
+    }
+}

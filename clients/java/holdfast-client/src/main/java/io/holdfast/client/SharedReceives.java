@@ -1,0 +1,162 @@
+package io.holdfast.client;
+
+import io.holdfast.client.Coalescer.Admission;
+import io.holdfast.client.Coalescer.Call;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Receives messages for the threads of one client, without prefetching. Threads that want one message share a request
+ * that does not wait and asks for one message per thread, each of another group. While the queue is empty, one thread
+ * polls it and the others wait in an {@link IdleReceivers}.
+ */
+final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObject>> {
+
+    /** How long requests are not shared after a node has rejected {@code onePerGroup}, as before an upgrade. */
+    private static final Duration UNSUPPORTED_TIME = Duration.ofMinutes(1);
+
+    private final QueueEndpoint endpoint;
+    private final BackgroundTasks background;
+    private final Coalescer<Receiver, List<JsonObject>> coalescer;
+    private final IdleReceivers idle = new IdleReceivers();
+    private final AtomicInteger receivers = new AtomicInteger();
+    private final AtomicInteger acknowledgements = new AtomicInteger();
+    private volatile Wait unsupported = Wait.NONE;
+
+    SharedReceives(QueueEndpoint endpoint, BackgroundTasks background) {
+        this.endpoint = endpoint;
+        this.background = background;
+        coalescer = new Coalescer<>(this, background);
+    }
+
+    /**
+     * Returns whether the next acknowledgement may be combined with a receive. The server prefers the shard of the
+     * acknowledged messages for that receive, so an occasional plain receive must give the other shards their turn.
+     */
+    boolean mayCombine() {
+        return acknowledgements.incrementAndGet() % 32 != 0;
+    }
+
+    List<JsonObject> receive(Receiver receiver) throws InterruptedException {
+        try {
+            boolean isAlone = receivers.incrementAndGet() == 1;
+            var messages = receive(receiver, isAlone);
+            if (!messages.isEmpty()) {
+                idle.onMessage();
+            }
+            return messages;
+        } finally {
+            receivers.decrementAndGet();
+            idle.ensurePoller();
+        }
+    }
+
+    private List<JsonObject> receive(Receiver receiver, boolean isAlone) throws InterruptedException {
+        for (boolean mayPoll = isAlone; ; mayPoll = true) {
+            if (mayPoll && idle.tryBeginPoll()) {
+                try {
+                    return endpoint.receive(receiver, receiver.deadline);
+                } finally {
+                    idle.endPoll();
+                }
+            }
+            boolean isLast = receiver.deadline.isOver();
+            var messages = receiveAvailable(receiver);
+            if (!messages.isEmpty() || isLast) {
+                return messages;
+            }
+            idle.await(receiver.deadline);
+        }
+    }
+
+    private List<JsonObject> receiveAvailable(Receiver receiver) throws InterruptedException {
+        receiver.deadline.checkInterrupt();
+        if (receiver.max != 1 || !unsupported.isOver()) {
+            return sendAlone(receiver, receiver.deadline);
+        }
+        List<JsonObject> messages;
+        do {
+            messages = coalescer.call(receiver, receiver.deadline);
+        } while (messages == null && receiver.deadline.isOver());
+        return messages == null ? List.of() : messages;
+    }
+
+    @Override
+    public List<JsonObject> sendAlone(Receiver receiver, Wait wait) throws InterruptedException {
+        return endpoint.receive(receiver, Wait.NONE);
+    }
+
+    /** Completes a call with null if others got all messages of the response, which does not prove the queue empty. */
+    @Override
+    public void sendTogether(List<Call<Receiver, List<JsonObject>>> calls) throws InterruptedException {
+        var receipts = calls.stream().map(call -> call.item.receipts()).toList();
+        var response = request(calls, receipts.stream().flatMap(List::stream).toList());
+        if (response == null) {
+            return;
+        }
+        var outcomes = response.objects("outcomes");
+        for (int index = 0, from = 0; index < calls.size(); index++) {
+            int to = Math.min(from + receipts.get(index).size(), outcomes.size());
+            calls.get(index).item.onAcknowledged(outcomes.subList(from, to));
+            from = to;
+        }
+        if (response.text("receiveCode").isEmpty()) {
+            distribute(response.objects("messages"), calls);
+        }
+    }
+
+    /** Returns the response, or null if each caller has to send its own request. */
+    private JsonObject request(List<Call<Receiver, List<JsonObject>>> calls, List<String> receipts)
+            throws InterruptedException {
+        var earliest = calls.stream()
+                .map(call -> call.item.deadline)
+                .filter(deadline -> !deadline.isZero())
+                .min(Comparator.comparingLong(Wait::remainingNanos))
+                .orElse(Wait.of(Duration.ZERO));
+        var request = endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true));
+        try {
+            return QueueEndpoint.bodyOf(endpoint.cluster().send(request, earliest));
+        } catch (ClusterUnavailableException | OutcomeUnknownException e) {
+            if (earliest.isZero() || !earliest.isOver()) {
+                throw e;
+            }
+        } catch (HoldfastException e) {
+            if (e.status() == 400 || e.status() == 501) {
+                unsupported = Wait.of(UNSUPPORTED_TIME);
+            }
+        }
+        return null;
+    }
+
+    private void distribute(List<JsonObject> messages, List<Call<Receiver, List<JsonObject>>> calls) {
+        var remaining = new ArrayList<>(messages);
+        for (var call : calls) {
+            if (remaining.isEmpty()) {
+                call.complete(messages.isEmpty() ? messages : null);
+            } else if (call.complete(List.of(remaining.get(0)))) {
+                remaining.remove(0);
+            }
+        }
+        for (var message : remaining) { // their callers were interrupted
+            background.execute(
+                    () -> endpoint.settle(new Settlement(Settlement.Kind.RELEASE, message.text("receipt"), Map.of())));
+        }
+    }
+
+    @Override
+    public Admission<Receiver> newBatch() {
+        return new Admission<>() {
+            private int weight;
+
+            @Override
+            public boolean tryAdd(Receiver receiver) {
+                weight += Math.max(1, receiver.receipts().size());
+                return weight <= MessageQueue.BATCH_MAX;
+            }
+        };
+    }
+}
