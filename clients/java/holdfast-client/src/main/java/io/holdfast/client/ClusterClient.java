@@ -2,7 +2,6 @@ package io.holdfast.client;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -185,7 +184,6 @@ final class ClusterClient implements AutoCloseable {
                 retryAfterNanos = reply.status() == 429 ? TimeUnit.SECONDS.toNanos(reply.retryAfterSeconds()) : 0;
             } catch (IOException e) {
                 boolean isUnsent = e instanceof ConnectException
-                        || e instanceof HttpConnectTimeoutException
                         || e instanceof SSLHandshakeException;
                 node.health = Nodes.Health.UNREACHABLE;
                 cause = e;

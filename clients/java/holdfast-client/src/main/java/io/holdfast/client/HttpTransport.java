@@ -2,148 +2,204 @@ package io.holdfast.client;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
+import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
-import java.time.Duration;
+import java.security.NoSuchAlgorithmException;
+import java.util.Deque;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Sends single HTTP requests, and owns the JDK's HTTP client with its threads and sockets. */
+/**
+ * Sends single HTTP requests on the caller's thread, and keeps their connections for reuse. The JDK's HTTP client passes
+ * each request between several threads, which costs more than the request itself.
+ */
 final class HttpTransport implements AutoCloseable {
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(BackgroundTasks.daemons("holdfast-http"));
-    private final Set<Exchange> exchanges = ConcurrentHashMap.newKeySet();
-    private final HttpClient http;
+    /** Half the time after which a node closes an idle connection. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final SSLContext tls;
+    private final ProxySelector proxies = ProxySelector.getDefault();
+    private final SocketPoller poller = new SocketPoller();
+    private final Set<HttpConnection> busy = ConcurrentHashMap.newKeySet();
+
+    /** The idle connections of each node, the most recently used first. */
+    private final Map<URI, Deque<HttpConnection>> idle = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     /** @param tls null for the JVM's default */
     HttpTransport(SSLContext tls) {
-        // With HTTP/1.1 each long poll has its own connection and delays no other request.
-        var builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .executor(threads);
-        http = (tls == null ? builder : builder.sslContext(tls)).build();
+        this.tls = tls;
     }
 
-    /** Sends a request to one node, and waits for the complete response. */
+    /**
+     * Sends a request to one node, and waits for the complete response. A change is never sent twice.
+     *
+     * @throws ConnectException if the request was not sent; so does {@link SSLHandshakeException}
+     */
     Reply send(URI node, Request request, long timeoutNanos, Wait wait) throws IOException, InterruptedException {
         long end = System.nanoTime() + timeoutNanos;
-        boolean interrupted = !wait.isInterruptible() && Thread.interrupted();
-        try {
-            while (true) {
-                try {
-                    return exchange(node, request, end, wait);
-                } catch (InterruptedException e) {
-                    if (wait.isInterruptible()) {
-                        throw e;
-                    }
-                    interrupted = true; // the JDK has cancelled the request; resend it with the same idempotency key
+        wait.checkInterrupt();
+        request.requireValid();
+        var reused = takeIdle(node);
+        if (reused != null) {
+            try {
+                return exchange(reused, false, request, end, wait);
+            } catch (IOException e) {
+                // The peer may have closed the connection just as the request was sent.
+                if (request.isChange() || !request.hold.isZero() || e instanceof HttpTimeoutException) {
+                    throw e;
                 }
             }
-        } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
-            throw interrupted ? new IOException("an interrupted attempt may have reached the node", e) : e;
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
+        return exchange(new HttpConnection(node, new TimedSocket(poller)), true, request, end, wait);
     }
 
-    private Reply exchange(URI node, Request request, long endNanos, Wait wait)
+    private Reply exchange(HttpConnection connection, boolean isNew, Request request, long endNanos, Wait wait)
             throws IOException, InterruptedException {
-        var message = request.toHttp(node, Duration.ofNanos(Math.max(1, endNanos - System.nanoTime())));
-        var exchange = new Exchange(node, !request.hold.isZero());
-        exchanges.add(exchange);
+        connection.isLongPoll = !request.hold.isZero();
+        busy.add(connection);
+        boolean isReusable = false;
         try {
             if (closed) {
                 throw new ClientClosedException();
             }
-            if (exchange.isLongPoll) {
-                sendAbortably(message, exchange);
-            } else {
-                http.send(message, exchange::onHeaders);
+            if (isNew) {
+                open(connection, Math.min(CONNECT_NANOS, endNanos - System.nanoTime()), wait);
             }
-            if (!wait.await(exchange.reply, endNanos - System.nanoTime())) {
-                throw new HttpTimeoutException("the response timed out");
-            }
-            return exchange.reply.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+            connection.socket.limit(endNanos, wait.isInterruptible());
+            var reply = connection.exchange(request);
+            isReusable = connection.isReusable();
+            return reply;
         } finally {
-            exchange.abort("the request was abandoned");
-            exchanges.remove(exchange);
-            shutDownIfIdle();
+            connection.socket.restoreInterrupt();
+            // An aborted connection has been removed already.
+            if (busy.remove(connection) && isReusable) {
+                keep(connection);
+            } else {
+                connection.socket.close();
+            }
+            if (closed) {
+                closeIdle();
+            }
         }
     }
 
-    /**
-     * Only an asynchronous request can be cancelled by another thread, but it costs more thread switches. The JDK
-     * completes its future in the common pool, which may be busy, so the response is taken from the exchange.
-     */
-    private void sendAbortably(HttpRequest message, Exchange exchange) {
-        var sent = http.sendAsync(message, exchange::onHeaders);
-        sent.whenComplete((response, problem) -> {
-            if (problem != null) {
-                exchange.onError(problem);
+    private void open(HttpConnection connection, long timeoutNanos, Wait wait)
+            throws IOException, InterruptedException {
+        var node = connection.node;
+        connection.socket.limit(System.nanoTime() + timeoutNanos, wait.isInterruptible());
+        try {
+            var proxy = proxy(node);
+            var address = proxy == null
+                    ? resolve(node.getHost(), HttpConnection.port(node), timeoutNanos, wait)
+                    : resolve(proxy.getHostString(), proxy.getPort(), timeoutNanos, wait);
+            connection.open(address, proxy != null, HttpConnection.isSecure(node) ? tlsContext() : null);
+        } catch (ConnectException | SSLHandshakeException e) {
+            throw e;
+        } catch (IOException e) {
+            throw (ConnectException) new ConnectException("cannot connect to " + node + ": " + e).initCause(e);
+        }
+    }
+
+    /** Returns the HTTP proxy that the JVM's settings name for the node, or null. */
+    private InetSocketAddress proxy(URI node) {
+        var choices = proxies == null ? null : proxies.select(node);
+        return choices == null || choices.isEmpty() || choices.get(0).type() != Proxy.Type.HTTP
+                ? null
+                : (InetSocketAddress) choices.get(0).address();
+    }
+
+    /** Looks up a name on another thread, because a lookup has no timeout and cannot be interrupted. */
+    private static InetSocketAddress resolve(String host, int port, long timeoutNanos, Wait wait)
+            throws UnknownHostException, InterruptedException {
+        var lookup = CompletableFuture.supplyAsync(
+                () -> new InetSocketAddress(host, port),
+                task -> BackgroundTasks.daemons("holdfast-lookup").newThread(task).start());
+        if (!wait.await(lookup, timeoutNanos) || lookup.join().isUnresolved()) {
+            throw new UnknownHostException(host);
+        }
+        return lookup.join();
+    }
+
+    private SSLContext tlsContext() throws IOException {
+        try {
+            return tls == null ? SSLContext.getDefault() : tls;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException("the JVM has no default TLS context; check the javax.net.ssl properties", e);
+        }
+    }
+
+    private HttpConnection takeIdle(URI node) {
+        var connections = idle(node);
+        for (var next = connections.pollFirst(); next != null; next = connections.pollFirst()) {
+            if (!hasExpired(next) && next.socket.isQuiet()) {
+                return next;
             }
-        });
-        exchange.reply.whenComplete((reply, problem) -> {
-            if (problem != null) {
-                sent.cancel(true);
-            }
-        });
+            next.socket.close();
+        }
+        return null;
+    }
+
+    private void keep(HttpConnection connection) {
+        var connections = idle(connection.node);
+        connection.idleSinceNanos = System.nanoTime();
+        connections.addFirst(connection);
+        for (var oldest = connections.peekLast();
+                oldest != null && hasExpired(oldest) && connections.removeLastOccurrence(oldest);
+                oldest = connections.peekLast()) {
+            oldest.socket.close();
+        }
+    }
+
+    private Deque<HttpConnection> idle(URI node) {
+        return idle.computeIfAbsent(node, first -> new ConcurrentLinkedDeque<>());
+    }
+
+    private static boolean hasExpired(HttpConnection connection) {
+        return System.nanoTime() - connection.idleSinceNanos > IDLE_NANOS;
     }
 
     /** Fails the long polls at a node, so that they are retried at another. */
     void abortLongPolls(URI node) {
-        exchanges.stream()
-                .filter(exchange -> exchange.isLongPoll && exchange.node.equals(node))
-                .forEach(exchange -> exchange.abort("the node does not respond to probes"));
+        busy.stream().filter(connection -> connection.node.equals(node)).forEach(this::abortLongPoll);
     }
 
-    /** Aborts long polls. Threads and sockets are released as soon as the last request has returned. */
+    private void abortLongPoll(HttpConnection connection) {
+        if (connection.isLongPoll && busy.remove(connection)) {
+            connection.socket.close();
+        }
+    }
+
+    /** Aborts long polls. The connection of any other request is closed when the request returns. */
     @Override
     public void close() {
         closed = true;
-        exchanges.stream()
-                .filter(exchange -> exchange.isLongPoll)
-                .forEach(exchange -> exchange.abort("the client was closed"));
-        shutDownIfIdle();
+        busy.forEach(this::abortLongPoll);
+        closeIdle();
     }
 
-    /** The selector thread also enforces timeouts, so on Java 17 a request that outlived it would never return. */
-    private void shutDownIfIdle() {
-        if (!closed || !exchanges.isEmpty() || threads.isShutdown()) {
-            return;
+    private void closeIdle() {
+        for (var connections : idle.values()) {
+            for (var next = connections.poll(); next != null; next = connections.poll()) {
+                next.socket.close();
+            }
         }
-        try {
-            HttpClient.class.getMethod("shutdownNow").invoke(http);
-        } catch (ReflectiveOperationException e) {
-            interruptSelector();
+        if (busy.isEmpty()) {
+            poller.close();
         }
-        threads.shutdown();
-    }
-
-    /**
-     * Before Java 21 an HTTP client cannot be closed, but its selector thread closes all connections when interrupted. The
-     * thread's name contains the id with which the client's string form ends. If a JDK names it differently, the thread
-     * ends when the client is garbage collected.
-     */
-    private void interruptSelector() {
-        var name = http.toString().replaceFirst(".*\\((\\d+)\\)", "HttpClient-$1-SelectorManager");
-        Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals(name))
-                .forEach(Thread::interrupt);
     }
 }

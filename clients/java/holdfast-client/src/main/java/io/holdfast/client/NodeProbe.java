@@ -40,7 +40,8 @@ final class NodeProbe implements InterruptibleTask {
             nodes.onProbe(node, transport.send(node.base, Request.get("/readyz"), TIMEOUT.toNanos(), Wait.of(TIMEOUT)));
         } catch (IOException | OutOfMemoryError e) { // the error: no thread could be created
             node.health = Nodes.Health.UNREACHABLE;
-            if (e instanceof HttpTimeoutException && !nodes.haveAllFailed()) {
+            boolean isSilent = e instanceof HttpTimeoutException || e.getCause() instanceof HttpTimeoutException;
+            if (isSilent && !nodes.haveAllFailed()) {
                 transport.abortLongPolls(node.base);
             }
         }

@@ -1,17 +1,19 @@
 package io.holdfast.client;
 
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 
 /** A request to the cluster, independent of the node that receives it. */
 final class Request {
+
+    /** The characters that HTTP does not allow in a header name. */
+    private static final String SEPARATORS = "\"(),/:;<=>?@[\\]{}";
 
     /** Shared by all retries, so that a change takes effect only once; null if none is sent. */
     private String idempotencyKey;
@@ -151,18 +153,54 @@ final class Request {
         return prefersLeader;
     }
 
-    HttpRequest toHttp(URI node, Duration timeout) {
-        var builder = HttpRequest.newBuilder(URI.create(node + target))
-                .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body))
-                .timeout(timeout);
-        headers.forEach(builder::header);
+    /** @throws IllegalArgumentException if a character could end the request line or a header, or would be altered */
+    void requireValid() {
+        if (!consistsOf(target, next -> next > ' ' && next <= '~')) {
+            throw new IllegalArgumentException("the path " + target + " must be percent-encoded");
+        }
+        headers.forEach((name, value) -> {
+            if (!consistsOf(name, next -> next > ' ' && next <= '~' && SEPARATORS.indexOf(next) < 0)) {
+                throw new IllegalArgumentException("the header name \"" + name
+                        + "\" must be printable ASCII without spaces and without " + SEPARATORS);
+            }
+            if (!consistsOf(value, next -> (next >= ' ' && next <= '~') || next == '\t')) {
+                throw new IllegalArgumentException("the value of the header " + name + " must be printable ASCII");
+            }
+        });
+    }
+
+    private static boolean consistsOf(String text, IntPredicate allowed) {
+        for (int at = 0; at < text.length(); at++) {
+            if (!allowed.test(text.charAt(at))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Formats a {@linkplain #requireValid valid} request as HTTP/1.1. */
+    ByteBuffer toHttp(String targetPrefix, String host) {
+        var head = new StringBuilder(512);
+        head.append(method).append(' ').append(targetPrefix).append(target).append(" HTTP/1.1\r\n");
+        append(head, "Host", host);
+        append(head, "User-Agent", "holdfast-java");
+        headers.forEach((name, value) -> append(head, name, value));
         if (isChange) {
-            builder.header("Holdfast-Routing", "forward");
+            append(head, "Holdfast-Routing", "forward");
         }
         if (idempotencyKey != null) {
-            builder.header("Idempotency-Key", idempotencyKey);
+            append(head, "Idempotency-Key", idempotencyKey);
         }
-        return builder.build();
+        var content = body == null ? new byte[0] : body;
+        if (!method.equals("GET")) {
+            append(head, "Content-Length", Integer.toString(content.length));
+        }
+        var bytes = head.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.allocate(bytes.length + content.length).put(bytes).put(content).flip();
+    }
+
+    private static void append(StringBuilder head, String name, String value) {
+        head.append(name).append(": ").append(value).append("\r\n");
     }
 
     @Override
