@@ -66,9 +66,21 @@ public sealed interface QueueCommand extends Command {
      * @param visibilityMillis visibility timeout; 0 for the queue's setting
      * @param consumer the name supplied by the consumer; empty for none
      * @param nonce random number in the receipts, which makes them unguessable
+     * @param onePerGroup whether at most one message of each group is delivered
      */
-    record Receive(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer, long nonce)
+    record Receive(
+            Shard shard,
+            int max,
+            int bytesMax,
+            long visibilityMillis,
+            String consumer,
+            long nonce,
+            @Since(FeatureBound.REVISED_RULES) boolean onePerGroup)
             implements QueueCommand {
+
+        public Receive(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer, long nonce) {
+            this(shard, max, bytesMax, visibilityMillis, consumer, nonce, false);
+        }
 
         public Receive {
             Bounds.check("max", max, 1, QueueLimits.BATCH_MAX);

@@ -160,6 +160,7 @@ public final class MessageReceiver {
      */
     public List<ReceivedMessage> receive(
             QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+        requireSupported(receiveOptions);
         mutation.check();
         var received = new Collected(queue, receiveOptions, mutation);
         var from = receiveOptions.shard() == null
@@ -171,6 +172,13 @@ public final class MessageReceiver {
             received.fill(order(from, false));
         }
         return received.result();
+    }
+
+    /** @throws ProblemException if a node of the cluster does not support the options */
+    void requireSupported(ReceiveOptions receiveOptions) {
+        if (receiveOptions.onePerGroup() && !shardRouter.hasRevisedRules()) {
+            throw new ProblemException(QueueProblems.onePerGroupUnsupported());
+        }
     }
 
     /** Waits until a message was received or the timeout expires. Returns whether the client is still connected. */
@@ -243,7 +251,7 @@ public final class MessageReceiver {
         var principal = mutation.caller().principal();
         long nonce = MessageReceipt.nonce(random.nextLong(), principal);
         return RequestInput.valid(() ->
-                new Receive(shard, max, bytesMax, receiveOptions.visibilityMillis(), receiveOptions.consumer(), nonce));
+                new Receive(shard, max, bytesMax, receiveOptions.visibilityMillis(), receiveOptions.consumer(), nonce, receiveOptions.onePerGroup()));
     }
 
     private static List<MessageLease> leases(DataGroupReply dataGroupReply) {

@@ -96,6 +96,9 @@ public final class MessageSettler {
             @Nullable ReceiveOptions receiveOptions,
             DataGroupMutation mutation) {
         checkOwner(decisions, mutation.caller());
+        if (receiveOptions != null) {
+            messageReceiver.requireSupported(receiveOptions);
+        }
         mutation.check();
         var parts = parts(queue, decisions);
         var receivingPart = receiveOptions == null ? null : receivingPart(parts, receiveOptions);

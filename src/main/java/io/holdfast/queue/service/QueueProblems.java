@@ -59,6 +59,12 @@ public final class QueueProblems {
                 "this cluster was formed without data groups, so it does not support queues");
     }
 
+    static Problem onePerGroupUnsupported() {
+        return Problem.of(
+                ProblemType.NOT_SUPPORTED,
+                "\"onePerGroup\" requires that all nodes have been upgraded; finish the upgrade, or leave it out");
+    }
+
     public static Problem refused(QueueMirrorControl.Refusal refusal) {
         return switch (refusal) {
             case OFF ->

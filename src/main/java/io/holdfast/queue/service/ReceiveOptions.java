@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param visibilityMillis visibility timeout; 0 for the queue's setting
  * @param consumer the name supplied by the consumer; empty for none
  * @param shard receive only from this shard; null for any
+ * @param onePerGroup whether at most one message of each group is delivered
  */
 public record ReceiveOptions(
         int max,
         long waitMillis,
         long visibilityMillis,
         String consumer,
-        @Nullable Integer shard) {}
+        @Nullable Integer shard,
+        boolean onePerGroup) {}

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * without a group and with priority 0, so that neither kind has to wait until the other has nothing left;
  * <li>when nothing else is left and the receive is not full, further messages of the same groups, one of each per
  * round as far as their order allows, so that a long group can fill a receive. A message that has failed is delivered
- * without the rest of its group, which would otherwise use up its attempts with it.
+ * without the rest of its group, which would otherwise use up its attempts with it. {@link Receive#onePerGroup}
+ * omits this step.
  * </ol>
  * A group joins the end of the rotation when it has a message to deliver and none in flight, so a group with a long
  * backlog gets one turn like any other. Expired messages are not delivered, even if they have not been removed yet.
@@ -72,7 +73,7 @@ final class ReceiveCommands {
             takeAll(state.readyLists[priority]);
         }
         var groups = takeTurns();
-        boolean more = !groups.isEmpty();
+        boolean more = !groups.isEmpty() && !command.onePerGroup();
         while (more) {
             more = false;
             for (var group : groups) {

@@ -81,7 +81,7 @@ class ReceiveController {
             @RequestBody(required = false) @Nullable ReceiveRequest body,
             DataGroupMutation mutation)
             throws IOException {
-        var query = new ReceiveRequest(ReceiveRequest.number("max", max), wait, visibility, consumer, null);
+        var query = new ReceiveRequest(ReceiveRequest.number("max", max), wait, visibility, consumer, null, null);
         var asked = body == null ? query : body.or(query);
         boolean isRaw = RequestInput.flag("raw", raw);
         var receiveOptions = asked.parse();

@@ -28,7 +28,10 @@ record ReceiveRequest(
         String consumer,
 
         @Schema(description = "Only from this shard; by default from any") @Nullable
-        Integer shard) {
+        Integer shard,
+
+        @Schema(description = "Whether to deliver at most one message of each group, so that the messages can be processed in parallel; by default false") @Nullable
+        Boolean onePerGroup) {
 
     static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
@@ -49,7 +52,8 @@ record ReceiveRequest(
                                 QueueLimits.VISIBILITY_MILLIS_MIN,
                                 QueueLimits.VISIBILITY_MILLIS_MAX),
                 consumer == null ? "" : consumer,
-                shard);
+                shard,
+                Boolean.TRUE.equals(onePerGroup));
     }
 
     /** Fills in fields missing from the body with the query parameters. */
@@ -59,7 +63,8 @@ record ReceiveRequest(
                 waitTime == null ? query.waitTime : waitTime,
                 visibility == null ? query.visibility : visibility,
                 consumer == null ? query.consumer : consumer,
-                shard == null ? query.shard : shard);
+                shard == null ? query.shard : shard,
+                onePerGroup);
     }
 
     /** Parses a number in the query. */

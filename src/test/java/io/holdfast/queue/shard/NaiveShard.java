@@ -404,7 +404,7 @@ final class NaiveShard {
                 }
             }
             turns();
-            boolean more = !picked.isEmpty();
+            boolean more = !picked.isEmpty() && !command.onePerGroup();
             while (more) {
                 more = false;
                 for (var group : picked) {

@@ -177,6 +177,30 @@ class QueueEdgeCasesTest {
     }
 
     @Test
+    void onePerGroupLeavesTheRestOfEachGroupInTheQueue() {
+        define("{}");
+        for (var group : "a a b b".split(" ")) {
+            http.post(queue + "/messages?group=" + group, "{}");
+        }
+        http.post(queue + "/messages", "{}");
+
+        var received = http.post(queue + "/receive", "{\"max\": 10, \"onePerGroup\": true}").json();
+
+        assertThat(received.path("messages").valueStream().map(message -> message.path("group").asString("")))
+                .containsExactlyInAnyOrder("a", "b", "");
+    }
+
+    @Test
+    void onePerGroupIsRefusedDuringAnUpgrade() {
+        featureLevel.set(false);
+        define("{}");
+        var options = "{\"onePerGroup\": true}";
+
+        assertThat(http.post(queue + "/receive", options).status()).isEqualTo(501);
+        assertThat(http.post(queue + "/settle", "{\"receive\": " + options + "}").status()).isEqualTo(501);
+    }
+
+    @Test
     void aShardGetsTheRevisedRulesAfterTheUpgrade(@Autowired ReplicaDataGroups groups) {
         featureLevel.set(false);
         define("{}");
