@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,10 @@ final class QueueWorker implements Runnable {
 
     private List<QueueWorker> predecessors = List.of();
     private List<ReceivedMessage> current = List.of();
+
+    /** The processed messages that the next receive acknowledges. */
+    private List<ReceivedMessage> done = List.of();
+
     private volatile boolean isStopping;
     private volatile boolean isCancelled;
 
@@ -110,27 +115,45 @@ final class QueueWorker implements Runnable {
                 lost.clear();
             }
             messages.forEach(message -> message.keepHidden(() -> abandon(message)));
-            process(messages);
+            process(messages, processed -> done = processed);
         }
+        acknowledge(done);
     }
 
     private List<ReceivedMessage> receive() {
+        var processed = done;
+        done = List.of();
         try {
             try {
                 queues.createIfDeclared(queue);
-                return queue.receive(batch, POLL);
+                var messages = queue.acknowledgeAndReceive(processed, batch, POLL);
+                for (var message : unsettled(processed)) {
+                    LOG.warn("{} could not acknowledge {}, which may have been redelivered", method, message);
+                }
+                return messages;
             } catch (RuntimeException e) { // no failure may terminate the worker
                 LOG.warn("{} cannot receive messages and will retry: {}", method, e.toString());
+                acknowledge(unsettled(processed));
+                processed = List.of();
                 Thread.sleep(RETRY_DELAY.toMillis());
             }
         } catch (InterruptedException e) {
             LOG.debug("{} was interrupted while polling", method);
+            acknowledge(unsettled(processed));
         }
         return List.of();
     }
 
-    /** Invokes the listener and settles the messages. Returns whether all of them are known to have succeeded. */
-    private boolean process(List<ReceivedMessage> messages) {
+    private static List<ReceivedMessage> unsettled(List<ReceivedMessage> messages) {
+        return messages.stream().filter(message -> !message.isSettled()).toList();
+    }
+
+    /**
+     * Invokes the listener and settles the messages. Returns whether all of them are known to have succeeded.
+     *
+     * @param onSuccess acknowledges the messages
+     */
+    private boolean process(List<ReceivedMessage> messages, Consumer<List<ReceivedMessage>> onSuccess) {
         if (isStopping || messages.isEmpty()) {
             messages.forEach(message -> settle(message, message::release));
             return false;
@@ -144,7 +167,7 @@ final class QueueWorker implements Runnable {
         }
         var unsettled = end();
         if (problem == null) {
-            acknowledge(unsettled);
+            onSuccess.accept(unsettled);
         } else if (unsettled.isEmpty()) {
             LOG.warn("{} threw an exception after {} had been settled or lost", method, messages, problem);
         } else if (messages.size() == 1 || isCancelled) {
@@ -171,7 +194,7 @@ final class QueueWorker implements Runnable {
                 if (failed.contains(message.group())) {
                     settle(message, message::release);
                 } else {
-                    isDone = process(List.of(message));
+                    isDone = process(List.of(message), this::acknowledge);
                 }
             }
             if (!isDone && !message.group().isEmpty()) {
@@ -235,10 +258,6 @@ final class QueueWorker implements Runnable {
     }
 
     private void acknowledge(List<ReceivedMessage> messages) {
-        if (messages.size() == 1) {
-            settle(messages.get(0), messages.get(0)::acknowledge);
-            return;
-        }
         try {
             for (var stale : queue.acknowledge(messages)) {
                 LOG.warn("{} lost {}: it was redelivered to another consumer", method, stale);

@@ -95,11 +95,13 @@ class QueueBatchesTest {
     }
 
     @Test
-    void batchIsAcknowledgedInOneRequest() {
+    void batchIsAcknowledgedWithTheNextReceive() {
+        var done = Map.of("outcome", "done");
+        node.on("/settle", Answer.json(200, Map.of("outcomes", List.of(done, done, done))));
         hasMessages("", 1, 2, 3);
         application.run(context -> {
             assertThat(listener.seen.take()).containsExactly(1, 2, 3);
-            assertThat(settled("/numbers/settle")).isEqualTo("{\"acks\":[\"r1\",\"r2\",\"r3\"]}");
+            assertThat(settled("/numbers/settle")).contains("\"acks\":[\"r1\",\"r2\",\"r3\"]", "\"receive\"");
         });
         assertThat(node.calls("/receive").get(0).text()).contains("\"max\":10");
         assertThat(node.calls("/receipts/r1")).isEmpty();

@@ -96,6 +96,7 @@ class QueueListenersTest {
     void start() throws IOException {
         node = new FakeNode();
         node.on("/receive", this::receive);
+        node.on("/settle", call -> Answer.json(200, Map.of("outcomes", List.of(Map.of("outcome", "done")))));
         application = new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(HoldfastAutoConfiguration.class, HoldfastQueueAutoConfiguration.class))
@@ -145,6 +146,11 @@ class QueueListenersTest {
         return Answer.json(200, Map.of("messages", List.of(message)));
     }
 
+    private int acknowledgements(String queue) {
+        return node.calls("/" + queue + "/settle").size()
+                + node.calls("DELETE /api/v1/queues/" + queue + "/receipts/" + queue).size();
+    }
+
     private Call settled(String queue, String end) {
         eventually(() -> !node.calls("/receipts/" + queue + end).isEmpty());
         return node.calls("/receipts/" + queue + end).get(0);
@@ -156,12 +162,21 @@ class QueueListenersTest {
             queue("sales").add(Map.of("customer", "Ann", "amount", 3));
             assertThat(listeners.seen.take()).isEqualTo(new Order("Ann", 3));
             assertThat(listeners.seen.take()).isEqualTo(7L);
-            eventually(() ->
-                    !node.calls("DELETE /api/v1/queues/sales/receipts/sales").isEmpty());
+            eventually(() -> acknowledgements("sales") == 1);
+            assertThat(node.calls("/sales/settle").get(0).text()).contains("\"receive\"");
             queue("texts").add("hello");
             assertThat(listeners.seen.take()).isEqualTo("hello");
             queue("contents").add(Map.of("a", 1));
             assertThat(listeners.seen.take()).isEqualTo("{\"a\":1}");
+        });
+    }
+
+    @Test
+    void acknowledgementIsRepeatedIfTheCombinedRequestFails() {
+        node.on("/settle", Answer.problem(429, "waiters-exhausted"));
+        application.run(context -> {
+            queue("texts").add("hello");
+            assertThat(settled("texts", "").method()).isEqualTo("DELETE");
         });
     }
 
@@ -238,8 +253,7 @@ class QueueListenersTest {
             queue("long").add("");
             assertThat(settled("long", "").method()).isEqualTo("PATCH");
             listeners.gate.countDown();
-            eventually(() ->
-                    !node.calls("DELETE /api/v1/queues/long/receipts/long").isEmpty());
+            eventually(() -> acknowledgements("long") == 1);
         });
     }
 
@@ -253,8 +267,7 @@ class QueueListenersTest {
             assertThat(listeners.seen.take()).isEqualTo("begun");
             listeners.gate.countDown();
             assertThat(listeners.seen.take()).isEqualTo("done");
-            eventually(() ->
-                    !node.calls("DELETE /api/v1/queues/long/receipts/long").isEmpty());
+            eventually(() -> acknowledgements("long") == 1);
             assertThat(node.calls("/receipts/long/fail")).isEmpty();
         });
     }
@@ -267,7 +280,7 @@ class QueueListenersTest {
             CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(listeners.gate::countDown);
         });
         assertThat(listeners.seen).containsExactly("done");
-        assertThat(node.calls("DELETE /api/v1/queues/long/receipts/long")).hasSize(1);
+        assertThat(acknowledgements("long")).isOne();
     }
 
     @Test
@@ -299,7 +312,7 @@ class QueueListenersTest {
             queue("manual").add("");
             assertThat(settled("manual", "/fail").text()).contains("not today");
         });
-        assertThat(node.calls("DELETE /api/v1/queues/manual/receipts/manual")).isEmpty();
+        assertThat(acknowledgements("manual")).isZero();
     }
 
     static class TwoBodies {
