@@ -109,7 +109,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
         }
     }
 
-    /** Returns the response, or null if each caller has to send its own request. */
+    /** Returns the response, or null if each remaining caller has to send its own request. */
     private JsonObject request(List<Call<Receiver, List<JsonObject>>> calls, List<String> receipts)
             throws InterruptedException {
         var earliest = calls.stream()
@@ -124,6 +124,9 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
             if (earliest.isZero() || !earliest.isOver()) {
                 throw e;
             }
+            calls.stream()
+                    .filter(call -> !call.item.deadline.isZero() && call.item.deadline.isOver())
+                    .forEach(call -> call.fail(e));
         } catch (HoldfastException e) {
             if (e.status() == 400 || e.status() == 501) {
                 unsupported = Wait.of(UNSUPPORTED_TIME);

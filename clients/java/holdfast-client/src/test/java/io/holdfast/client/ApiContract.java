@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +87,30 @@ interface ApiContract {
                 assertEquals("image/png", each.body().type());
                 assertEquals("ü %", each.group());
                 assertEquals(Map.of("tenant", "a+b ü"), each.attributes());
+            }
+        }
+    }
+
+    @Test
+    default void concurrentMessagesArriveOnceAndInGroupOrder() throws Exception {
+        try (var holdfast = servers().client().build()) {
+            new QueueTraffic(holdfast.queue("shared")).finish();
+        }
+    }
+
+    @Test
+    default void consumerThatAcknowledgesAndReceivesServesEveryShard() throws InterruptedException {
+        try (var holdfast = servers().client().build()) {
+            var queue = holdfast.queue("fair");
+            queue.createIfMissing(QueueSettings.defaults().shards(2));
+            var message = Message.of(Content.text(""));
+            queue.sendAll(Collections.nCopies(100, message));
+            var shards = new HashSet<Character>();
+            var messages = List.<ReceivedMessage>of();
+            while (shards.size() < 2) {
+                messages = queue.acknowledgeAndReceive(messages, 1, Duration.ofSeconds(20));
+                shards.add(messages.get(0).id().charAt(0));
+                queue.sendAll(Collections.nCopies(4, message)); // no shard runs empty
             }
         }
     }
