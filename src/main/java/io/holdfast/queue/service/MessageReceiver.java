@@ -250,8 +250,14 @@ public final class MessageReceiver {
     Receive command(Shard shard, ReceiveOptions receiveOptions, int max, int bytesMax, DataGroupMutation mutation) {
         var principal = mutation.caller().principal();
         long nonce = MessageReceipt.nonce(random.nextLong(), principal);
-        return RequestInput.valid(() ->
-                new Receive(shard, max, bytesMax, receiveOptions.visibilityMillis(), receiveOptions.consumer(), nonce, receiveOptions.onePerGroup()));
+        return RequestInput.valid(() -> new Receive(
+                shard,
+                max,
+                bytesMax,
+                receiveOptions.visibilityMillis(),
+                receiveOptions.consumer(),
+                nonce,
+                receiveOptions.onePerGroup()));
     }
 
     private static List<MessageLease> leases(DataGroupReply dataGroupReply) {

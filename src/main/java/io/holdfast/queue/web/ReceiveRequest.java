@@ -30,7 +30,10 @@ record ReceiveRequest(
         @Schema(description = "Only from this shard; by default from any") @Nullable
         Integer shard,
 
-        @Schema(description = "Whether to deliver at most one message of each group, so that the messages can be processed in parallel; by default false") @Nullable
+        @Schema(
+                description =
+                        "Whether to deliver at most one message of each group, so that the messages can be processed in parallel; by default false")
+        @Nullable
         Boolean onePerGroup) {
 
     static final Duration WAIT_MAX = Duration.ofSeconds(20);

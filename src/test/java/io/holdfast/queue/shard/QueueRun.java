@@ -120,7 +120,13 @@ final class QueueRun {
 
     private QueueCommand.Receive receive(QueueMove.ReceiveMove take) {
         return new QueueCommand.Receive(
-                take.shard(), take.max(), take.bytesMax(), take.visibilityMillis(), take.consumer(), sequence * 31, sequence % 4 == 0);
+                take.shard(),
+                take.max(),
+                take.bytesMax(),
+                take.visibilityMillis(),
+                take.consumer(),
+                sequence * 31,
+                sequence % 4 == 0);
     }
 
     private Settle settle(QueueMove.SettleMove decide) {

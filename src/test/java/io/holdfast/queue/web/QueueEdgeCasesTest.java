@@ -184,9 +184,12 @@ class QueueEdgeCasesTest {
         }
         http.post(queue + "/messages", "{}");
 
-        var received = http.post(queue + "/receive", "{\"max\": 10, \"onePerGroup\": true}").json();
+        var received = http.post(queue + "/receive", "{\"max\": 10, \"onePerGroup\": true}")
+                .json();
 
-        assertThat(received.path("messages").valueStream().map(message -> message.path("group").asString("")))
+        assertThat(received.path("messages")
+                        .valueStream()
+                        .map(message -> message.path("group").asString("")))
                 .containsExactlyInAnyOrder("a", "b", "");
     }
 
@@ -197,7 +200,9 @@ class QueueEdgeCasesTest {
         var options = "{\"onePerGroup\": true}";
 
         assertThat(http.post(queue + "/receive", options).status()).isEqualTo(501);
-        assertThat(http.post(queue + "/settle", "{\"receive\": " + options + "}").status()).isEqualTo(501);
+        assertThat(http.post(queue + "/settle", "{\"receive\": " + options + "}")
+                        .status())
+                .isEqualTo(501);
     }
 
     @Test

@@ -183,8 +183,7 @@ final class ClusterClient implements AutoCloseable {
                 isUncertain |= reply.status() != 503 && reply.status() != 429;
                 retryAfterNanos = reply.status() == 429 ? TimeUnit.SECONDS.toNanos(reply.retryAfterSeconds()) : 0;
             } catch (IOException e) {
-                boolean isUnsent = e instanceof ConnectException
-                        || e instanceof SSLHandshakeException;
+                boolean isUnsent = e instanceof ConnectException || e instanceof SSLHandshakeException;
                 node.health = Nodes.Health.UNREACHABLE;
                 cause = e;
                 lastFailure = node + (isUnsent ? " cannot be reached" : " did not respond");

@@ -128,7 +128,9 @@ final class HttpTransport implements AutoCloseable {
             throws UnknownHostException, InterruptedException {
         var lookup = CompletableFuture.supplyAsync(
                 () -> new InetSocketAddress(host, port),
-                task -> BackgroundTasks.daemons("holdfast-lookup").newThread(task).start());
+                task -> BackgroundTasks.daemons("holdfast-lookup")
+                        .newThread(task)
+                        .start());
         if (!wait.await(lookup, timeoutNanos) || lookup.join().isUnresolved()) {
             throw new UnknownHostException(host);
         }

@@ -92,7 +92,8 @@ public final class Message {
             chars += value.toString().length();
         }
         for (var attribute : attributes.members().entrySet()) {
-            chars += attribute.getKey().length() + attribute.getValue().toString().length();
+            chars += attribute.getKey().length()
+                    + attribute.getValue().toString().length();
         }
         return chars;
     }
@@ -106,7 +107,11 @@ public final class Message {
         return metadataChars() <= SHORT_METADATA_CHARS
                 && PLAIN_TYPE.matcher(body.type()).matches()
                 && names.stream().allMatch(name -> PLAIN_NAME.matcher(name).matches())
-                && names.stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().count() == names.size()
+                && names.stream()
+                                .map(name -> name.toLowerCase(Locale.ROOT))
+                                .distinct()
+                                .count()
+                        == names.size()
                 && !(body.type().toLowerCase(Locale.ROOT).contains("json") && mayHaveSurrogate(body.bytes()));
     }
 

@@ -101,7 +101,10 @@ public final class MessageQueue {
 
     private List<String> postAll(List<Message> messages) {
         var batch = Batch.send(
-                cluster, endpoint.batchRequest(messages), cluster.limit, sent -> endpoint.send(sent).json().objects("messages"));
+                cluster,
+                endpoint.batchRequest(messages),
+                cluster.limit,
+                sent -> endpoint.send(sent).json().objects("messages"));
         return batch.requireSuccess().stream().map(result -> result.text("id")).toList();
     }
 
@@ -169,7 +172,8 @@ public final class MessageQueue {
             byReceipt.values().forEach(message -> acknowledge(message, stale));
             return stale;
         }
-        var reply = endpoint.send(Request.post(endpoint.path("/settle"), Map.of("acks", List.copyOf(byReceipt.keySet()))));
+        var reply =
+                endpoint.send(Request.post(endpoint.path("/settle"), Map.of("acks", List.copyOf(byReceipt.keySet()))));
         for (var outcome : reply.json().objects("outcomes")) {
             var message = byReceipt.get(outcome.text("receipt"));
             switch (outcome.text("outcome")) {

@@ -196,7 +196,10 @@ final class Request {
             append(head, "Content-Length", Integer.toString(content.length));
         }
         var bytes = head.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(bytes.length + content.length).put(bytes).put(content).flip();
+        return ByteBuffer.allocate(bytes.length + content.length)
+                .put(bytes)
+                .put(content)
+                .flip();
     }
 
     private static void append(StringBuilder head, String name, String value) {

@@ -50,7 +50,8 @@ final class ResponseReader {
             if (status >= 200) {
                 isReusable = line.startsWith("HTTP/1.1")
                         && headers.getOrDefault("Connection", List.of()).stream()
-                                .noneMatch(value -> value.toLowerCase(Locale.ROOT).contains("close"));
+                                .noneMatch(
+                                        value -> value.toLowerCase(Locale.ROOT).contains("close"));
                 return new Reply(node, status, HttpHeaders.of(headers, (name, value) -> true), new byte[0]);
             }
         }

@@ -35,7 +35,8 @@ final class SharedSends implements Coalescer.Operation<Message, String> {
 
     @Override
     public void sendTogether(List<Call<Message, String>> calls) {
-        var request = endpoint.batchRequest(calls.stream().map(call -> call.item).toList());
+        var request =
+                endpoint.batchRequest(calls.stream().map(call -> call.item).toList());
         SharedBatch.send(
                 endpoint.cluster(), request, calls, body -> body.objects("messages"), result -> result.text("id"));
     }

@@ -40,7 +40,9 @@ final class SocketPoller implements AutoCloseable {
         }
         if (selector == null || !selector.isOpen()) {
             var opened = Selector.open();
-            BackgroundTasks.daemons("holdfast-poller").newThread(() -> poll(opened)).start();
+            BackgroundTasks.daemons("holdfast-poller")
+                    .newThread(() -> poll(opened))
+                    .start();
             selector = opened;
         }
         return selector;

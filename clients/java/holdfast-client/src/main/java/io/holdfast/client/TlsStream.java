@@ -36,8 +36,10 @@ final class TlsStream implements ByteStream {
             parameters.setServerNames(List.of(new SNIHostName(host)));
         }
         engine.setSSLParameters(parameters);
-        received = ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
-        decrypted = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize()).flip();
+        received =
+                ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
+        decrypted = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize())
+                .flip();
         encrypted = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
     }
 

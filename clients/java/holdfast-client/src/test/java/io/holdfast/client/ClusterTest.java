@@ -338,7 +338,7 @@ class ClusterTest implements ApiContract, CacheSharingContract {
                         .waitFor());
     }
 
-    /** No lock is lost, the tokens stay the same, and every waiter is served. */
+    /** No lock is lost, the tokens stay the same, and every waiter is served. No message is lost either. */
     @Test
     @Order(Integer.MAX_VALUE)
     void locksAndWaitsSurviveTheLeadersDeath() throws Exception {
@@ -372,8 +372,10 @@ class ClusterTest implements ApiContract, CacheSharingContract {
         for (int number = 0; number < THREADS; number++) {
             servers.awaitWaiters("outlives-" + number, 1);
         }
+        var traffic = new QueueTraffic(holdfast.queue("outlives"));
         servers.process(servers.leader()).destroyForcibly().onExit().join();
         killed.countDown();
+        traffic.finish();
         for (int number = 0; number < THREADS; number++) {
             assertTrue(waiters.get(number).get() > holders.get(number).get());
         }

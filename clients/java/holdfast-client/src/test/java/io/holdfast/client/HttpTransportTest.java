@@ -67,7 +67,8 @@ class HttpTransportTest {
         var file = directory.resolve("node.p12");
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
-        command.addAll(List.of("-genkeypair -keyalg EC -storepass secret -dname CN=node -ext san=ip:127.0.0.1".split(" ")));
+        command.addAll(
+                List.of("-genkeypair -keyalg EC -storepass secret -dname CN=node -ext san=ip:127.0.0.1".split(" ")));
         assertEquals(0, new ProcessBuilder(command).start().waitFor());
         var store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
         var keys = KeyManagerFactory.getInstance("PKIX");
@@ -146,10 +147,12 @@ class HttpTransportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        OK,
-        "HTTP/1.1 103 Early Hints\r\nLink: x\r\n\r\n" + OK,
-        "HTTP/1.1 200\r\ntransfer-encoding: Chunked\r\n\r\n1;a=b\r\no\r\n1\r\nk\r\n0\r\nTrailer: x\r\n\r\n"})
+    @ValueSource(
+            strings = {
+                OK,
+                "HTTP/1.1 103 Early Hints\r\nLink: x\r\n\r\n" + OK,
+                "HTTP/1.1 200\r\ntransfer-encoding: Chunked\r\n\r\n1;a=b\r\no\r\n1\r\nk\r\n0\r\nTrailer: x\r\n\r\n"
+            })
     void connectionIsReusedAfterAResponseThatArrivesInPieces(String response) throws Exception {
         var socket = idleConnection();
         socket.setTcpNoDelay(true);
@@ -173,12 +176,14 @@ class HttpTransportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "SSH-2.0\r\n",
-        "HTTP/1.1 200 OK\r\nno colon\r\n\r\n",
-        "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
-        "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nok",
-        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nok\r\n0\r\n\r\n"})
+    @ValueSource(
+            strings = {
+                "SSH-2.0\r\n",
+                "HTTP/1.1 200 OK\r\nno colon\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nok",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nok\r\n0\r\n\r\n"
+            })
     void malformedResponseFails(String response) throws Exception {
         var reply = send(change());
         try (var socket = accept()) {
@@ -247,7 +252,8 @@ class HttpTransportTest {
                 change().header("Name: x\r\nOther", "x"),
                 change().header("Name", "secret \u010a"),
                 Request.get("/a b"))) {
-            var refusal = assertThrows(IllegalArgumentException.class, () -> transport.send(node, request, LONG, Wait.NONE));
+            var refusal =
+                    assertThrows(IllegalArgumentException.class, () -> transport.send(node, request, LONG, Wait.NONE));
             assertFalse(refusal.getMessage().contains("secret"));
         }
     }
@@ -255,7 +261,8 @@ class HttpTransportTest {
     private static Thread start(Runnable task, boolean isVirtual) throws ReflectiveOperationException {
         if (isVirtual) {
             assumeTrue(Runtime.version().feature() >= 21);
-            return (Thread) Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, task);
+            return (Thread)
+                    Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, task);
         }
         var thread = new Thread(task);
         thread.start();
@@ -265,7 +272,8 @@ class HttpTransportTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void interruptDoesNotDisturbAnUninterruptibleRequest(boolean isVirtual) throws Exception {
-        var call = new FutureTask<>(() -> transport.send(node, change(), LONG, Wait.NONE).status() == 200 && Thread.interrupted());
+        var call = new FutureTask<>(
+                () -> transport.send(node, change(), LONG, Wait.NONE).status() == 200 && Thread.interrupted());
         var thread = start(call, isVirtual);
         var socket = accept();
         respond(socket, "");
@@ -303,7 +311,9 @@ class HttpTransportTest {
             secured.on("/echo", call -> new Answer(200, Map.of(), call.body(), 0));
             node = URI.create(secured.address());
             for (int round = 0; round < 2; round++) {
-                assertArrayEquals(body, send(Request.post("/echo", body, "image/png")).get().body());
+                assertArrayEquals(
+                        body,
+                        send(Request.post("/echo", body, "image/png")).get().body());
             }
         }
     }
@@ -323,7 +333,8 @@ class HttpTransportTest {
 
     private void useServerAsProxy() {
         var original = ProxySelector.getDefault();
-        ProxySelector.setDefault(ProxySelector.of(InetSocketAddress.createUnresolved("127.0.0.1", server.getLocalPort())));
+        ProxySelector.setDefault(
+                ProxySelector.of(InetSocketAddress.createUnresolved("127.0.0.1", server.getLocalPort())));
         try {
             transport = new HttpTransport(tls);
         } finally {

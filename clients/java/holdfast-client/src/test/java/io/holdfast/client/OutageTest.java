@@ -68,7 +68,7 @@ class OutageTest extends FakeNodeFixture {
             var result = new FutureTask<>(wait);
             var thread = new Thread(result);
             thread.start();
-            eventually(() -> thread.getState() != Thread.State.RUNNABLE);
+            eventually(() -> isWaiting(thread));
             thread.interrupt();
             var failure = assertThrows(ExecutionException.class, () -> result.get(10, TimeUnit.SECONDS));
             assertInstanceOf(InterruptedException.class, failure.getCause());
@@ -143,7 +143,21 @@ class OutageTest extends FakeNodeFixture {
                 .isEmpty());
         eventually(() -> Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, false))
                 .anyMatch(info -> info.getThreadName().equals(name)
-                        && info.getThreadState().name().endsWith("WAITING")
-                        && info.getLockedMonitors().length == 0));
+                        && isWaiting(info.getThreadState(), info.getStackTrace())
+                        && Stream.of(info.getLockedMonitors())
+                                .allMatch(monitor -> isSelecting(monitor.getLockedStackFrame()))));
+    }
+
+    private static boolean isWaiting(Thread thread) {
+        return isWaiting(thread.getState(), thread.getStackTrace());
+    }
+
+    private static boolean isWaiting(Thread.State state, StackTraceElement[] stack) {
+        return state.name().endsWith("WAITING") || Stream.of(stack).anyMatch(OutageTest::isSelecting);
+    }
+
+    /** Only a platform thread waits for its socket in a selector, where it is runnable and holds the selector's monitors. */
+    private static boolean isSelecting(StackTraceElement frame) {
+        return frame != null && frame.getMethodName().equals("lockAndDoSelect");
     }
 }

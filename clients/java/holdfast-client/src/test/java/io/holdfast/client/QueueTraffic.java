@@ -34,7 +34,10 @@ final class QueueTraffic {
     QueueTraffic(MessageQueue queue) {
         this.queue = queue;
         // A message whose delivery is lost with a node returns after the visibility timeout.
-        queue.define(QueueSettings.defaults().autoShards().visibility(Duration.ofSeconds(3)).failuresMax(100));
+        queue.define(QueueSettings.defaults()
+                .autoShards()
+                .visibility(Duration.ofSeconds(3))
+                .failuresMax(100));
         for (int thread = 0; thread < THREADS; thread++) {
             int producer = thread;
             producers.add(Waits.async(() -> produce(producer)));
@@ -91,7 +94,8 @@ final class QueueTraffic {
             for (var producer : producers) {
                 producer.get();
             }
-            eventually(() -> received.size() >= sent.size() || consumers.stream().anyMatch(Future::isDone));
+            eventually(
+                    () -> received.size() >= sent.size() || consumers.stream().anyMatch(Future::isDone));
         } finally {
             isProducing = false;
             isConsuming = false;

@@ -55,7 +55,9 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
     }
 
     private static <T> List<Future<T>> inParallel(int threads, IntFunction<Callable<T>> task) {
-        return IntStream.range(0, threads).mapToObj(thread -> Waits.async(task.apply(thread))).toList();
+        return IntStream.range(0, threads)
+                .mapToObj(thread -> Waits.async(task.apply(thread)))
+                .toList();
     }
 
     /** Runs a check on many threads, in rounds, until the scheduler has produced the wanted situation. */
@@ -77,7 +79,8 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
     }
 
     private static Answer results(Call batch, Function<String, Map<String, Object>> result) {
-        return Answer.json(200, Map.of("messages", bodies(batch).stream().map(result).toList()));
+        return Answer.json(
+                200, Map.of("messages", bodies(batch).stream().map(result).toList()));
     }
 
     private static Map<String, Object> accepted(String body) {
@@ -98,17 +101,26 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
 
     @Test
     void rejectedMessageGetsItsFullProblemAndFailsNoOther() throws Exception {
-        slowly("/messages", call -> call.text().equals("m5")
-                ? Answer.problem(413, "body-too-large", "limitBytes", 7)
-                : Answer.json(201, accepted(call.text())));
+        slowly(
+                "/messages",
+                call -> call.text().equals("m5")
+                        ? Answer.problem(413, "body-too-large", "limitBytes", 7)
+                        : Answer.json(201, accepted(call.text())));
         slowly("/batch", call -> results(call, body -> body.equals("m5") ? Map.of("status", 413) : accepted(body)));
-        repeatUntil(() -> node.calls("/batch").stream().anyMatch(call -> bodies(call).contains("m5")), thread -> {
-            if (thread == 5) {
-                assertEquals(7L, assertThrows(HoldfastException.class, () -> sendsItsNumber(5)).fields().get("limitBytes"));
-            } else {
-                sendsItsNumber(thread);
-            }
-        });
+        repeatUntil(
+                () -> node.calls("/batch").stream()
+                        .anyMatch(call -> bodies(call).contains("m5")),
+                thread -> {
+                    if (thread == 5) {
+                        assertEquals(
+                                7L,
+                                assertThrows(HoldfastException.class, () -> sendsItsNumber(5))
+                                        .fields()
+                                        .get("limitBytes"));
+                    } else {
+                        sendsItsNumber(thread);
+                    }
+                });
     }
 
     @Test
@@ -125,7 +137,8 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
         var requests = new HashSet<String>();
         int messages = node.calls.stream()
                 .filter(call -> requests.add(call.header("Idempotency-Key")))
-                .mapToInt(call -> call.target().endsWith("/batch") ? bodies(call).size() : 1)
+                .mapToInt(
+                        call -> call.target().endsWith("/batch") ? bodies(call).size() : 1)
                 .sum();
         assertEquals(sent.get(), messages);
     }
@@ -153,8 +166,11 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
     @Test
     void guardedMessageKeepsItsOwnGuard() throws Exception {
         slowly("/messages", call -> Answer.json(201, accepted(call.header("If-Fence"))));
-        repeatUntil(() -> true, thread -> assertEquals(
-                "lock=a;token=" + thread, queue().guardedBy(new Guard("a", thread)).send(Content.text(""))));
+        repeatUntil(
+                () -> true,
+                thread -> assertEquals(
+                        "lock=a;token=" + thread,
+                        queue().guardedBy(new Guard("a", thread)).send(Content.text(""))));
     }
 
     @Test
@@ -183,20 +199,27 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
                     .map(item -> Map.of("outcome", item.toString().contains("stale") ? "stale" : "done"));
             return Answer.json(200, Map.of("outcomes", outcomes.toList()));
         });
-        repeatUntil(() -> node.calls("/settle").stream().anyMatch(call -> call.json().members().size() > 2), thread -> {
-            var message = received((thread % 2 == 0 ? "stale" : "r") + thread);
-            var settlement = List.<Runnable>of(
-                    () -> message.bury("no"),
-                    () -> message.extend(Duration.ofMinutes(1)),
-                    message::release,
-                    () -> message.fail("no"),
-                    message::acknowledge).get(thread % 5);
-            if (thread % 2 == 0) {
-                assertEquals("stale-receipt", assertThrows(HoldfastException.class, settlement::run).code());
-            } else {
-                settlement.run();
-            }
-        });
+        repeatUntil(
+                () -> node.calls("/settle").stream()
+                        .anyMatch(call -> call.json().members().size() > 2),
+                thread -> {
+                    var message = received((thread % 2 == 0 ? "stale" : "r") + thread);
+                    var settlement = List.<Runnable>of(
+                                    () -> message.bury("no"),
+                                    () -> message.extend(Duration.ofMinutes(1)),
+                                    message::release,
+                                    () -> message.fail("no"),
+                                    message::acknowledge)
+                            .get(thread % 5);
+                    if (thread % 2 == 0) {
+                        assertEquals(
+                                "stale-receipt",
+                                assertThrows(HoldfastException.class, settlement::run)
+                                        .code());
+                    } else {
+                        settlement.run();
+                    }
+                });
     }
 
     @Test
@@ -205,20 +228,31 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
         var outcomes = names.stream().map(name -> Map.of("outcome", name)).toList();
         node.on("/settle", Answer.json(200, Map.of("outcomes", outcomes, "messages", List.of(message("next")))));
         var done = names.stream().map(this::received).toList();
-        assertEquals("next", queue().acknowledgeAndReceive(done, 5, Duration.ofSeconds(10)).get(0).id());
-        assertEquals(List.of(true, false, true), done.stream().map(ReceivedMessage::isSettled).toList());
+        assertEquals(
+                "next",
+                queue().acknowledgeAndReceive(done, 5, Duration.ofSeconds(10))
+                        .get(0)
+                        .id());
+        assertEquals(
+                List.of(true, false, true),
+                done.stream().map(ReceivedMessage::isSettled).toList());
         assertEquals(names, node.calls.get(0).json().list("acks"));
         assertEquals(5, node.calls.get(0).json().object("receive").number("max", 0));
         assertEquals(2, node.calls.size());
-        assertEquals(1, node.calls("DELETE /api/v1/queues/jobs/receipts/unknown").size());
+        assertEquals(
+                1, node.calls("DELETE /api/v1/queues/jobs/receipts/unknown").size());
     }
 
     @Test
     void failedReceiveIsReportedAfterTheAcknowledgement() {
-        node.on("/settle", Answer.json(200, Map.of("outcomes", List.of(Map.of("outcome", "done")), "receiveCode", "queue-paused")));
+        node.on(
+                "/settle",
+                Answer.json(
+                        200, Map.of("outcomes", List.of(Map.of("outcome", "done")), "receiveCode", "queue-paused")));
         node.on("/receive", Answer.problem(409, "queue-paused"));
         var done = received("r");
-        var failure = assertThrows(HoldfastException.class, () -> queue().acknowledgeAndReceive(List.of(done), 1, Duration.ZERO));
+        var failure = assertThrows(
+                HoldfastException.class, () -> queue().acknowledgeAndReceive(List.of(done), 1, Duration.ZERO));
         assertEquals("queue-paused", failure.code());
         assertTrue(done.isSettled());
     }
@@ -232,9 +266,17 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
             if (max > 1 && !(knowsOnePerGroup && call.json().members().containsKey("onePerGroup"))) {
                 return Answer.problem(400, "bad-request");
             }
-            var receipts = IntStream.range(0, (int) Math.min(most, max)).mapToObj(index -> "r" + count.incrementAndGet()).toList();
+            var receipts = IntStream.range(0, (int) Math.min(most, max))
+                    .mapToObj(index -> "r" + count.incrementAndGet())
+                    .toList();
             delivered.addAll(receipts);
-            return Answer.json(200, Map.of("messages", receipts.stream().map(SharedQueueRequestsTest::message).toList()));
+            return Answer.json(
+                    200,
+                    Map.of(
+                            "messages",
+                            receipts.stream()
+                                    .map(SharedQueueRequestsTest::message)
+                                    .toList()));
         });
         return delivered;
     }
@@ -307,7 +349,9 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
         assertEquals(1, polls.get());
 
         poller.interrupt();
-        assertInstanceOf(InterruptedException.class, assertThrows(ExecutionException.class, first::get).getCause());
+        assertInstanceOf(
+                InterruptedException.class,
+                assertThrows(ExecutionException.class, first::get).getCause());
         available.release(1 + others.size());
         for (var other : others) {
             assertEquals(1, other.get().size());
@@ -324,7 +368,9 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
         eventually(() -> node.calls.size() >= THREADS);
         holdfast.close();
         for (var receiver : receivers) {
-            assertInstanceOf(IllegalStateException.class, assertThrows(ExecutionException.class, receiver::get).getCause());
+            assertInstanceOf(
+                    IllegalStateException.class,
+                    assertThrows(ExecutionException.class, receiver::get).getCause());
         }
     }
 }

@@ -148,7 +148,8 @@ class QueueListenersTest {
 
     private int acknowledgements(String queue) {
         return node.calls("/" + queue + "/settle").size()
-                + node.calls("DELETE /api/v1/queues/" + queue + "/receipts/" + queue).size();
+                + node.calls("DELETE /api/v1/queues/" + queue + "/receipts/" + queue)
+                        .size();
     }
 
     private Call settled(String queue, String end) {
