@@ -5,7 +5,9 @@ import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.Topic;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,14 @@ public interface CoordinationGroup {
      * @throws OutcomeUnknownException the request may or may not be applied; repeat it under the same key
      */
     RequestReply submit(Request request);
+
+    /**
+     * Submits independent requests in order, so that they share log entries.
+     *
+     * @return for each request, a function that waits for its reply or throws as {@link #submit} does
+     * @throws ClusterException nothing was changed
+     */
+    List<Supplier<RequestReply>> submitAll(List<Request> requests);
 
     /**
      * Reads a machine linearizably: the result reflects every change that was acknowledged before the call, and only

@@ -14,10 +14,14 @@ import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Topic;
 import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.log.ProposalBatcher;
 import io.holdfast.raft.ratis.PeerContacts;
+import io.holdfast.replica.RequestOutcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Provides access to the coordination group through the local replica. */
@@ -39,7 +43,17 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     @Override
     public RequestReply submit(Request request) {
-        var outcome = coordination().submit(request);
+        return reply(coordination().submit(request));
+    }
+
+    @Override
+    public List<Supplier<RequestReply>> submitAll(List<Request> requests) {
+        return coordination().submitAll(requests).stream()
+                .<Supplier<RequestReply>>map(outcome -> () -> reply(ProposalBatcher.await(outcome)))
+                .toList();
+    }
+
+    private static RequestReply reply(RequestOutcome outcome) {
         return new RequestReply(outcome.result(), outcome.sequence(), outcome.replayed());
     }
 

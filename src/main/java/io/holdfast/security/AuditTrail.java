@@ -3,6 +3,7 @@ package io.holdfast.security;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.holdfast.web.Api;
+import io.holdfast.web.BatchAccounting;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.routing.LogPositions;
@@ -91,7 +92,10 @@ final class AuditTrail implements Audit, SmartLifecycle {
         boolean changes =
                 !request.getMethod().equals("GET") && !request.getMethod().equals("HEAD");
         var operation = operation(request);
-        if (response.getStatus() == FORBIDDEN
+        var items = BatchAccounting.outcomes(request);
+        if (!items.isEmpty()) {
+            items.forEach(item -> enqueue(line(Caller.of(request), item)));
+        } else if (response.getStatus() == FORBIDDEN
                 || operation.equals(BACKUP)
                 || (changes && !UNRECORDED.contains(operation))) {
             enqueue(line(request, Caller.of(request), operation, response.getStatus(), "", response));
@@ -132,6 +136,20 @@ final class AuditTrail implements Audit, SmartLifecycle {
                 status,
                 code,
                 LogPositions.of(request));
+    }
+
+    private AuditLine line(Caller caller, BatchAccounting.Outcome item) {
+        return new AuditLine(
+                clock.instant(),
+                caller.principal(),
+                caller.keyId(),
+                caller.address(),
+                item.key(),
+                item.operation(),
+                item.object(),
+                item.status(),
+                item.code(),
+                item.position());
     }
 
     /** The resource names in the path, and those that the operation has found in the body. */

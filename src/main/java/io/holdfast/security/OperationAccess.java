@@ -29,7 +29,7 @@ final class OperationAccess {
             .row(READER, OWNED, "getTicket")
             .row(READER, ALL, "getWaitGraph", "listDeadlocks")
             .row(WRITER, NAMED, "acquireLock", "convertLock", "releaseLock", "extendLock", "requestRevoke")
-            .row(WRITER, IN_BODY, "acquireLocks", "releaseLocks", "extendLocks")
+            .row(WRITER, IN_BODY, "acquireLocks", "releaseLocks", "extendLocks", "batchLocks")
             .row(WRITER, OWNED, "cancelTicket")
             .row(OPERATOR, NAMED, "forceRelease")
             .row(OPERATOR, ALL, "listForceReleases")

@@ -3,6 +3,7 @@ package io.holdfast.security;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.holdfast.web.Api;
+import io.holdfast.web.BatchAccounting;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -20,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Limits the request rate and the concurrent requests of each principal on this node. Forwarded requests are counted on
- * the node that received them first.
+ * the node that received them first. Further items of a batch are counted on the node that carries them out.
  */
 final class PrincipalLimitFilter extends HttpFilter {
 
@@ -50,19 +51,15 @@ final class PrincipalLimitFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var caller = Caller.of(request);
+        if (!caller.principal().isEmpty()) {
+            BatchAccounting.limitRate(request, () -> charge(caller, allowance(caller.principal())));
+        }
         if (caller.principal().isEmpty() || request.getAttribute(Api.CALLER) != null) {
             chain.doFilter(request, response);
             return;
         }
         var allowance = allowance(caller.principal());
-        if (!allowance.rate().acquirePermission()) {
-            throw new ProblemException(Problem.of(
-                            ProblemType.RATE_LIMIT,
-                            caller.principal() + " is limited to " + limits.requestsPerSecond()
-                                    + " requests per second on each node; send fewer, or use several nodes")
-                    .with("limit", limits.requestsPerSecond())
-                    .retryAfterSeconds(1));
-        }
+        charge(caller, allowance);
         if (allowance.inFlight().incrementAndGet() > limits.requestsUnderWay()) {
             allowance.inFlight().decrementAndGet();
             throw new ProblemException(Problem.of(
@@ -77,6 +74,17 @@ final class PrincipalLimitFilter extends HttpFilter {
             chain.doFilter(request, response);
         } finally {
             allowance.inFlight().decrementAndGet();
+        }
+    }
+
+    private void charge(Caller caller, Allowance allowance) {
+        if (!allowance.rate().acquirePermission()) {
+            throw new ProblemException(Problem.of(
+                            ProblemType.RATE_LIMIT,
+                            caller.principal() + " is limited to " + limits.requestsPerSecond()
+                                    + " requests per second on each node; send fewer, or use several nodes")
+                    .with("limit", limits.requestsPerSecond())
+                    .retryAfterSeconds(1));
         }
     }
 

@@ -92,6 +92,31 @@ class AuditTrailTest {
     }
 
     @Test
+    void eachOperationOfABatchIsAuthorizedAndRecorded() {
+        var writer = admin.with("writer", "lock:" + lock + ".mine");
+
+        var results = writer.post("/api/v1/locks/batch", """
+                {"operations": [
+                  {"key": "%1$s-1", "lock": "%1$s.mine", "acquire": {"session": "%2$s"}},
+                  {"key": "%1$s-2", "lock": "%1$s.theirs", "acquire": {"session": "%2$s"}},
+                  {"key": "%1$s-3", "lock": "%1$s.mine", "release": {"session": "%3$s", "token": "1"}}
+                ]}""".formatted(lock, writer.session(), admin.session()))
+                .json()
+                .path("results");
+
+        assertThat(results.valueStream().map(result -> result.path("status").asInt()))
+                .containsExactly(200, 403, 403);
+        var granted = lineWith(lock + "-1");
+        assertThat(granted.path("operation").asString()).isEqualTo("acquireLock");
+        assertThat(granted.path("principal").asString()).isEqualTo(writer.principal());
+        assertThat(granted.path("object").asString()).isEqualTo("name=" + lock + ".mine");
+        assertThat(granted.path("status").asInt()).isEqualTo(200);
+        assertThat(granted.path("sequence").asString()).startsWith("coordination=");
+        assertThat(lineWith(lock + "-2").path("code").asString()).isEqualTo("forbidden");
+        assertThat(lineWith(lock + "-3").path("operation").asString()).isEqualTo("releaseLock");
+    }
+
+    @Test
     void namesInABodyAreRecorded() {
         admin.post("/api/v1/locks/acquire-all", """
                 {"owner": "a", "locks": [{"name": "%s"}, {"name": "%s-2"}]}""".formatted(lock, lock));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.core.Access;
 import io.holdfast.web.Api;
+import io.holdfast.web.BatchAccounting;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -59,6 +60,19 @@ class PrincipalLimitFilterTest {
             assertThatCode(() -> filter.doFilter(request, new MockHttpServletResponse(), DONE))
                     .doesNotThrowAnyException();
         }
+    }
+
+    @Test
+    void itemsOfABatchCountTowardsTheRateEvenIfItWasForwarded() throws Exception {
+        var filter = new PrincipalLimitFilter(new SecurityProperties.Limits(50, 10));
+        var request = request("alice");
+        request.setAttribute(Api.CALLER, "opened");
+        filter.doFilter(request, new MockHttpServletResponse(), DONE);
+
+        assertThatThrownBy(() -> IntStream.range(0, 200).forEach(_ -> BatchAccounting.charge(request)))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        e -> assertThat(e.problem().type()).isEqualTo(ProblemType.RATE_LIMIT));
     }
 
     private static boolean isRefused(PrincipalLimitFilter filter, String principal, ProblemType why) {

@@ -75,6 +75,22 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
         replica = Replicas.of(primitives);
     }
 
+    @Override
+    public List<Supplier<RequestReply>> submitAll(List<Request> requests) {
+        return requests.stream().map(this::outcomeOf).toList();
+    }
+
+    private Supplier<RequestReply> outcomeOf(Request request) {
+        try {
+            var reply = submit(request);
+            return () -> reply;
+        } catch (ClusterException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
     /** Sets the id of the cluster. */
     public InMemoryCoordinationGroup named(String id) {
         clusterId = id;

@@ -105,20 +105,37 @@ record AcquireLockRequest(
     /** Parses the request for these locks, whose modes are known already. */
     SessionRequest<Acquire> parse(List<LockRequest> lockRequests, RandomIds randomIds) {
         return SessionRequest.parse(session, "owner", owner, ttl, randomIds, holder -> {
-            var acquireOptions = acquireOptions();
+            var acquireOptions = acquireOptions(claimMillis());
             return new Acquire(lockRequests, new Owner(holder, owner == null ? "" : owner), acquireOptions);
         });
     }
 
-    private AcquireOptions acquireOptions() {
-        long waitMillis = Durations.millis("wait", waitTime, 0);
-        long leaseMillis = Durations.millis("lease", lease, 0);
-        long minHoldMillis = Durations.millis("minHold", minHold, 0);
-        long delayMillis = Durations.millis("lockDelay", lockDelay, AcquireOptions.DELAY_OF_THE_SESSION);
+    /** Parses a request whose grant needs no claim, because its session learns of it from its event feed. */
+    Acquire parseWithoutClaim(LockName lock) {
+        if (claim != null || ttl != null) {
+            throw ProblemException.badRequest("a batch has neither claims nor implicit sessions; omit \""
+                    + (claim != null ? "claim" : "ttl") + "\", or send the request to the lock's own path");
+        }
+        var holder = RequestInput.session(session);
+        return RequestInput.valid(() -> new Acquire(
+                List.of(new LockRequest(lock, mode == null ? LockMode.X : mode)),
+                new Owner(holder, owner == null ? "" : owner),
+                acquireOptions(0)));
+    }
+
+    private long claimMillis() {
         long claimMillis = Durations.millis("claim", claim, CLAIM_MILLIS_DEFAULT);
         if (claimMillis < CLAIM_MILLIS_MIN) {
             throw ProblemException.badRequest("\"claim\" must be between 1s and 60s");
         }
+        return claimMillis;
+    }
+
+    private AcquireOptions acquireOptions(long claimMillis) {
+        long waitMillis = Durations.millis("wait", waitTime, 0);
+        long leaseMillis = Durations.millis("lease", lease, 0);
+        long minHoldMillis = Durations.millis("minHold", minHold, 0);
+        long delayMillis = Durations.millis("lockDelay", lockDelay, AcquireOptions.DELAY_OF_THE_SESSION);
         var lockStrategy = RequestInput.choice("strategy", strategy, AcquireOptions.Strategy.RESERVE);
         var victim = RequestInput.choice("victimPolicy", victimPolicy, AcquireOptions.VictimPolicy.YOUNGEST);
         var deadlockAction = RequestInput.choice("onDeadlock", onDeadlock, AcquireOptions.OnDeadlock.FAIL_WAIT);

@@ -70,7 +70,7 @@ class LockTicketController {
         };
     }
 
-    private static Problem refused(Reason reason) {
+    static Problem refused(Reason reason) {
         return switch (reason) {
             case UNKNOWN_TICKET -> WaitProblems.unknownTicket();
             case NOT_OWNER -> Problem.of(LockProblems.NOT_OWNER, "the ticket belongs to another session");

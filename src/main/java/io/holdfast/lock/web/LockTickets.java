@@ -98,30 +98,32 @@ final class LockTickets extends TicketReplies<LockMachine, LockTickets.TicketExp
             @Nullable Long ttlMillis,
             Function<Problem, ResponseEntity<Object>> refuse) {
         var ticket = found.ticket();
+        if (isWaiting(found)) {
+            return ResponseEntity.accepted().body(WaitGraphResponses.waiting(ticket, found.waits(), nowMillis, leases));
+        }
+        if (ticket.holds().size() < ticket.grants().size()) {
+            return refuse.apply(failure(ticket));
+        }
+        return ResponseEntity.ok(
+                ticket.holds().size() == 1
+                        ? LockResponses.HeldView.of(ticket, ticket.holds().getFirst(), nowMillis, ttlMillis)
+                        : MultiLockResponses.HeldAllView.of(ticket, nowMillis, ttlMillis));
+    }
+
+    /** The problem for a ticket that no longer waits and does not hold all of its locks. */
+    Problem failure(LockTicketView ticket) {
         var number = ticket.ticket().toString();
         return switch (ticket.state()) {
-            case WAITING ->
-                ResponseEntity.accepted().body(WaitGraphResponses.waiting(ticket, found.waits(), nowMillis, leases));
-            case GRANTED -> {
-                if (ticket.holds().size() < ticket.grants().size()) {
-                    yield refuse.apply(problems.lost(ticket.lock()));
-                }
-                yield ResponseEntity.ok(
-                        ticket.holds().size() == 1
-                                ? LockResponses.HeldView.of(
-                                        ticket, ticket.holds().getFirst(), nowMillis, ttlMillis)
-                                : MultiLockResponses.HeldAllView.of(ticket, nowMillis, ttlMillis));
-            }
+            case WAITING -> throw new IllegalStateException("the ticket is still waiting: " + number);
+            case GRANTED, LOST -> problems.lost(ticket.lock());
             case TIMED_OUT ->
-                refuse.apply(WaitProblems.timedOut(
-                                "timed out waiting for " + ticket.lock() + "; send a new acquire request", number)
-                        .with("lock", ticket.lock().value()));
-            case DEADLOCKED -> refuse.apply(problems.deadlock(ticket.ticket(), ticket.deadlock()));
-            case UNCLAIMED -> refuse.apply(WaitProblems.unclaimed(number));
-            case LOST -> refuse.apply(problems.lost(ticket.lock()));
-            case CANCELLED -> refuse.apply(WaitProblems.cancelled(number));
+                WaitProblems.timedOut("timed out waiting for " + ticket.lock() + "; send a new acquire request", number)
+                        .with("lock", ticket.lock().value());
+            case DEADLOCKED -> problems.deadlock(ticket.ticket(), ticket.deadlock());
+            case UNCLAIMED -> WaitProblems.unclaimed(number);
+            case CANCELLED -> WaitProblems.cancelled(number);
             case SESSION_ENDED ->
-                refuse.apply(WaitProblems.sessionEnded(ticket.owner().session().toString()));
+                WaitProblems.sessionEnded(ticket.owner().session().toString());
         };
     }
 }

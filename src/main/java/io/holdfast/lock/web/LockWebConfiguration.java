@@ -97,6 +97,7 @@ class LockWebConfiguration {
                         .schema("LocksAcquisition"),
                 OperationDocs.of("extendLocks", ExtendedAllView.class),
                 OperationDocs.of("releaseLocks", ReleasedAllView.class),
+                OperationDocs.of("batchLocks", LockBatchResults.BatchView.class),
                 OperationDocs.of("getWaitGraph", GraphView.class),
                 OperationDocs.of("listDeadlocks", DeadlocksView.class),
                 OperationDocs.of("requestRevoke", RevokedView.class),

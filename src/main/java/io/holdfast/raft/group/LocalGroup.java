@@ -233,9 +233,13 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
 
     /** Commits and applies the request, or throws a {@link ClusterException}. */
     public RequestOutcome submit(Request request) {
+        return ProposalBatcher.await(submitAll(List.of(request)).getFirst());
+    }
+
+    /** Proposes the requests together. Each future fails on its own, with a {@link ClusterException}. */
+    public List<CompletableFuture<RequestOutcome>> submitAll(List<Request> requests) {
         requireToTakeRequests();
-        requireRoom(request);
-        return ProposalBatcher.await(proposalBatcher.submit(request));
+        return proposalBatcher.submitAll(requests, this::requireRoom);
     }
 
     /**
@@ -283,10 +287,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
         }
     }
 
-    /**
-     * Returns once this node's replica has applied everything that was acknowledged before the call; waits through
-     * elections.
-     */
+    /** Waits, also through elections, until this replica has applied everything acknowledged before the call. */
     public void awaitFresh() {
         reads.await();
     }

@@ -10,12 +10,14 @@ import io.holdfast.core.Request;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -76,20 +78,49 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
      * @param pass is notified of the request's outcome, unless this method throws; null if there is none
      */
     public CompletableFuture<RequestOutcome> submit(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
+        var proposal = proposal(request, bytes, pass);
+        enqueue(List.of(proposal));
+        return proposal.outcome();
+    }
+
+    /**
+     * Queues the requests of one caller in one step, so that the first does not start an entry without the others.
+     *
+     * @param admission throws a {@link ClusterException} for a request that must not be proposed
+     */
+    public List<CompletableFuture<RequestOutcome>> submitAll(List<Request> requests, Consumer<Request> admission) {
+        var outcomes = new ArrayList<CompletableFuture<RequestOutcome>>(requests.size());
+        var admitted = new ArrayList<ProposalBatch.Proposal>(requests.size());
+        for (var request : requests) {
+            var proposal = proposal(request, codec.encodeRequest(request), null);
+            outcomes.add(proposal.outcome());
+            try {
+                admission.accept(request);
+                admitted.add(proposal);
+            } catch (ClusterException e) {
+                proposal.withdraw(e);
+            }
+        }
+        enqueue(admitted);
+        return outcomes;
+    }
+
+    private static ProposalBatch.Proposal proposal(Request request, byte[] bytes, ProposalGate.@Nullable Pass pass) {
         if (bytes.length > REQUEST_BYTES_MAX) {
             throw new IllegalArgumentException("a request must have at most " + REQUEST_BYTES_MAX + " bytes");
         }
-        var outcome = new CompletableFuture<RequestOutcome>();
-        var proposal = new ProposalBatch.Proposal(request, bytes, outcome, System.nanoTime(), pass);
+        return new ProposalBatch.Proposal(request, bytes, new CompletableFuture<>(), System.nanoTime(), pass);
+    }
+
+    private void enqueue(List<ProposalBatch.Proposal> proposals) {
         if (closed) {
-            proposal.withdraw(stopping());
-        } else if (!proposalQueue.offer(proposal)) {
-            proposal.withdraw(new OverloadedException("too many requests are queued"));
-        } else if (closed && proposalQueue.remove(proposal)) {
+            proposals.forEach(proposal -> proposal.withdraw(stopping()));
+        } else if (!proposalQueue.offer(proposals)) {
+            proposals.forEach(proposal -> proposal.withdraw(new OverloadedException("too many requests are queued")));
+        } else if (closed) {
             // A request that has left the queue may be in the log, so its outcome is that of its entry.
-            proposal.withdraw(stopping());
+            proposals.stream().filter(proposalQueue::remove).forEach(proposal -> proposal.withdraw(stopping()));
         }
-        return outcome;
     }
 
     /**

@@ -61,13 +61,20 @@ final class ProposalQueue {
 
     /** Adds a request; false if too many are waiting, or have waited for too long. */
     boolean offer(ProposalBatch.Proposal proposal) {
+        return offer(List.of(proposal));
+    }
+
+    /** Adds the requests of one caller, all or none. They may exceed the limits if there is room for the first. */
+    boolean offer(List<ProposalBatch.Proposal> proposals) {
         lock.lock();
         try {
-            if (!hasRoom(proposal)) {
+            if (!proposals.isEmpty() && !hasRoom(proposals.getFirst())) {
                 return false;
             }
-            waiting.addLast(proposal);
-            bytes += proposal.bytes().length;
+            for (var proposal : proposals) {
+                waiting.addLast(proposal);
+                bytes += proposal.bytes().length;
+            }
             signalIfDue();
             return true;
         } finally {

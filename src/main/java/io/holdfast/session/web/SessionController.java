@@ -3,6 +3,7 @@ package io.holdfast.session.web;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.SessionLeases;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.SessionId;
@@ -59,16 +60,19 @@ class SessionController {
     private final SessionLeases leases;
     private final RandomIds randomIds;
     private final List<SessionResources> contents;
+    private final FeatureLevel featureLevel;
 
     SessionController(
             CoordinationGroup coordinationGroup,
             SessionLeases leases,
             RandomIds randomIds,
-            List<SessionResources> contents) {
+            List<SessionResources> contents,
+            FeatureLevel featureLevel) {
         this.coordinationGroup = coordinationGroup;
         this.leases = leases;
         this.randomIds = randomIds;
         this.contents = contents;
+        this.featureLevel = featureLevel;
     }
 
     @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -81,7 +85,11 @@ class SessionController {
         mutation.admitSession();
         var opened = mutation.submit(command, Opened.class);
         var view = new OpenedView(
-                opened.session().toString(), command.name(), opened.ttlMillis(), command.lockDelayMillis());
+                opened.session().toString(),
+                command.name(),
+                opened.ttlMillis(),
+                command.lockDelayMillis(),
+                featureLevel.agreed());
         return ResponseEntity.created(URI.create(Api.V1 + "/sessions/" + view.session()))
                 .body(view);
     }
@@ -98,7 +106,7 @@ class SessionController {
         if (view == null) {
             throw gone(id);
         }
-        return new LivingView(session, view.ttlMillis(), remaining);
+        return new LivingView(session, view.ttlMillis(), remaining, featureLevel.agreed());
     }
 
     @DeleteMapping("/{session}")

@@ -52,6 +52,9 @@ class SessionEventController {
                     @RequestParam(required = false)
                     @Nullable
                     String types,
+            @Parameter(description = "Whether to omit locks and permits that were granted without a wait")
+                    @RequestParam(defaultValue = "false")
+                    boolean waited,
             @Parameter(description = "The event id to resume after, or `oldest` for the oldest retained event")
                     @RequestParam(required = false)
                     @Nullable
@@ -68,7 +71,7 @@ class SessionEventController {
         requireAccess(id);
         return events.tell(
                 id,
-                types,
+                new SessionEvents.Selection(types, waited),
                 () -> isOpen && isKnown(id) ? null : SessionController.gone(id),
                 since,
                 wait,

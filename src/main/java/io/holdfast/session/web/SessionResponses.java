@@ -11,15 +11,27 @@ import org.jspecify.annotations.Nullable;
 /** The JSON responses of the session operations. Durations are in milliseconds. */
 final class SessionResponses {
 
+    private static final String FEATURE_LEVEL = "The feature level that all nodes support. From 4 on, each of them"
+            + " accepts batches of lock operations, and `waited` on the session's event feed";
+
     private SessionResponses() {}
 
     /** A session that was just opened. */
     @Schema(name = "OpenedSession")
-    record OpenedView(String session, String name, long ttlMillis, long lockDelayMillis) {}
+    record OpenedView(
+            String session,
+            String name,
+            long ttlMillis,
+            long lockDelayMillis,
+            @Schema(description = FEATURE_LEVEL) int featureLevel) {}
 
     /** A session after a keepalive. */
     @Schema(name = "LivingSession")
-    record LivingView(String session, long ttlMillis, long remainingMillis) {}
+    record LivingView(
+            String session,
+            long ttlMillis,
+            long remainingMillis,
+            @Schema(description = FEATURE_LEVEL) int featureLevel) {}
 
     /** A session that was ended. */
     @Schema(name = "EndedSession")

@@ -24,6 +24,14 @@ public final class SessionEvents {
     /** A node applies a change a moment before its events are in the feed. */
     private static final Duration FEED_LAG = Duration.ofMillis(200);
 
+    /**
+     * The events to return in addition to those of the session itself.
+     *
+     * @param types the comma-separated event types; null for all
+     * @param waited whether to omit grants without a wait, which their client learns of from its own request
+     */
+    public record Selection(@Nullable String types, boolean waited) {}
+
     /** A cursor that ends with the session, after its last events. */
     private record EndingCursor(EventCursor events, Supplier<@Nullable ProblemException> end) implements EventCursor {
 
@@ -68,13 +76,12 @@ public final class SessionEvents {
      * Serves a stream of events if the client asks for one. Otherwise returns the available events, or waits for the
      * first ones.
      *
-     * @param types the comma-separated event types to return in addition to the session's own events; null for all
      * @param end why there will be no more events, once the session has ended; null while it lives
      * @return null after a stream has ended
      */
     public @Nullable ResponseEntity<Object> tell(
             SessionId session,
-            @Nullable String types,
+            Selection selection,
             Supplier<@Nullable ProblemException> end,
             @Nullable String since,
             String wait,
@@ -82,15 +89,20 @@ public final class SessionEvents {
             HttpServletResponse response)
             throws IOException {
         var id = session.toString();
-        var chosen = coordination.types(types);
+        var chosen = coordination.types(selection.types());
+        EventReader.Choice choice =
+                form -> concerns(form, id, chosen) && !(selection.waited() && isImmediateGrant(form));
         return streams.answer(
-                from -> new EndingCursor(
-                        new GroupEventCursor(coordination, form -> concerns(form, id, chosen), from), end),
+                from -> new EndingCursor(new GroupEventCursor(coordination, choice, from), end),
                 since,
                 wait,
                 EVENTS_AT_ONCE,
                 request,
                 response);
+    }
+
+    private static boolean isImmediateGrant(ApiEvent event) {
+        return event.type().endsWith(".granted") && !event.fields().containsKey("ticket");
     }
 
     private static boolean concerns(ApiEvent event, String session, Set<String> types) {

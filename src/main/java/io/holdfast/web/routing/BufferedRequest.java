@@ -134,7 +134,8 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
         return canonicalBytes;
     }
 
-    private long fingerprint(String more, byte[] content) {
+    /** A hash of the request with the given content in place of its body. */
+    long fingerprint(String more, byte[] content) {
         var digest = Sha256.begin();
         digest.update(getMethod().getBytes(StandardCharsets.ISO_8859_1));
         digest.update((byte) '\n');

@@ -74,6 +74,11 @@ public final class CoordinationMutation extends Mutation {
         return Results.expect(reply.result(), expected);
     }
 
+    /** Starts a batch of independent commands, each with its own idempotency key. */
+    public CoordinationBatch batch() {
+        return new CoordinationBatch(bufferedRequest, coordinationGroup);
+    }
+
     private Request request(long fingerprint, @Nullable ImplicitSession implicitSession, Command command) {
         return new Request(bufferedRequest.key(), fingerprint, implicitSession, bufferedRequest.guard(), command);
     }

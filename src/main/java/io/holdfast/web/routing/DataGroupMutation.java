@@ -156,7 +156,7 @@ public final class DataGroupMutation extends Mutation {
         return bufferedRequest.guard();
     }
 
-    private static String partOf(String key) {
+    static String partOf(String key) {
         return key.length() <= KEY_LENGTH_MAX ? key : digest(key);
     }
 

@@ -98,7 +98,8 @@ class SessionControllerTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text())
-                .isEqualTo("{\"session\":\"" + session + "\",\"ttlMillis\":3600000,\"remainingMillis\":3600000}");
+                .isEqualTo("{\"session\":\"" + session
+                        + "\",\"ttlMillis\":3600000,\"remainingMillis\":3600000,\"featureLevel\":4}");
     }
 
     @Test
