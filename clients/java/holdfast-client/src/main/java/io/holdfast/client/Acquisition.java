@@ -5,8 +5,11 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One call that acquires locks, permits or leadership, waiting with a ticket if necessary. If the call gives up, its
@@ -15,6 +18,12 @@ import java.util.function.Function;
 final class Acquisition {
 
     private static final System.Logger LOG = System.getLogger(Acquisition.class.getName());
+
+    /** The problem code of a ticket that the server no longer keeps, although its grant may still be held. */
+    private static final String FORGOTTEN = "ticket-unknown";
+
+    /** The statuses with which the server reports that a ticket no longer waits. */
+    private static final Set<Integer> WAIT_ENDED = Set.of(404, 409, 410);
 
     /** The longest wait that the server accepts. */
     static final Duration WAIT_MAX = Duration.ofMinutes(10);
@@ -47,6 +56,9 @@ final class Acquisition {
     private final Endpoints endpoints;
     private final LockOwner owner;
     private final Wait wait;
+    private TicketProtocol protocol;
+    private TicketProtocol batched;
+    private boolean isLeased;
     private Duration pollTime = POLL_MAX;
     private Consumer<JsonObject> onBlocked = response -> {};
     private boolean hasWarned;
@@ -56,11 +68,18 @@ final class Acquisition {
         this.endpoints = endpoints;
         this.owner = owner;
         this.wait = wait;
+        protocol = new ClaimedTickets(context.cluster(), endpoints);
+    }
+
+    /** Sets the protocol to use if the cluster has lock batches. */
+    void preferring(TicketProtocol batchedProtocol) {
+        batched = batchedProtocol;
     }
 
     /** Shortens the polls, because the client counts a lease from the start of the poll that returns the grant. */
     Acquisition leased(Duration lease) {
         if (lease != null) {
+            isLeased = true;
             pollTime = Duration.ofMillis(
                     Math.max(POLL_MIN.toMillis(), Math.min(lease.toMillis() / 5, POLL_MAX.toMillis())));
         }
@@ -86,18 +105,10 @@ final class Acquisition {
             try {
                 session = context.sessions().current(wait);
                 context.cleanups().await(session, owner.name(), wait);
-                var granted = request(
-                        session,
-                        body(options, session),
-                        late -> factory.apply(late).releaseWithRetries());
-                if (granted == null && wait.isOver()) {
-                    return null;
-                }
-                if (granted != null) {
-                    var grant = factory.apply(granted);
-                    if (session.add(grant)) {
-                        return grant;
-                    }
+                var grant = attempt(session, options, factory);
+                // A call that does not wait is repeated only if its grant came too late for the session.
+                if (grant != null || (wait.isZero() ? session.isAlive() : wait.isOver())) {
+                    return grant;
                 }
             } catch (ClusterUnavailableException | OutcomeUnknownException e) {
                 tolerate(e);
@@ -111,13 +122,37 @@ final class Acquisition {
         }
     }
 
+    /** Returns null if the wait has timed out or the session has ended. */
+    private <G extends Grant> G attempt(ClientSession session, Map<String, ?> options, Function<Granted, G> factory)
+            throws InterruptedException {
+        if (batched != null && session.hasLockBatches()) {
+            protocol = batched;
+        }
+        try (var inbox = session.inboxes.open(owner.name())) {
+            var granted = new Attempt(
+                            session, inbox, late -> factory.apply(late).releaseWithRetries())
+                    .run(body(options, session));
+            if (granted == null) {
+                return null;
+            }
+            var grant = factory.apply(granted);
+            if (!session.add(grant)) {
+                return null;
+            }
+            inbox.losses().forEach(session::lose);
+            return grant;
+        }
+    }
+
     private Map<String, Object> body(Map<String, ?> options, ClientSession session) {
         var body = new LinkedHashMap<String, Object>(options);
         body.put("session", session.id);
         var remaining = wait.remaining(WAIT_MAX);
         if (!remaining.isZero()) {
             body.put("wait", Request.duration(remaining));
-            body.put("claim", Request.duration(CLAIM));
+            if (protocol.needsClaim()) {
+                body.put("claim", Request.duration(CLAIM));
+            }
         }
         return body;
     }
@@ -131,9 +166,11 @@ final class Acquisition {
                     throw problem;
                 }
                 var ticket = new JsonObject(problem.fields()).text("ticket");
-                context.cleanups().submit(session, owner.name(), () -> cancel(session, ticket, late -> {}));
+                var cancel = protocol.cancel(session, ticket);
+                context.cleanups()
+                        .submit(session, owner.name(), () -> context.cleanups().send(session, cancel));
             }
-            case "grant-unclaimed", "ticket-unknown" -> LOG.log(Level.DEBUG, problem.getMessage());
+            case "grant-unclaimed", FORGOTTEN -> LOG.log(Level.DEBUG, problem.getMessage());
             default -> throw problem;
         }
     }
@@ -153,38 +190,15 @@ final class Acquisition {
     }
 
     /**
-     * Sends one request and polls its ticket.
+     * Sends one request and waits for its ticket.
      *
      * @param onLateGrant called in the background with a grant that remains after this call has given up
      * @return null if the wait has timed out
      */
     Granted request(ClientSession session, Map<String, ?> body, Consumer<Granted> onLateGrant)
             throws InterruptedException {
-        // The request itself is not held, so its ticket is known from the start and can be cancelled.
-        var request = Request.post(endpoints.acquire() + "?poll=0s", body);
-        long sent = System.nanoTime();
-        try {
-            var response = send(session, request, onLateGrant);
-            return isWaiting(response)
-                    ? poll(session, response, onLateGrant)
-                    : new Granted(session, owner, response, sent);
-        } catch (HoldfastException e) {
-            if (e.code().equals("wait-timeout")) {
-                return null;
-            }
-            throw e;
-        }
-    }
-
-    private JsonObject send(ClientSession session, Request request, Consumer<Granted> onLateGrant)
-            throws InterruptedException {
-        try {
-            return context.cluster().send(request, wait).json();
-        } catch (InterruptedException | OutcomeUnknownException e) {
-            if (request.mayHaveTakenEffect) {
-                context.cleanups().submit(session, owner.name(), () -> withdraw(session, request, onLateGrant));
-            }
-            throw e;
+        try (var inbox = session.inboxes.open(owner.name())) {
+            return new Attempt(session, inbox, onLateGrant).run(body);
         }
     }
 
@@ -192,64 +206,155 @@ final class Acquisition {
         return response.text("state").equals("WAITING");
     }
 
-    private Granted poll(ClientSession session, JsonObject queued, Consumer<Granted> onLateGrant)
-            throws InterruptedException {
-        var ticket = queued.text("ticket");
-        onBlocked.accept(queued);
-        try {
-            while (!wait.isOver() && session.isAlive()) {
-                long sent = System.nanoTime();
-                try {
-                    var response = context.cluster()
-                            .poll(() -> pollRequest(ticket), wait)
-                            .json();
-                    if (!isWaiting(response)) {
-                        return new Granted(session, owner, response, sent);
-                    }
-                    onBlocked.accept(response);
-                } catch (ClusterUnavailableException e) {
-                    tolerate(e);
+    /** One request and its wait. */
+    private final class Attempt {
+
+        private final TicketProtocol tickets = protocol;
+        private final ClientSession session;
+        private final Inboxes.Inbox inbox;
+        private final Consumer<Granted> onLateGrant;
+
+        Attempt(ClientSession session, Inboxes.Inbox inbox, Consumer<Granted> onLateGrant) {
+            this.session = session;
+            this.inbox = inbox;
+            this.onLateGrant = onLateGrant;
+        }
+
+        /** Returns null if the wait has timed out. */
+        Granted run(Map<String, ?> body) throws InterruptedException {
+            long sent = System.nanoTime();
+            try {
+                var response = send(tickets.enqueue(body));
+                if (!isWaiting(response)) {
+                    return new Granted(session, owner, response, sent);
                 }
+                return await(response);
+            } catch (HoldfastException e) {
+                if (e.code().equals(FORGOTTEN)) {
+                    cleanUp(() -> tickets.releaseForgotten(session));
+                }
+                if (e.code().equals("wait-timeout")) {
+                    return null;
+                }
+                throw e;
             }
-        } catch (InterruptedException | ClusterUnavailableException e) {
-            abandon(session, ticket, onLateGrant);
-            throw e;
         }
-        abandon(session, ticket, onLateGrant);
-        return null;
-    }
 
-    private Request pollRequest(String ticket) {
-        var time = wait.remaining(pollTime.minus(POLL_MARGIN)).plus(POLL_MARGIN);
-        return Request.get(endpoints.tickets() + "/" + ticket + "?wait=" + Request.duration(time))
-                .held(time)
-                .toLeader();
-    }
-
-    private void abandon(ClientSession session, String ticket, Consumer<Granted> onLateGrant)
-            throws InterruptedException {
-        var cancelled = context.cleanups().submit(session, owner.name(), () -> cancel(session, ticket, onLateGrant));
-        if (!context.cluster().isDown()) {
-            Wait.NONE.await(cancelled, CANCEL_WAIT.toNanos());
+        private JsonObject send(Change request) throws InterruptedException {
+            try {
+                return request.send(wait);
+            } catch (InterruptedException | OutcomeUnknownException e) {
+                if (request.mayHaveTakenEffect()) {
+                    cleanUp(() -> withdraw(request));
+                }
+                throw e;
+            }
         }
-    }
 
-    /** Cancels a ticket. The server takes back what it has granted meanwhile, except for a conversion. */
-    private void cancel(ClientSession session, String ticket, Consumer<Granted> onLateGrant) {
-        var request = Request.delete(endpoints.tickets() + "/" + ticket + "?session=" + session.id);
-        var response = context.cleanups().send(session, request).json();
-        if (response.text("state").equals("HELD")) {
-            onLateGrant.accept(new Granted(session, owner, response, System.nanoTime()));
+        /** Cancels the ticket unless the server has reported how its wait ended. */
+        private Granted await(JsonObject queued) throws InterruptedException {
+            var ticket = queued.text("ticket");
+            onBlocked.accept(queued);
+            try {
+                boolean mustRead = false;
+                while (!wait.isOver() && session.isAlive()) {
+                    if (!mustRead && session.inboxes.areFed()) {
+                        var event = inbox.await(ticket, wait, Wait.of(timeToWait(POLL_MAX)));
+                        if (event.text("state").equals("timed-out")) {
+                            return null;
+                        }
+                        // An event does not tell how much of a lease remains.
+                        var grant = isLeased ? null : tickets.grantOf(event);
+                        if (grant != null) {
+                            return new Granted(session, owner, grant, System.nanoTime());
+                        }
+                    }
+                    try {
+                        var granted = session.isAlive() ? read(ticket) : null;
+                        if (granted != null) {
+                            return granted;
+                        }
+                        mustRead = false;
+                    } catch (ClusterUnavailableException e) {
+                        mustRead = true;
+                        tolerate(e);
+                    }
+                }
+            } catch (InterruptedException | HoldfastException e) {
+                if (!(e instanceof HoldfastException problem && WAIT_ENDED.contains(problem.status()))) {
+                    abandon(ticket);
+                }
+                throw e;
+            }
+            abandon(ticket);
+            return null;
         }
-    }
 
-    /** Resends a request to learn its outcome, and undoes that. */
-    private void withdraw(ClientSession session, Request request, Consumer<Granted> onLateGrant) {
-        var response = context.cleanups().send(session, request).json();
-        if (isWaiting(response)) {
-            cancel(session, response.text("ticket"), onLateGrant);
-        } else {
-            onLateGrant.accept(new Granted(session, owner, response, System.nanoTime()));
+        /** Reads the ticket, which claims its grant. Returns null if it is still waiting. */
+        private Granted read(String ticket) throws InterruptedException {
+            return session.inboxes.areFed()
+                    ? session.inboxes.read(wait, () -> poll(ticket, () -> Duration.ZERO))
+                    : poll(ticket, () -> timeToWait(pollTime));
+        }
+
+        private Granted poll(String ticket, Supplier<Duration> hold) throws InterruptedException {
+            long sent = System.nanoTime();
+            var response = context.cluster()
+                    .poll(() -> pollRequest(ticket, hold.get()), wait)
+                    .json();
+            if (!isWaiting(response)) {
+                return new Granted(session, owner, response, sent);
+            }
+            onBlocked.accept(response);
+            return null;
+        }
+
+        private Request pollRequest(String ticket, Duration hold) {
+            return Request.get(endpoints.tickets() + "/" + ticket + "?wait=" + Request.duration(hold))
+                    .held(hold)
+                    .toLeader();
+        }
+
+        private Duration timeToWait(Duration max) {
+            return wait.remaining(max.minus(POLL_MARGIN)).plus(POLL_MARGIN);
+        }
+
+        private void abandon(String ticket) throws InterruptedException {
+            var cancelled = cleanUp(() -> cancel(ticket));
+            if (!context.cluster().isDown()) {
+                Wait.NONE.await(cancelled, CANCEL_WAIT.toNanos());
+            }
+        }
+
+        private Future<?> cleanUp(Runnable cleanup) {
+            return context.cleanups().submit(session, owner.name(), () -> {
+                try {
+                    cleanup.run();
+                } catch (HoldfastException e) {
+                    if (!e.code().equals(FORGOTTEN)) {
+                        throw e;
+                    }
+                    tickets.releaseForgotten(session);
+                }
+            });
+        }
+
+        /** Cancels a ticket. The server takes back what it has granted meanwhile, except for a conversion. */
+        private void cancel(String ticket) {
+            var response = context.cleanups().send(session, tickets.cancel(session, ticket));
+            if (response.text("state").equals("HELD")) {
+                onLateGrant.accept(new Granted(session, owner, response, System.nanoTime()));
+            }
+        }
+
+        /** Resends a request to learn its outcome, and undoes that. */
+        private void withdraw(Change request) {
+            var response = context.cleanups().send(session, request);
+            if (isWaiting(response)) {
+                cancel(response.text("ticket"));
+            } else {
+                onLateGrant.accept(new Granted(session, owner, response, System.nanoTime()));
+            }
         }
     }
 }

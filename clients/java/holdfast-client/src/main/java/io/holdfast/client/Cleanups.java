@@ -52,10 +52,15 @@ final class Cleanups {
     }
 
     /** Sends a request, and retries it for as long as the session is alive. */
-    Reply send(ClientSession session, Request request) {
+    JsonObject send(ClientSession session, Request request) {
+        return send(session, Change.of(cluster, request));
+    }
+
+    /** Sends a change, and retries it for as long as the session is alive. */
+    JsonObject send(ClientSession session, Change change) {
         while (true) {
             try {
-                return cluster.send(request);
+                return change.send();
             } catch (ClusterUnavailableException | OutcomeUnknownException e) {
                 if (!session.isAlive()) {
                     throw e;

@@ -15,6 +15,9 @@ final class ClientSession {
 
     private static final long KEEPALIVE_INTERVAL_MAX_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** The feature level from which every node has lock batches, and can limit a session's feed to ended waits. */
+    private static final int LOCK_BATCH_LEVEL = 4;
+
     /** Why a session has ended. */
     record End(GrantLoss.Reason reason, String detail) {}
 
@@ -22,10 +25,12 @@ final class ClientSession {
 
     final String id;
     final CompletableFuture<End> ended = new CompletableFuture<>();
+    final Inboxes inboxes = new Inboxes();
     private final long ttlNanos;
     private final long usableNanos;
     private final Set<Grant> grants = ConcurrentHashMap.newKeySet();
     private volatile long confirmedNanos;
+    private volatile boolean hasLockBatches;
 
     /** @param sentNanos when the request that opened the session was sent */
     ClientSession(String id, Duration ttl, long sentNanos) {
@@ -33,6 +38,18 @@ final class ClientSession {
         ttlNanos = ttl.toNanos();
         usableNanos = ttlNanos / 5 * 4;
         confirmedNanos = sentNanos;
+        ended.thenRun(inboxes::reportGap);
+    }
+
+    /** Adopts the cluster's feature level from the response to the opening or to a keepalive. It never decreases. */
+    void learnFeatures(JsonObject response) {
+        if (response.number("featureLevel", 0) >= LOCK_BATCH_LEVEL) {
+            hasLockBatches = true;
+        }
+    }
+
+    boolean hasLockBatches() {
+        return hasLockBatches;
     }
 
     long nanosUntilKeepalive() {
@@ -101,7 +118,8 @@ final class ClientSession {
     }
 
     /** Marks the grants that a server event refers to as lost. */
-    void lose(JsonObject event, String detail) {
+    void lose(JsonObject event) {
+        var detail = "revoked by the server" + (event.text("cause").isEmpty() ? "" : ": " + event.text("cause"));
         grants.stream()
                 .filter(grant -> grant.matches(event))
                 .forEach(grant -> grant.lose(GrantLoss.Reason.TAKEN, detail));

@@ -34,7 +34,7 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
     private final List<Consumer<? super GrantLoss>> listeners = new ArrayList<>();
     private long leaseEndNanos;
     private Future<?> leaseTimer;
-    private Request release;
+    private Change release;
     private boolean closed;
     private GrantLoss loss;
 
@@ -50,18 +50,18 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
     /** Returns whether a server event refers to this grant rather than to another with the same name. */
     abstract boolean matches(JsonObject event);
 
-    abstract Request releaseRequest();
+    abstract Change newRelease();
 
     /** Releases the grant on the server. Each call sends the same request, so the release takes effect only once. */
-    void release(Consumer<Request> sender) {
+    void release(Consumer<Change> sender) {
         if (release == null) {
-            release = releaseRequest();
+            release = newRelease();
         }
         sender.accept(release);
     }
 
     final void releaseWithRetries() {
-        release(request -> context.cleanups().send(session, request));
+        release(change -> context.cleanups().send(session, change));
     }
 
     /**
@@ -228,7 +228,7 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
                 context.cleanups().await(session, owner.name(), Wait.NONE); // a conversion may change the token
                 return null;
             });
-            release(context.cluster()::send);
+            release(Change::send);
         } catch (ClusterUnavailableException | OutcomeUnknownException e) {
             LOG.log(Level.WARNING, "retrying the release of " + names() + " in the background: " + e.getMessage());
             context.cleanups().submit(session, owner.name(), this::releaseWithRetries);

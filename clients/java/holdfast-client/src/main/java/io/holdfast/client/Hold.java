@@ -144,12 +144,12 @@ public final class Hold extends Grant {
     }
 
     @Override
-    Request releaseRequest() {
-        return LockRequests.release(this, tokens());
+    Change newRelease() {
+        return requests.release(this, tokens());
     }
 
     @Override
-    void release(Consumer<Request> sender) {
+    void release(Consumer<Change> sender) {
         try {
             super.release(sender);
         } catch (HoldfastException e) {

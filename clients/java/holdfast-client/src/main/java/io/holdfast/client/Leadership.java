@@ -52,7 +52,7 @@ public final class Leadership extends Grant {
     }
 
     @Override
-    Request releaseRequest() {
-        return Request.post(Request.path("elections", election, "resign"), identity());
+    Change newRelease() {
+        return Change.of(context.cluster(), Request.post(Request.path("elections", election, "resign"), identity()));
     }
 }

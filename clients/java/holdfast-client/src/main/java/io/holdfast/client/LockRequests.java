@@ -14,10 +14,12 @@ final class LockRequests {
 
     private final ClientContext context;
     private final ClientCounters counters;
+    private final LockBatches batches;
 
     LockRequests(ClientContext context, ClientCounters counters) {
         this.context = context;
         this.counters = counters;
+        batches = new LockBatches(context.cluster(), context.background());
     }
 
     /**
@@ -36,7 +38,12 @@ final class LockRequests {
         }
         Hold hold = null;
         try {
-            hold = acquisition(path(locks, "acquire"), owner, wait)
+            var acquisition = acquisition(path(locks, "acquire"), owner, wait);
+            if (locks.size() == 1 && !owner.isShared()) {
+                acquisition.preferring(
+                        new BatchedTickets(context, batches, locks.iterator().next(), owner));
+            }
+            hold = acquisition
                     .leased(options.lease)
                     .onBlocked(response -> obstacles.accept(LockObstacle.of(String.join(", ", locks), response)))
                     .acquire(members, granted -> hold(granted, options.mode));
@@ -134,21 +141,25 @@ final class LockRequests {
         return hold.mode() == mode;
     }
 
-    static Request release(Hold hold, Map<String, Long> tokens) {
+    Change release(Hold hold, Map<String, Long> tokens) {
         var body = identify(hold, tokens);
         body.put("all", !hold.owner.isShared());
-        return Request.post(path(tokens.keySet(), "release"), body);
+        return tokens.size() == 1 && hold.session.hasLockBatches()
+                ? batches.release(tokens.keySet().iterator().next(), body)
+                : Change.of(context.cluster(), Request.post(path(tokens.keySet(), "release"), body));
     }
 
     /** Releases the locks one by one, because the server rejects a joint release if one of them was lost. */
     void releaseEach(Hold hold) {
         var cleanups = context.cleanups();
         hold.tokens().forEach((lock, token) -> {
-            var request = release(hold, Map.of(lock, token)).accepting(409);
+            var release = release(hold, Map.of(lock, token));
             try {
-                context.cluster().send(request);
+                release.send();
             } catch (HoldfastException e) {
-                cleanups.submit(hold.session, hold.owner.name(), () -> cleanups.send(hold.session, request));
+                if (e.status() != 409) {
+                    cleanups.submit(hold.session, hold.owner.name(), () -> cleanups.send(hold.session, release));
+                }
             }
         });
     }

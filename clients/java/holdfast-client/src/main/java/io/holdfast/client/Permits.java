@@ -38,9 +38,11 @@ public final class Permits extends Grant {
     }
 
     @Override
-    Request releaseRequest() {
-        return Request.post(
-                Request.path("semaphores", semaphore, "release"),
-                Map.of("session", session.id, "owner", owner.name(), "token", Long.toUnsignedString(token)));
+    Change newRelease() {
+        return Change.of(
+                context.cluster(),
+                Request.post(
+                        Request.path("semaphores", semaphore, "release"),
+                        Map.of("session", session.id, "owner", owner.name(), "token", Long.toUnsignedString(token))));
     }
 }

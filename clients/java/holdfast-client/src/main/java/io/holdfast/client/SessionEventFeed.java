@@ -5,61 +5,90 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Polls a session's events, so that a force-release is reported immediately. This is best effort: if an event is missed
- * or the server has no feed, the next request that uses the grant detects the loss.
+ * Polls a session's events, so that losses are reported immediately and all waiting threads share one connection. Nothing
+ * depends on it for safety: the next request that uses a grant detects its loss, and a waiting thread reads its ticket
+ * after a gap, or polls it if the server has no suitable feed.
  */
 final class SessionEventFeed implements InterruptibleTask {
 
     private static final System.Logger LOG = System.getLogger(SessionEventFeed.class.getName());
 
-    private static final Duration POLL = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final String OLDEST = "&since=oldest";
+    /** Limits how long a node that is cut off from the leader delays grants. */
+    private static final Duration POLL = Duration.ofSeconds(5);
+
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final String OLDEST = "oldest";
     private static final List<String> LOSSES = List.of("lock.lost", "semaphore.lost", "election.lost");
+
+    /** This client learns of all other events from its own requests; receiving them would double their number. */
+    private static final String LOSSES_ONLY = "?types=" + String.join(",", LOSSES);
+
+    private static final String LOSSES_AND_WAITS = LOSSES_ONLY
+            + ",lock.granted,lock.wait-ended,semaphore.granted,semaphore.wait-ended,election.elected"
+            + ",election.wait-ended&waited=true";
 
     private final ClusterClient cluster;
     private final ClientSession session;
+
+    /** Starts with the oldest event, to include those that precede the first poll. */
+    private String since = OLDEST;
 
     SessionEventFeed(ClusterClient cluster, ClientSession session) {
         this.cluster = cluster;
         this.session = session;
     }
 
+    static boolean isLoss(JsonObject event) {
+        return LOSSES.contains(event.text("type"));
+    }
+
     @Override
     public void run() throws InterruptedException {
-        // This client causes all other events itself; receiving them would double the number of requests.
-        var path = Request.path("sessions", session.id, "events") + "?wait=" + Request.duration(POLL) + "&types="
-                + String.join(",", LOSSES);
-        // Start with the oldest event, to include losses that precede the first poll.
-        var since = OLDEST;
-        while (session.isAlive()) {
-            try {
-                var response = cluster.sendInterruptibly(
-                                Request.get(path + since).held(POLL).toLeader())
-                        .json();
-                response.objects("events").forEach(this::report);
-                since = "&since=" + Request.encode(response.text("last"));
-            } catch (ClusterUnavailableException e) {
-                Thread.sleep(PAUSE.toMillis());
-            } catch (HoldfastException e) {
-                if (e.code().equals("session-gone")) {
-                    session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
-                } else if (e.code().equals("events-compacted")) {
-                    since = OLDEST;
-                } else {
-                    LOG.log(Level.DEBUG, "cannot follow the events of session {0}: {1}", session.id, e.getMessage());
-                    return;
+        try {
+            while (session.isAlive()) {
+                try {
+                    poll();
+                } catch (ClusterUnavailableException e) {
+                    Thread.sleep(PAUSE.toMillis());
+                } catch (HoldfastException e) {
+                    if (e.code().equals("session-gone")) {
+                        session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
+                    } else if (e.code().equals("events-compacted")) {
+                        since = OLDEST;
+                    } else {
+                        LOG.log(
+                                Level.DEBUG,
+                                "cannot follow the events of session {0}: {1}",
+                                session.id,
+                                e.getMessage());
+                        return;
+                    }
                 }
             }
+        } finally {
+            session.inboxes.setFed(false);
         }
     }
 
-    private void report(JsonObject event) {
-        if (LOSSES.contains(event.text("type"))) {
-            var cause = event.text("cause").isEmpty()
-                    ? "revoked by the server"
-                    : "revoked by the server: " + event.text("cause");
-            session.lose(event, cause);
+    private void poll() throws InterruptedException {
+        boolean includesWaits = session.hasLockBatches();
+        session.inboxes.setFed(includesWaits);
+        // A gap is reported only once the feed has a position again, so that no second gap can follow unnoticed.
+        boolean mayHaveGap = includesWaits && since.equals(OLDEST);
+        var hold = mayHaveGap ? Duration.ZERO : POLL;
+        var target = Request.path("sessions", session.id, "events") + (includesWaits ? LOSSES_AND_WAITS : LOSSES_ONLY)
+                + "&wait=" + Request.duration(hold) + "&since=" + Request.encode(since);
+        var response = cluster.sendInterruptibly(Request.get(target).held(hold).toLeader())
+                .json();
+        for (var event : response.objects("events")) {
+            session.inboxes.deliver(event);
+            if (isLoss(event)) {
+                session.lose(event);
+            }
+        }
+        since = response.text("last");
+        if (mayHaveGap) {
+            session.inboxes.reportGap();
         }
     }
 }

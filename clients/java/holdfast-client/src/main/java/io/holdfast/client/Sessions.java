@@ -84,6 +84,8 @@ final class Sessions {
         var opened = cluster.send(Request.post(Request.path("sessions"), description))
                 .json();
         var session = new ClientSession(opened.text("session"), Duration.ofMillis(opened.number("ttlMillis", 0)), sent);
+        session.learnFeatures(opened);
+        session.inboxes.setFed(session.hasLockBatches());
         counters.onOpened(session);
         synchronized (this) {
             if (isClosing) {
@@ -110,9 +112,11 @@ final class Sessions {
     private boolean sendKeepalive(ClientSession session) throws InterruptedException {
         long sent = System.nanoTime();
         try {
-            cluster.sendInterruptibly(Request.post(Request.path("sessions", session.id, "keepalive"), Map.of())
-                    .within(Duration.ofNanos(Math.min(session.remainingNanos(), KEEPALIVE_LIMIT_NANOS))));
+            var reply =
+                    cluster.sendInterruptibly(Request.post(Request.path("sessions", session.id, "keepalive"), Map.of())
+                            .within(Duration.ofNanos(Math.min(session.remainingNanos(), KEEPALIVE_LIMIT_NANOS))));
             session.confirm(sent);
+            session.learnFeatures(reply.json());
             return true;
         } catch (RuntimeException | OutOfMemoryError e) { // a temporary lack of threads must not end the session
             if (e instanceof HoldfastException problem && problem.code().equals("session-gone")) {

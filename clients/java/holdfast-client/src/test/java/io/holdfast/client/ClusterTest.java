@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("the nodes use enough CPU to make other tests time out")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-class ClusterTest implements ApiContract, CacheSharingContract {
+class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract {
 
     private static final int THREADS = 10;
 
@@ -372,10 +372,19 @@ class ClusterTest implements ApiContract, CacheSharingContract {
         for (int number = 0; number < THREADS; number++) {
             servers.awaitWaiters("outlives-" + number, 1);
         }
+        var load = new LockLoad(holdfast);
+        load.awaitProgress();
+        var frozen = servers.process(servers.leader());
+        signal(frozen, "STOP");
+        load.awaitProgress();
+        signal(frozen, "CONT");
+        load.awaitProgress();
         var traffic = new QueueTraffic(holdfast.queue("outlives"));
         servers.process(servers.leader()).destroyForcibly().onExit().join();
         killed.countDown();
         traffic.finish();
+        load.awaitProgress();
+        load.stop();
         for (int number = 0; number < THREADS; number++) {
             assertTrue(waiters.get(number).get() > holders.get(number).get());
         }
