@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The main class of the benchmark: decides what can be measured, measures it, then prints and writes the results. */
 final class Bench {
@@ -84,8 +85,13 @@ final class Bench {
             throws IOException, InterruptedException {
         var results = new LinkedHashMap<Comparison, List<Run>>();
         Optional<Overhead> overhead = Optional.empty();
+        Optional<ColdStart> coldStart = Optional.empty();
         for (var comparison : comparisons) {
             results.put(comparison, compare(campaign, comparison));
+            if (comparison.coldStart()) {
+                coldStart = campaign.coldStart().map(run -> ColdStart.of(run, results.get(comparison)));
+                coldStart.ifPresent(it -> out.println(it.text()));
+            }
             // after the lock workload the JIT is warm, and the cluster has no queues or caches yet
             var holdfast = campaign.running("holdfast");
             if (options.measuresAll() && results.size() == 1 && holdfast.isPresent()) {
@@ -94,12 +100,14 @@ final class Bench {
             }
         }
         out.println("Versions: " + campaign.versions());
-        out.println("Results: " + file.write(results, campaign.versions(), overhead));
+        out.println("Results: " + file.write(results, campaign.versions(), overhead, coldStart));
         overhead.ifPresent(it -> out.print("\n" + it.text()));
-        if (options.measuresAll() && options.measuresHoldfast()) {
+        if (options.hasParts() && options.measuresHoldfast()) {
             out.print("\n" + ResultTable.overview(results));
         }
-        var runs = results.values().stream().flatMap(List::stream).toList();
+        var runs = Stream.concat(
+                        results.values().stream().flatMap(List::stream), coldStart.map(ColdStart::run).stream())
+                .toList();
         long invalid = runs.stream().filter(run -> !run.isValid()).count();
         if (invalid > 0) {
             out.println(invalid + " of " + runs.size() + " runs are INVALID: do not use their results.");

@@ -20,16 +20,23 @@ final class BenchOptions {
             "queue",
             List.of("rabbitmq", "nats"),
             "all",
-            List.of("etcd", "zookeeper", "rabbitmq", "nats"));
+            List.of("etcd", "zookeeper", "rabbitmq", "nats"),
+            "client",
+            List.of("zookeeper", "hazelcast", "rabbitmq"));
 
     /** Workloads with many measurements default to shorter runs. */
     private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
             "all", Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
+            "client", Map.of("--warmup", "1s", "--measure", "4s", "--rounds", "3", "--burn-in", "2m"),
             "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
             "waiters", Map.of("--burn-in", "60s"));
 
     private static final List<String> WORKLOADS =
-            List.of("locks", "queue", "all", "growth", "backlog", "waiters", "holds", "cache", "backup");
+            List.of("locks", "queue", "all", "client", "growth", "backlog", "waiters", "holds", "cache", "backup");
+
+    /** The options that have no meaning for the workload "client". */
+    private static final List<String> NOT_FOR_CLIENT =
+            List.of("--floor", "--secured", "--implicit", "--separately", "--batch", "--messages", "--ttl");
 
     static final String USAGE = """
             Usage: ./holdfast bench [options]
@@ -44,21 +51,25 @@ final class BenchOptions {
               --burn-in 5m            maximum JIT warm-up before each kind of load; ends early when the cost
                                       of a cycle stops falling
               --rounds 1              how often everything is measured, in alternating order
-              --peers LIST            any of etcd, zookeeper, redis (locks), rabbitmq, nats (queue); or all (the
-                                      default) or none
+              --peers LIST            any of etcd, zookeeper, redis (locks), rabbitmq, nats (queue), hazelcast
+                                      (client); or all (the default) or none
               --no-holdfast           measure the peers only
               --floor                 also measure a server that does nothing
               --secured               also measure Holdfast with a restricted API key on every request,
                                       with and without the audit log
               --workload locks        or queue (producers and consumers), or all (locks, cache and queues against
                                       all peers except redis, and the idle cluster, as one table; by default with
-                                      --warmup 2s --measure 4s --rounds 3). Or, Holdfast only:
+                                      --warmup 2s --measure 4s --rounds 3), or client (locks, cache and queues through the
+                                      Java client of each system; by default with --warmup 1s --measure 4s
+                                      --rounds 3 --burn-in 2m). Or, Holdfast only:
                                       growth (time and heap with 1, 10 and 100 times the baseline item count;
                                       by default with --warmup 1s --measure 3s --burn-in 3m), waiters (growth of
                                       waiters only), backlog (fill a long queue, restart the nodes, and
                                       drain it), holds (100,000 locks of 10,000 sessions),
                                       cache (hits, a mix of reads and writes, write latency),
                                       backup (impact of a 1 GB backup on clients, and restore time)
+              --parts LIST            with --workload client, any of locks, contended, mix, mix-copies, reads,
+                                      messages, batches; default: all
               --batch 1               messages per request, with --workload queue or backlog
               --messages 5000000      the queue length, with --workload backlog
               --implicit              Holdfast: a session per acquire instead of one per client
@@ -91,6 +102,7 @@ final class BenchOptions {
             Map.entry("--rounds", "1"),
             Map.entry("--peers", ""),
             Map.entry("--workload", "locks"),
+            Map.entry("--parts", ""),
             Map.entry("--batch", "1"),
             Map.entry("--messages", "5000000"),
             Map.entry("--ttl", "30s"),
@@ -151,6 +163,11 @@ final class BenchOptions {
         require(batch() >= 1 && batch() <= 100, "--batch is 1 to 100");
         require(messages() >= 1_000 && messages() <= 10_000_000, "--messages is 1000 to 10000000");
         require(!measuresAll() || !separately(), "--workload all keeps one cluster running: omit --separately");
+        require(usesClientLibraries() || !has("--parts"), "--parts requires --workload client");
+        require(!parts().isEmpty(), "--parts must name at least one part");
+        for (String option : NOT_FOR_CLIENT) {
+            require(!usesClientLibraries() || !has(option), "--workload client does not support " + option);
+        }
         pids();
         urls().forEach(Endpoint::of);
     }
@@ -209,6 +226,21 @@ final class BenchOptions {
         return workload().equals("all");
     }
 
+    boolean usesClientLibraries() {
+        return workload().equals("client");
+    }
+
+    /** Whether the workload consists of several comparisons. */
+    boolean hasParts() {
+        return measuresAll() || usesClientLibraries();
+    }
+
+    /** The selected parts of the workload "client", in the order in which they run. */
+    List<ClientPart> parts() {
+        var named = list("--parts").stream().map(ClientPart::named).distinct().sorted();
+        return has("--parts") ? named.toList() : List.of(ClientPart.values());
+    }
+
     List<String> urls() {
         return list("--url");
     }
@@ -264,11 +296,12 @@ final class BenchOptions {
     }
 
     Holdfast holdfast() {
-        return new Holdfast(new Holdfast.Options(jar(), javaOptions(), urls(), pids(), ttlSeconds(), implicit()));
+        return new Holdfast(new Holdfast.Options(
+                jar(), javaOptions(), urls(), pids(), ttlSeconds(), implicit(), usesClientLibraries()));
     }
 
     List<SecuredHoldfast> secured() {
-        var nodes = new Holdfast.Options(jar(), javaOptions(), List.of(), List.of(), ttlSeconds(), implicit());
+        var nodes = new Holdfast.Options(jar(), javaOptions(), List.of(), List.of(), ttlSeconds(), implicit(), false);
         return List.of(new SecuredHoldfast(nodes, false), new SecuredHoldfast(nodes, true));
     }
 

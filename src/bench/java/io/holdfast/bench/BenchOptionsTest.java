@@ -2,6 +2,7 @@ package io.holdfast.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,23 @@ class BenchOptionsTest {
         assertThat(all.rounds()).isEqualTo(5);
         assertThat(Comparison.of(all).stream().map(Comparison::clients).toList())
                 .isEqualTo(List.of(List.of(1, 16, 64, 256), List.of(64), List.of(1, 16, 64), List.of(16)));
+    }
+
+    @Test
+    void partsOfTheClientWorkloadRunInTheirOwnOrder() {
+        var options = BenchOptions.parse("--workload", "client", "--parts", "batches,mix-copies,locks");
+
+        assertThat(Comparison.of(options))
+                .extracting(Comparison::clients, Comparison::coldStart)
+                .containsExactly(
+                        tuple(List.of(1, 16, 64, 256), true), tuple(List.of(64), false), tuple(List.of(16), false));
+        assertThat(options.holdfast().options().defaultGroups()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--parts=semaphores", "--parts=", "--peers=etcd", "--batch=10", "--implicit"})
+    void theClientWorkloadRefusesOptionsThatItCannotObey(String argument) {
+        assertThatIllegalArgumentException().isThrownBy(() -> BenchOptions.parse("--workload=client", argument));
     }
 
     @Test
@@ -91,6 +109,7 @@ class BenchOptionsTest {
                 "--peers=nats",
                 "--url=https://n1",
                 "--pids=x",
+                "--parts=locks",
                 "--warmup"
             })
     void invalidOptionsAreRefused(String argument) {

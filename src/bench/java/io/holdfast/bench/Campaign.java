@@ -3,7 +3,6 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ import java.util.function.Consumer;
  */
 final class Campaign implements AutoCloseable {
 
-    private static final Duration NATIVE_BURN_IN_MAX = Duration.ofSeconds(3);
+    static final Duration COLD_START = Duration.ofMinutes(1);
 
     /** A single client exercises different code paths, so it gets an extra burn-in, shorter by this factor. */
     private static final int ONE_CLIENT_DIVISOR = 10;
@@ -33,6 +32,7 @@ final class Campaign implements AutoCloseable {
     private final Map<String, Comparison.Load> loads = new LinkedHashMap<>();
     private final Map<String, String> failures = new LinkedHashMap<>();
     private final Map<String, String> versions = new LinkedHashMap<>();
+    private Optional<Run> coldStart = Optional.empty();
     private volatile boolean closed;
 
     Campaign(BenchOptions options, Consumer<Run> progress, Consumer<String> remarks) {
@@ -45,7 +45,6 @@ final class Campaign implements AutoCloseable {
     List<Run> run(Comparison comparison) throws InterruptedException {
         var sides = comparison.sides();
         stopAllBut(sides.stream().map(Comparison.Side::name).toList());
-        loads.clear();
         failures.clear();
         if (!options.separately()) {
             for (var side : sides) {
@@ -64,7 +63,14 @@ final class Campaign implements AutoCloseable {
                 turn++;
             }
         }
+        loads.values().forEach(Comparison.Load::close);
+        loads.clear();
         return runs;
+    }
+
+    /** Holdfast's first minute, if a comparison has measured it. */
+    Optional<Run> coldStart() {
+        return coldStart;
     }
 
     Optional<Cluster> running(String name) {
@@ -93,8 +99,14 @@ final class Campaign implements AutoCloseable {
         if (failures.containsKey(name)) {
             return Run.failed(name, round, clients, failures.get(name));
         }
+        return measure(name, loads.get(name), round, clients, options.warmup(), options.measure());
+    }
+
+    private static Run measure(
+            String name, Comparison.Load load, int round, int clients, Duration warmup, Duration time)
+            throws InterruptedException {
         try {
-            return Run.of(name, round, clients, loads.get(name).run(clients, options.warmup(), options.measure()));
+            return Run.of(name, round, clients, load.run(clients, warmup, time));
         } catch (IOException e) {
             return Run.failed(name, round, clients, String.valueOf(e.getMessage()));
         }
@@ -104,12 +116,12 @@ final class Campaign implements AutoCloseable {
         String name = side.name();
         try {
             var load = side.preparation().on(clusters.containsKey(name) ? clusters.get(name) : start(side.contender()));
-            var time = options.burnIn();
+            if (comparison.coldStart() && name.equals("holdfast")) {
+                remarks.accept("measuring the first minute of " + name);
+                coldStart = Optional.of(measure(name, load, 0, comparison.burnInClients(), Duration.ZERO, COLD_START));
+            }
             remarks.accept("burning in " + name + " " + versions.get(name));
-            burnIn(
-                    load,
-                    comparison,
-                    side.contender().runsOnJvm() ? time : Collections.min(List.of(time, NATIVE_BURN_IN_MAX)));
+            burnIn(load, comparison, side.contender().burnIn(options.burnIn().dividedBy(comparison.burnInDivisor())));
             loads.put(name, load);
         } catch (IOException e) {
             remarks.accept(name + " cannot be measured: " + e.getMessage());

@@ -11,14 +11,30 @@ import java.util.stream.Stream;
  * One kind of load, and the systems that are measured under it.
  *
  * @param unit what is counted, in the plural
+ * @param burnInDivisor by how much the burn-in is shorter than {@code --burn-in}
+ * @param coldStart whether Holdfast's first minute is measured, before the burn-in
  */
-record Comparison(String name, String unit, List<Integer> clients, int burnInClients, List<Side> sides) {
+record Comparison(
+        String name,
+        String unit,
+        List<Integer> clients,
+        int burnInClients,
+        int burnInDivisor,
+        boolean coldStart,
+        List<Side> sides) {
 
     private static final int BURN_IN_CLIENTS = 64;
+
+    Comparison(String name, String unit, List<Integer> clients, int burnInClients, List<Side> sides) {
+        this(name, unit, clients, burnInClients, 1, false, sides);
+    }
 
     /** Runs clients against a cluster. */
     interface Load {
         ClosedLoop.Outcome run(int clients, Duration warmup, Duration measure) throws IOException, InterruptedException;
+
+        /** Closes what the runs have shared. */
+        default void close() {}
     }
 
     /** Writes the initial data that a load needs. */
@@ -38,6 +54,8 @@ record Comparison(String name, String unit, List<Integer> clients, int burnInCli
     static List<Comparison> of(BenchOptions options) {
         return switch (options.workload()) {
             case "queue" -> List.of(messages(options, options.batch(), options.clients()));
+            case "client" ->
+                options.parts().stream().map(part -> part.comparison(options)).toList();
             case "all" ->
                 List.of(
                         locks(options),
@@ -51,7 +69,7 @@ record Comparison(String name, String unit, List<Integer> clients, int burnInCli
     /** This comparison without the systems that are not installed. */
     Comparison installed() {
         var installed = sides.stream().filter(side -> side.contender().missing().isEmpty());
-        return new Comparison(name, unit, clients, burnInClients, installed.toList());
+        return new Comparison(name, unit, clients, burnInClients, burnInDivisor, coldStart, installed.toList());
     }
 
     private static Comparison locks(BenchOptions options) {
@@ -111,7 +129,11 @@ record Comparison(String name, String unit, List<Integer> clients, int burnInCli
     }
 
     private static Preparation flow(QueueClient.Connector connector, int batch) {
-        return cluster -> (clients, warmup, measure) -> {
+        return cluster -> flow(connector, cluster, batch);
+    }
+
+    static Load flow(QueueClient.Connector connector, Cluster cluster, int batch) {
+        return (clients, warmup, measure) -> {
             var load = new QueueFlow.Load(clients, batch, warmup, measure);
             return new QueueFlow(connector, cluster.endpoints(), cluster.pids(), load).run();
         };

@@ -2,6 +2,8 @@ package io.holdfast.bench;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Comparator;
+import java.util.List;
 
 /** The address of a node. */
 record Endpoint(String host, int port) {
@@ -17,6 +19,11 @@ record Endpoint(String host, int port) {
             throw new IllegalArgumentException("not a plain HTTP address: " + url);
         }
         return new Endpoint(uri.getHost(), uri.getPort() < 0 ? 80 : uri.getPort());
+    }
+
+    /** Returns the nodes with the leader at the end, if it is among them. */
+    static List<Endpoint> withLast(Endpoint leader, List<Endpoint> nodes) {
+        return nodes.stream().sorted(Comparator.comparing(leader::equals)).toList();
     }
 
     String authority() {

@@ -22,9 +22,16 @@ record Holdfast(Options options) implements Contender {
      *
      * @param urls where a running cluster listens; empty to start a fresh one
      * @param pids the processes of the running cluster, if they are on this machine
+     * @param defaultGroups whether the nodes have the server's default number of data groups, instead of one
      */
     record Options(
-            Path jar, List<String> javaOptions, List<String> urls, List<Long> pids, int ttlSeconds, boolean implicit) {}
+            Path jar,
+            List<String> javaOptions,
+            List<String> urls,
+            List<Long> pids,
+            int ttlSeconds,
+            boolean implicit,
+            boolean defaultGroups) {}
 
     @Override
     public String name() {
@@ -85,8 +92,10 @@ record Holdfast(Options options) implements Contender {
     private List<String> command(Nodes nodes, int node, int port, String members) throws IOException {
         var command = new ArrayList<String>();
         command.add(Programs.java());
-        // the default of ./holdfast up; placed before the Java options, so that they can override it
-        command.add("-Dholdfast.data-groups=" + System.getenv().getOrDefault("HOLDFAST_DATA_GROUPS", "1"));
+        if (!options.defaultGroups()) {
+            // the default of ./holdfast up; placed before the Java options, so that they can override it
+            command.add("-Dholdfast.data-groups=" + System.getenv().getOrDefault("HOLDFAST_DATA_GROUPS", "1"));
+        }
         command.addAll(options.javaOptions());
         command.add("-jar");
         command.add(options.jar().toAbsolutePath().toString());

@@ -19,7 +19,8 @@ record Ratios(List<Run> runs) {
         CYCLES("cycles/s"),
         P50("p50"),
         P99("p99"),
-        CPU("CPU per cycle");
+        CPU("CPU per cycle"),
+        TOTAL_CPU("with client's");
 
         private final String label;
 
@@ -37,6 +38,7 @@ record Ratios(List<Run> runs) {
                 case P50 -> run.latencies().p50();
                 case P99 -> run.latencies().p99();
                 case CPU -> run.cpuSecondsPer1000();
+                case TOTAL_CPU -> run.cpuSecondsPer1000() + run.clientCpuSecondsPer1000();
             };
         }
     }

@@ -14,16 +14,22 @@ import java.util.Optional;
 /** The results as JSON: all values of the table, and a description of the machine. */
 record ResultFile(Instant startedAt, BenchOptions options, MachineDescription machine, Map<String, String> skipped) {
 
-    /** A single comparison is written at the top level; with the workload "all", each is nested under its name. */
-    Path write(Map<Comparison, List<Run>> results, Map<String, String> versions, Optional<Overhead> overhead)
+    /** A single comparison is written at the top level; the parts of a workload are nested under their names. */
+    Path write(
+            Map<Comparison, List<Run>> results,
+            Map<String, String> versions,
+            Optional<Overhead> overhead,
+            Optional<ColdStart> coldStart)
             throws IOException {
         var content = new LinkedHashMap<String, Object>();
         content.put("skipped", skipped);
         results.forEach((comparison, runs) -> {
             var part = content(comparison, runs, versions);
-            content.putAll(options.measuresAll() ? Map.of(comparison.name(), part) : part);
+            content.putAll(options.hasParts() ? Map.of(comparison.name(), part) : part);
         });
         overhead.ifPresent(it -> content.put("overhead", it.json()));
+        coldStart.ifPresent(
+                it -> content.put("firstMinute", Map.of("run", run(it.run()), "shareOfWarmRate", it.share())));
         return write(content);
     }
 

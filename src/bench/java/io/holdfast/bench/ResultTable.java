@@ -13,7 +13,7 @@ final class ResultTable {
     private ResultTable() {}
 
     static String head(String unit) {
-        return "%-10s %7s %10s %9s %9s %9s %9s %12s %8s %7s"
+        return "%-10s %7s %10s %9s %9s %9s %9s %12s %8s %8s %7s"
                 .formatted(
                         "system",
                         "clients",
@@ -23,6 +23,7 @@ final class ResultTable {
                         "p99 ms",
                         "max ms",
                         "CPU s/1000",
+                        "client's",
                         "errors",
                         "others");
     }
@@ -34,7 +35,7 @@ final class ResultTable {
         }
         String row = String.format(
                 Locale.ROOT,
-                "%-10s %7d %10.0f %9.2f %9.2f %9.2f %9.1f %12s %8d %7s",
+                "%-10s %7d %10.0f %9.2f %9.2f %9.2f %9.1f %12s %8s %8d %7s",
                 run.contender(),
                 run.clients(),
                 run.cyclesPerSecond(),
@@ -43,6 +44,7 @@ final class ResultTable {
                 run.latencies().p99(),
                 run.latencies().max(),
                 known("%.3f", run.cpuSecondsPer1000()),
+                known("%.3f", run.clientCpuSecondsPer1000()),
                 run.trouble().errors(),
                 known("%.0f%%", run.othersShare() * 100));
         var way = run.deliveries();

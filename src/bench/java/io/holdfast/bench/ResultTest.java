@@ -124,7 +124,10 @@ class ResultTest {
         var file = new ResultFile(Instant.EPOCH, options, machineDescription, Map.of("redis", "not there"));
 
         Path written = file.write(
-                Map.of(Comparison.of(options).getFirst(), TWO_ROUNDS), Map.of("etcd", "3.4"), Optional.empty());
+                Map.of(Comparison.of(options).getFirst(), TWO_ROUNDS),
+                Map.of("etcd", "3.4"),
+                Optional.empty(),
+                Optional.empty());
 
         JsonNode json = JsonMapper.shared().readTree(Files.readString(written));
         assertThat(written.getParent()).isEqualTo(directory);
@@ -133,6 +136,16 @@ class ResultTest {
         assertThat(json.at("/systems/0/version").asString()).isEqualTo("3.4");
         assertThat(json.at("/skipped/redis").asString()).isEqualTo("not there");
         assertThat(json.at("/ratios/0/holdfastToPeer").asDouble()).isEqualTo(1.75);
+    }
+
+    @Test
+    void theFirstMinuteIsComparedWithWarmRunsOfTheSameClientCount() {
+        assertThat(ColdStart.of(run("holdfast", 0, 16, 500, 0), TWO_ROUNDS).text())
+                .contains("at 25% of the warm rate");
+        assertThat(ColdStart.of(run("holdfast", 0, 64, 500, 0), TWO_ROUNDS).share())
+                .isNaN();
+        assertThat(ColdStart.of(run("holdfast", 0, 16, 500, 9), TWO_ROUNDS).share())
+                .isNaN();
     }
 
     @Test

@@ -72,6 +72,10 @@ record Run(
         return cycles == 0 ? Double.NaN : serverCpuSeconds * 1_000 / cycles;
     }
 
+    double clientCpuSecondsPer1000() {
+        return cycles == 0 ? Double.NaN : clientCpuSeconds * 1_000 / cycles;
+    }
+
     double errorShare() {
         long attempts = cycles + trouble.errors();
         return attempts == 0 ? 1 : (double) trouble.errors() / attempts;

@@ -68,16 +68,19 @@ record ZooKeeper(int ttlSeconds) implements Contender {
                     READY_SECONDS,
                     () -> !report(endpoint, "Mode: ").isEmpty());
         }
-        for (Endpoint endpoint : endpoints) {
-            if (report(endpoint, "Mode: ").equals("leader")) {
-                return new Cluster(
-                        report(endpoint, "Zookeeper version: ").replaceFirst("[-,].*", ""),
-                        nodes.pids(),
-                        endpoints,
-                        lock -> new ZooKeeperClient(endpoint, lock, ttlSeconds));
-            }
-        }
-        throw new IOException("no ZooKeeper server is the leader");
+        Endpoint leader = leader(endpoints);
+        return new Cluster(
+                report(leader, "Zookeeper version: ").replaceFirst("[-,].*", ""),
+                nodes.pids(),
+                endpoints,
+                lock -> new ZooKeeperClient(leader, lock, ttlSeconds));
+    }
+
+    static Endpoint leader(List<Endpoint> endpoints) throws IOException {
+        return endpoints.stream()
+                .filter(endpoint -> report(endpoint, "Mode: ").equals("leader"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("no ZooKeeper server is the leader"));
     }
 
     private static Path configure(Path directory, int node, int[] ports) throws IOException {

@@ -1,0 +1,157 @@
+package io.holdfast.bench;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * ZooKeeper through Curator. A session is bound to one server and serves its requests in order, so the threads are
+ * spread over several sessions. As with Holdfast, a follower comes first.
+ */
+final class CuratorDriver implements Driver {
+
+    private static final int THREADS_PER_SESSION = 16;
+    private static final int TIMEOUT_SECONDS = 30;
+    private static final int FILLERS = 32;
+    private static final String ENTRIES = "/client-entries/";
+
+    private final List<Endpoint> servers;
+    private final Map<Integer, CuratorFramework> sessions = new HashMap<>();
+
+    CuratorDriver(Cluster cluster) throws IOException {
+        servers = Endpoint.withLast(ZooKeeper.leader(cluster.endpoints()), cluster.endpoints());
+    }
+
+    @Override
+    public Mutex mutex(String name, int thread) throws IOException {
+        var session = sessionOf(thread);
+        String path = "/client-locks/" + name;
+        // a persistent parent, because the sequence numbers of a container restart when it is empty
+        call(() -> session.create().orSetData().creatingParentsIfNeeded().forPath(path));
+        return new Lock(new SequencedMutex(session, path));
+    }
+
+    /** Has no copies: those of Curator's caches may be stale. */
+    @Override
+    public Cache cache(boolean copies, int thread) throws IOException {
+        return new Entries(sessionOf(thread));
+    }
+
+    @Override
+    public void close() {
+        sessions.values().forEach(CuratorFramework::close);
+    }
+
+    /** The first threads take turns over one session for each server; each further 16 threads add a session. */
+    private CuratorFramework sessionOf(int thread) throws IOException {
+        int number =
+                thread < servers.size() * THREADS_PER_SESSION ? thread % servers.size() : thread / THREADS_PER_SESSION;
+        var session = sessions.computeIfAbsent(number, this::open);
+        if (!call(() -> session.blockUntilConnected(TIMEOUT_SECONDS, TimeUnit.SECONDS))) {
+            throw new IOException("no connection to ZooKeeper");
+        }
+        return session;
+    }
+
+    private CuratorFramework open(int number) {
+        var session = CuratorFrameworkFactory.builder()
+                .connectString(servers.get(number % servers.size()).authority())
+                .ensembleTracker(false)
+                .retryPolicy(new ExponentialBackoffRetry(100, 3))
+                .build();
+        session.start();
+        return session;
+    }
+
+    /** Curator declares {@code Exception} throughout. */
+    private static <T> T call(Callable<T> operation) throws IOException {
+        try {
+            return operation.call();
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+    }
+
+    private static final class SequencedMutex extends InterProcessMutex {
+
+        SequencedMutex(CuratorFramework session, String path) {
+            super(session, path);
+        }
+
+        /** The sequence number of the holder's node. */
+        long sequence() {
+            String path = getLockPath();
+            return Long.parseLong(path.substring(path.lastIndexOf('-') + 1));
+        }
+    }
+
+    private record Lock(SequencedMutex mutex) implements Mutex {
+
+        @Override
+        public long acquire() throws IOException {
+            return call(() -> {
+                mutex.acquire();
+                return mutex.sequence();
+            });
+        }
+
+        @Override
+        public void release() throws IOException {
+            call(() -> {
+                mutex.release();
+                return null;
+            });
+        }
+    }
+
+    private record Entries(CuratorFramework session) implements Cache {
+
+        @Override
+        public void fill(List<String> keys, byte[] value) throws IOException {
+            call(() -> {
+                Workers.run(FILLERS, worker -> {
+                    for (int key = worker; key < keys.size(); key += FILLERS) {
+                        String path = ENTRIES + keys.get(key);
+                        call(() -> session.create()
+                                .orSetData()
+                                .creatingParentsIfNeeded()
+                                .forPath(path, value));
+                    }
+                });
+                return null;
+            });
+        }
+
+        /** Sends the sync and the read together, which takes one round trip. */
+        @Override
+        public Entry get(String key) throws IOException {
+            return call(() -> {
+                var zooKeeper = session.getZookeeperClient().getZooKeeper();
+                var synced = new CompletableFuture<Integer>();
+                zooKeeper.sync(ENTRIES + key, (code, _, _) -> synced.complete(code), null);
+                var stat = new Stat();
+                byte[] value = zooKeeper.getData(ENTRIES + key, false, stat);
+                var code = KeeperException.Code.get(synced.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+                if (code != KeeperException.Code.OK) {
+                    throw KeeperException.create(code);
+                }
+                return new Entry(value, stat.getMzxid());
+            });
+        }
+
+        @Override
+        public long put(String key, byte[] value) throws IOException {
+            return call(() -> session.setData().forPath(ENTRIES + key, value).getMzxid());
+        }
+    }
+}

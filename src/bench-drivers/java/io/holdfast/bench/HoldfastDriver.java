@@ -1,0 +1,166 @@
+package io.holdfast.bench;
+
+import io.holdfast.client.CacheSettings;
+import io.holdfast.client.Content;
+import io.holdfast.client.EntryOptions;
+import io.holdfast.client.Holdfast;
+import io.holdfast.client.HoldfastLock;
+import io.holdfast.client.Message;
+import io.holdfast.client.MessageQueue;
+import io.holdfast.client.QueueSettings;
+import io.holdfast.client.ReceivedMessage;
+import io.holdfast.client.SharedCache;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** Holdfast through one instance of its Java client, with default settings and the leader listed last. */
+final class HoldfastDriver implements Driver {
+
+    private static final String CONTENT_TYPE = "application/octet-stream";
+    private static final int FILL_BATCH = 100;
+    private static final Duration WAIT = Duration.ofMillis(QueueClient.WAIT_MILLIS);
+
+    private final Holdfast client;
+
+    HoldfastDriver(Cluster cluster) throws IOException {
+        var nodes = Endpoint.withLast(HoldfastRequests.leader(cluster.endpoints()), cluster.endpoints());
+        client = Holdfast.connect(
+                nodes.stream().map(node -> "http://" + node.authority()).toArray(String[]::new));
+    }
+
+    @Override
+    public Mutex mutex(String name, int thread) {
+        return new Lock(client.locks().lock(name));
+    }
+
+    @Override
+    public Cache cache(boolean copies, int thread) {
+        return copies
+                ? new Entries(
+                        client.cache("bench-copies").withLocalCopies(),
+                        CacheSettings.defaults().clientCopies(true))
+                : new Entries(client.cache("bench-plain"), CacheSettings.defaults());
+    }
+
+    @Override
+    public QueueClient queue(Endpoint node, String name, int batch) {
+        return new Messages(client.queue(name), node, batch);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    private record Lock(HoldfastLock lock) implements Mutex {
+
+        @Override
+        public long acquire() {
+            lock.lock();
+            return lock.token();
+        }
+
+        @Override
+        public void release() {
+            lock.unlock();
+        }
+    }
+
+    private record Entries(SharedCache cache, CacheSettings settings) implements Cache {
+
+        @Override
+        public void fill(List<String> keys, byte[] value) {
+            cache.define(settings);
+            var content = new Content(CONTENT_TYPE, value);
+            keys.stream()
+                    .gather(Gatherers.windowFixed(FILL_BATCH))
+                    .map(batch -> batch.stream().collect(Collectors.toMap(key -> key, _ -> content)))
+                    .forEach(batch -> cache.putAll(batch, EntryOptions.defaults()));
+        }
+
+        @Override
+        public Entry get(String key) throws IOException {
+            var entry = cache.get(key).orElseThrow(() -> new IOException(key + " is missing"));
+            return new Entry(entry.value().bytes(), entry.version());
+        }
+
+        @Override
+        public long put(String key, byte[] value) {
+            return cache.put(key, new Content(CONTENT_TYPE, value));
+        }
+    }
+
+    private static final class Messages implements QueueClient {
+
+        private final MessageQueue queue;
+        private final Endpoint node;
+        private final int batch;
+        private List<ReceivedMessage> held = List.of();
+
+        Messages(MessageQueue queue, Endpoint node, int batch) {
+            this.queue = queue;
+            this.node = node;
+            this.batch = batch;
+        }
+
+        @Override
+        public void create() {
+            queue.define(QueueSettings.defaults());
+        }
+
+        /** Any node will do, because the client routes its requests itself. */
+        @Override
+        public int leaderAmong(List<Endpoint> nodes) {
+            return 0;
+        }
+
+        /** Uses plain HTTP, because the client cannot delete queues. */
+        @Override
+        public void delete() throws IOException {
+            try (var connection = HoldfastRequests.connect(node)) {
+                HoldfastRequests.delete(connection, "/api/v1/queues/" + queue.name());
+            }
+        }
+
+        @Override
+        public void send(long stampNanos) {
+            var body = new Content(CONTENT_TYPE, MessageBody.of(stampNanos).getBytes(StandardCharsets.US_ASCII));
+            if (batch == 1) {
+                queue.send(body);
+            } else {
+                queue.sendAll(Collections.nCopies(batch, Message.of(body)));
+            }
+        }
+
+        @Override
+        public List<Long> next(boolean more) throws IOException {
+            if (!more) {
+                queue.acknowledge(held);
+                return List.of();
+            }
+            try {
+                held = held.isEmpty() ? queue.receive(batch, WAIT) : queue.acknowledgeAndReceive(held, batch, WAIT);
+            } catch (InterruptedException e) {
+                throw new InterruptedIOException("interrupted while receiving");
+            }
+            var stamps = new ArrayList<Long>(held.size());
+            for (var message : held) {
+                if (message.attempt() > 1) {
+                    throw new IOException("message " + message.id() + " was redelivered");
+                }
+                stamps.add(MessageBody.stampOf(message.body().bytes()));
+            }
+            return stamps;
+        }
+
+        @Override
+        public void close() {}
+    }
+}

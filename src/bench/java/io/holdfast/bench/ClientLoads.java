@@ -1,0 +1,132 @@
+package io.holdfast.bench;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+
+/** Creates the loads of the workload "client" for one system. They check each result, and a single error fails a run. */
+record ClientLoads(Driver driver, Cluster cluster) {
+
+    /** Local reads are timed in groups, because reading the clock takes about as long as one of them. */
+    static final int READS_PER_OPERATION = 1_000;
+
+    private static final List<String> KEYS =
+            IntStream.range(0, CacheFixture.KEYS).mapToObj(key -> "k" + key).toList();
+    private static final byte[] VALUE = CacheFixture.VALUE.getBytes(StandardCharsets.US_ASCII);
+
+    private interface Operation {
+        ClosedLoop.OperationKind run() throws IOException;
+    }
+
+    private interface Operations {
+        Operation of(int thread) throws IOException;
+    }
+
+    /** @param contended whether all threads use the same lock, instead of one each */
+    Comparison.Load locks(boolean contended) {
+        var sharedToken = new AtomicLong(-1);
+        return loop(thread -> {
+            var mutex = driver.mutex(contended ? "bench-contended" : "bench-thread-" + thread, thread);
+            var lastToken = contended ? sharedToken : new AtomicLong(-1);
+            return () -> {
+                long token = mutex.acquire();
+                long previous = lastToken.getAndSet(token);
+                mutex.release();
+                if (token <= previous) {
+                    throw new IOException("a lock was granted out of order: token " + token + " after " + previous);
+                }
+                return ClosedLoop.OperationKind.WRITE;
+            };
+        });
+    }
+
+    Comparison.Load mix(boolean copies) throws IOException {
+        return loop(entries(copies, EntryMix.WRITE_PERCENT));
+    }
+
+    Comparison.Load repeatedReads() throws IOException {
+        var reads = entries(true, 0);
+        return loop(thread -> {
+            var read = reads.of(thread);
+            return () -> {
+                for (int i = 0; i < READS_PER_OPERATION; i++) {
+                    read.run();
+                }
+                return ClosedLoop.OperationKind.READ;
+            };
+        });
+    }
+
+    Comparison.Load messages(int batch) {
+        return Comparison.flow(driver::queue, cluster, batch);
+    }
+
+    private Operations entries(boolean copies, int writePercent) throws IOException {
+        driver.cache(copies, 0).fill(KEYS, VALUE);
+        var written = new AtomicLongArray(KEYS.size());
+        return thread -> {
+            var store = new CheckedStore(driver.cache(copies, thread), written);
+            return new EntryMix(store, EntryMix.POPULARITY.seeded(thread), writePercent)::once;
+        };
+    }
+
+    private Comparison.Load loop(Operations operations) {
+        return (threads, warmup, measure) -> {
+            var clients = new ArrayList<Caller>();
+            for (int thread = 0; thread < threads; thread++) {
+                clients.add(new Caller(operations.of(thread)));
+            }
+            var outcome = new ClosedLoop(cluster.pids(), warmup, measure).run(clients);
+            if (!outcome.trouble().firstError().isEmpty()) {
+                throw new IOException(outcome.trouble().firstError());
+            }
+            return outcome;
+        };
+    }
+
+    /** A thread of the application, which has no connection of its own. */
+    private record Caller(Operation operation) implements ClosedLoop.Client {
+
+        @Override
+        public ClosedLoop.OperationKind once() throws IOException {
+            return operation.run();
+        }
+
+        @Override
+        public long connections() {
+            return 0;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    /** @param written for each key, the highest version whose write has returned, in any thread */
+    private record CheckedStore(Driver.Cache cache, AtomicLongArray written) implements EntryMix.Store {
+
+        @Override
+        public void read(int key) throws IOException {
+            long expected = written.get(key);
+            var entry = cache.get(KEYS.get(key));
+            if (entry.value().length != VALUE.length) {
+                throw new IOException("unexpected value of " + KEYS.get(key));
+            }
+            if (entry.version() < expected) {
+                throw new IOException(
+                        "stale read of " + KEYS.get(key) + ": version " + entry.version() + " after " + expected);
+            }
+        }
+
+        @Override
+        public void write(int key) throws IOException {
+            written.accumulateAndGet(key, cache.put(KEYS.get(key), VALUE), Math::max);
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,57 @@
+package io.holdfast.bench;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Runs operations through the Java client of one system. All threads of a part share one driver.
+ *
+ * <p>The implementations are in {@code src/bench-drivers}, which only {@code bench/run} compiles, so that the build
+ * does not depend on the clients. Each has a constructor that takes the {@link Cluster}, and overrides the methods for
+ * the parts in which its system takes part.
+ */
+interface Driver extends AutoCloseable {
+
+    /** An exclusive lock, used by one thread. */
+    interface Mutex {
+
+        /** Waits for the lock, and returns a number that increases with each grant. */
+        long acquire() throws IOException;
+
+        void release() throws IOException;
+    }
+
+    /** A value, and a number that increases with each write of its key; 0 if the system has no such number. */
+    record Entry(byte[] value, long version) {}
+
+    /** A cache, used by one thread. */
+    interface Cache {
+
+        /** Creates the cache if necessary, and stores the value under each of the keys. */
+        void fill(List<String> keys, byte[] value) throws IOException;
+
+        /** Fails if the key is missing. */
+        Entry get(String key) throws IOException;
+
+        /** Returns the new version. */
+        long put(String key, byte[] value) throws IOException;
+    }
+
+    /** Returns the lock of this name for the thread with the given number. */
+    default Mutex mutex(String name, int thread) throws IOException {
+        throw new UnsupportedOperationException("this driver has no locks");
+    }
+
+    /** @param copies whether the client keeps copies of entries, if it supports that */
+    default Cache cache(boolean copies, int thread) throws IOException {
+        throw new UnsupportedOperationException("this driver has no cache");
+    }
+
+    /** See {@link QueueClient.Connector}. A client that chooses nodes itself ignores the given one. */
+    default QueueClient queue(Endpoint node, String name, int batch) throws IOException {
+        throw new UnsupportedOperationException("this driver has no queues");
+    }
+
+    @Override
+    void close();
+}
