@@ -137,7 +137,7 @@ final class ClusterClient implements AutoCloseable {
             var timeout = Wait.of(request.limit == null ? limit : request.limit);
             for (boolean isFirst = true; ; isFirst = false) {
                 wait.checkInterrupt();
-                var node = nodes.choose(request.prefersLeader(), tried);
+                var node = nodes.choose(request, tried);
                 // A frozen node still accepts connections, so one attempt must leave time for the other nodes.
                 long share = Math.min(timeout.remainingNanos(), timeout.nanos() / 3);
                 long grace = node.hasFailed() && nodes.areProbed() ? SHORT_GRACE_NANOS : GRACE_NANOS;

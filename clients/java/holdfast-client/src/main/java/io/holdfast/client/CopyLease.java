@@ -69,7 +69,8 @@ final class CopyLease implements AutoCloseable {
             var reply = send(Request.post(Request.path("cache-clients", client, "leases"), Map.of()));
             if (reply.status() != 429) {
                 var json = reply.json();
-                table = new CopyTable(json.text("lease"), sent.plusMillis(json.number("leaseMillis", 0)), bytesMax);
+                var until = sent.plusMillis(json.number("leaseMillis", 0));
+                table = new CopyTable(json.text("lease"), reply.header("Holdfast-Node"), until, bytesMax);
                 reply = pollWhileUsed(table);
             }
             if (reply == null) {
@@ -97,6 +98,7 @@ final class CopyLease implements AutoCloseable {
         while (!isClosed && !idle.isOver()) {
             var sent = Moment.now();
             var reply = send(Request.post(path(copies) + "/poll", Map.of("confirmed", confirmed))
+                    .toNode(copies.node)
                     .held(HOLD));
             if (reply.status() == 429) {
                 return reply;
@@ -140,7 +142,7 @@ final class CopyLease implements AutoCloseable {
         table = null;
         if (copies != null && copies.close()) {
             try {
-                cluster.send(Request.delete(path(copies)).readOnly().within(CLOSE_LIMIT));
+                cluster.send(Request.delete(path(copies)).toNode(copies.node).readOnly().within(CLOSE_LIMIT));
             } catch (HoldfastException | ClientClosedException e) {
                 LOG.log(Level.DEBUG, "could not close the lease for copies, which will expire: {0}", e.getMessage());
             }

@@ -55,6 +55,9 @@ final class CopyTable {
 
     final String lease;
 
+    /** The name of the node that has granted the lease. */
+    final String node;
+
     private final long bytesMax;
     private final Map<Key, Copy> copies = new ConcurrentHashMap<>();
     private final Set<Key> evictionOrder = new LinkedHashSet<>();
@@ -67,8 +70,9 @@ final class CopyTable {
     /** The end of the lease; null once the table is closed. */
     private volatile Moment until;
 
-    CopyTable(String lease, Moment until, long bytesMax) {
+    CopyTable(String lease, String node, Moment until, long bytesMax) {
         this.lease = lease;
+        this.node = node;
         this.until = until;
         this.bytesMax = bytesMax;
     }

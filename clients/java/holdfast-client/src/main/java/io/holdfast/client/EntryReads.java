@@ -101,7 +101,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
         }
         keys.forEach(key -> table.beginRead(new CopyTable.Key(normalizedName, key), request));
         try {
-            return send(keys, request, table, wait);
+            return send(keys, request.toNode(table.node), table, wait);
         } finally {
             keys.forEach(key -> table.endRead(new CopyTable.Key(normalizedName, key), request));
         }

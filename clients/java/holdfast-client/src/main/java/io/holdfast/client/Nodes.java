@@ -51,10 +51,10 @@ final class Nodes {
     }
 
     /**
-     * Chooses among the healthiest of the nodes that have not been tried, of which there must be one. Requests that any
-     * node can serve are spread at random.
+     * Chooses among the healthiest of the nodes that have not been tried, of which there must be one. Requests that
+     * prefer no node are spread at random.
      */
-    Node choose(boolean prefersLeader, Collection<Node> tried) {
+    Node choose(Request request, Collection<Node> tried) {
         var candidates = new ArrayList<Node>();
         var best = Health.UNREACHABLE;
         for (var node : all) {
@@ -67,13 +67,13 @@ final class Nodes {
                 candidates.add(node);
             }
         }
-        if (!prefersLeader) {
-            return candidates.get(ThreadLocalRandom.current().nextInt(candidates.size()));
+        var preferred = request.prefersLeader() ? leader : request.preferredNode();
+        for (var node : candidates) {
+            if (!preferred.isEmpty() && node.name.equals(preferred)) {
+                return node;
+            }
         }
-        return candidates.stream()
-                .filter(node -> !leader.isEmpty() && node.name.equals(leader))
-                .findFirst()
-                .orElse(candidates.get(0));
+        return candidates.get(request.prefersLeader() ? 0 : ThreadLocalRandom.current().nextInt(candidates.size()));
     }
 
     boolean haveAllFailed() {

@@ -21,6 +21,9 @@ final class Request {
     private boolean isChange;
     private boolean prefersLeader;
 
+    /** The name of the node that can serve the request without forwarding it; empty if none is known. */
+    private String preferredNode = "";
+
     private final String method;
     private final String target;
     private final Map<String, String> headers = new LinkedHashMap<>();
@@ -46,7 +49,7 @@ final class Request {
         this.target = target;
         isChange = !method.equals("GET");
         idempotencyKey = isChange ? UUID.randomUUID().toString() : null;
-        prefersLeader = isChange && !target.startsWith("/api/v1/queues/") && !target.startsWith("/api/v1/caches/");
+        prefersLeader = isChange && !target.startsWith("/api/v1/queues/") && !target.startsWith("/api/v1/cache");
     }
 
     static Request get(String target) {
@@ -134,6 +137,12 @@ final class Request {
         return this;
     }
 
+    /** Routes the request to the node with this name, as long as no other is healthier. */
+    Request toNode(String name) {
+        preferredNode = name;
+        return this;
+    }
+
     /** Marks a POST that changes nothing. */
     Request readOnly() {
         isChange = false;
@@ -151,6 +160,10 @@ final class Request {
 
     boolean prefersLeader() {
         return prefersLeader;
+    }
+
+    String preferredNode() {
+        return preferredNode;
     }
 
     /** @throws IllegalArgumentException if a character could end the request line or a header, or would be altered */

@@ -271,6 +271,7 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
         assertEquals(List.of("entry", Map.of("to", "alice")), seen);
         assertEquals(1, holdfast.queue("transfers").receive(10, Duration.ZERO).size());
         assertEquals(1, Examples.cacheBatch(holdfast.cache("users")));
+        assertTrue(Examples.localCopies(holdfast).isEmpty());
         assertEquals(
                 2, Examples.sendBatch(holdfast.queue("jobs"), List.of("a", "b")).size());
         var reported = new CountDownLatch(2);

@@ -18,7 +18,7 @@ class CopyTableTest {
 
     private final Moment past = Moment.now();
     private final Moment future = past.plusMillis(3_600_000);
-    private final CopyTable table = new CopyTable("lease", future, 10_500);
+    private final CopyTable table = new CopyTable("lease", "n1", future, 10_500);
 
     private void read(Key key, Moment until) {
         table.beginRead(key, this);

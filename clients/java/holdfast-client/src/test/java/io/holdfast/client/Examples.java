@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -102,6 +103,13 @@ final class Examples {
         users.deleteAll(found.keySet());
         long logins = users.increment("logins/bob", 1);
         return logins;
+    }
+
+    static Optional<CacheEntry> localCopies(Holdfast holdfast) {
+        SharedCache prices = holdfast.cache("prices").withLocalCopies();
+        prices.createIfMissing(CacheSettings.defaults().clientCopies(true));
+        Optional<CacheEntry> price = prices.get("tea");
+        return price;
     }
 
     static void queue(Holdfast holdfast, Mailer mailer) throws InterruptedException {
