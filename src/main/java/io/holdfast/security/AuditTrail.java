@@ -3,7 +3,7 @@ package io.holdfast.security;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.holdfast.web.Api;
-import io.holdfast.web.BatchAccounting;
+import io.holdfast.web.BatchAccount;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.routing.LogPositions;
@@ -92,7 +92,7 @@ final class AuditTrail implements Audit, SmartLifecycle {
         boolean changes =
                 !request.getMethod().equals("GET") && !request.getMethod().equals("HEAD");
         var operation = operation(request);
-        var items = BatchAccounting.outcomes(request);
+        var items = BatchAccount.outcomes(request);
         if (!items.isEmpty()) {
             items.forEach(item -> enqueue(line(Caller.of(request), item)));
         } else if (response.getStatus() == FORBIDDEN
@@ -138,7 +138,7 @@ final class AuditTrail implements Audit, SmartLifecycle {
                 LogPositions.of(request));
     }
 
-    private AuditLine line(Caller caller, BatchAccounting.Outcome item) {
+    private AuditLine line(Caller caller, BatchAccount.Outcome item) {
         return new AuditLine(
                 clock.instant(),
                 caller.principal(),

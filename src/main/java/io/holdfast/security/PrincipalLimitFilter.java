@@ -3,7 +3,7 @@ package io.holdfast.security;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.holdfast.web.Api;
-import io.holdfast.web.BatchAccounting;
+import io.holdfast.web.BatchAccount;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -52,7 +52,7 @@ final class PrincipalLimitFilter extends HttpFilter {
             throws IOException, ServletException {
         var caller = Caller.of(request);
         if (!caller.principal().isEmpty()) {
-            BatchAccounting.limitRate(request, () -> charge(caller, allowance(caller.principal())));
+            BatchAccount.limitRate(request, () -> charge(caller, allowance(caller.principal())));
         }
         if (caller.principal().isEmpty() || request.getAttribute(Api.CALLER) != null) {
             chain.doFilter(request, response);

@@ -28,7 +28,14 @@ import tools.jackson.databind.json.JsonMapper;
 class EveryOperationTest {
 
     /** The operations that are not restricted by rules: the cluster's state, the caller, and the caller's own sessions. */
-    private static final Set<String> FOR_ALL = Set.of("getCluster", "getCaller", "listSessions", "openSession");
+    private static final Set<String> FOR_ALL = Set.of(
+            "getCluster",
+            "getCaller",
+            "listSessions",
+            "openSession",
+            "openCacheLease",
+            "pollCacheLease",
+            "closeCacheLease");
 
     private static final String SESSION = "00000000000000000000000000000000";
 

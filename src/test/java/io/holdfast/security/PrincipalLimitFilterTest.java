@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.core.Access;
 import io.holdfast.web.Api;
-import io.holdfast.web.BatchAccounting;
+import io.holdfast.web.BatchAccount;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -69,7 +69,7 @@ class PrincipalLimitFilterTest {
         request.setAttribute(Api.CALLER, "opened");
         filter.doFilter(request, new MockHttpServletResponse(), DONE);
 
-        assertThatThrownBy(() -> IntStream.range(0, 200).forEach(_ -> BatchAccounting.charge(request)))
+        assertThatThrownBy(() -> IntStream.range(0, 200).forEach(_ -> BatchAccount.charge(request)))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
                         e -> assertThat(e.problem().type()).isEqualTo(ProblemType.RATE_LIMIT));

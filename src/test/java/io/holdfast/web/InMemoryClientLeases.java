@@ -1,11 +1,11 @@
 package io.holdfast.web;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientView;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.protocol.ClientDirectory;
-import io.holdfast.cache.protocol.ClientIdentity;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.protocol.ClientView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.holdfast.cache.access;
 
 import io.holdfast.cache.CacheKey;
-import io.holdfast.cache.protocol.ClientIdentity;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.protocol.ClientView;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.holdfast.cache.coherence;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientRenewal.Refusal;
+import io.holdfast.cache.ClientView;
 import io.holdfast.cache.protocol.ClientDirectory;
-import io.holdfast.cache.protocol.ClientIdentity;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.protocol.ClientRenewal.Refusal;
-import io.holdfast.cache.protocol.ClientView;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.NoLeaderException;
 import java.time.Duration;

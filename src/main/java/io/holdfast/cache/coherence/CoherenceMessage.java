@@ -2,10 +2,10 @@ package io.holdfast.cache.coherence;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientView;
 import io.holdfast.cache.access.CoherenceInspector;
-import io.holdfast.cache.protocol.ClientIdentity;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.protocol.ClientView;
 import io.holdfast.cache.protocol.CopyGrant;
 import io.holdfast.cache.protocol.InvalidationScope;
 import io.holdfast.cache.protocol.MessageToHome;

@@ -1,8 +1,8 @@
 package io.holdfast.cache.coherence;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.coherence.CoherenceMessage.ClientRequest;
-import io.holdfast.cache.protocol.ClientRenewal;
 import io.holdfast.cluster.ClusterException;
 import java.time.Duration;
 import java.util.ArrayList;

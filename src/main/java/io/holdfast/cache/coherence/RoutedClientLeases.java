@@ -1,11 +1,11 @@
 package io.holdfast.cache.coherence;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientView;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.coherence.CoherenceMessage.ClientRequest;
-import io.holdfast.cache.protocol.ClientIdentity;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.protocol.ClientView;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,8 +2,11 @@ package io.holdfast.cache.protocol;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientRenewal.Refusal;
+import io.holdfast.cache.ClientView;
 import io.holdfast.cache.protocol.ClientLease.Copy;
-import io.holdfast.cache.protocol.ClientRenewal.Refusal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

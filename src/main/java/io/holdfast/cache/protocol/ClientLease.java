@@ -2,6 +2,9 @@ package io.holdfast.cache.protocol;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientInvalidation;
+import io.holdfast.cache.ClientView;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.holdfast.cache.protocol;
 
+import io.holdfast.cache.ClientIdentity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

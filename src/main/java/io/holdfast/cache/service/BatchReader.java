@@ -45,9 +45,13 @@ public final class BatchReader {
     private final CacheRouter cacheRouter;
     private final EntryAccess entryAccess;
     private final ReadCounters readCounters;
-    private final ClientLeasing leasing;
+    private final ClientLeaseOperations leasing;
 
-    BatchReader(CacheRouter cacheRouter, EntryAccess entryAccess, ReadCounters readCounters, ClientLeasing leasing) {
+    BatchReader(
+            CacheRouter cacheRouter,
+            EntryAccess entryAccess,
+            ReadCounters readCounters,
+            ClientLeaseOperations leasing) {
         this.cacheRouter = cacheRouter;
         this.entryAccess = entryAccess;
         this.readCounters = readCounters;
@@ -55,7 +59,8 @@ public final class BatchReader {
     }
 
     /** @param holder the lease under which the client wants to keep copies; null if it keeps none */
-    public List<ItemRead> read(CacheDefinition cache, List<CacheKey> names, ClientLeasing.@Nullable Holder holder) {
+    public List<ItemRead> read(
+            CacheDefinition cache, List<CacheKey> names, ClientLeaseOperations.@Nullable Holder holder) {
         if (holder != null) {
             leasing.requireAllowed(cache);
         }

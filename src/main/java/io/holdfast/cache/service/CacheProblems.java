@@ -4,9 +4,9 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheResult.Reason;
+import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.cache.catalog.CacheCatalogResult;
-import io.holdfast.cache.protocol.ClientRenewal;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemType;
 

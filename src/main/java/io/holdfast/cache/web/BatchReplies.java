@@ -12,7 +12,7 @@ import io.holdfast.cache.service.BatchReader;
 import io.holdfast.cache.service.BatchReader.ItemRead;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
-import io.holdfast.cache.service.ClientLeasing;
+import io.holdfast.cache.service.ClientLeaseOperations;
 import io.holdfast.cache.web.BatchController.DeleteItem;
 import io.holdfast.cache.web.BatchController.GetRequest;
 import io.holdfast.cache.web.BatchController.PutItem;
@@ -53,7 +53,7 @@ final class BatchReplies {
         boolean isBase64 = Boolean.TRUE.equals(request.base64());
         var holder = request.client() == null && request.lease() == null
                 ? null
-                : ClientLeasing.holder(
+                : ClientLeaseOperations.holder(
                         RequestInput.required("client", request.client()),
                         RequestInput.required("lease", request.lease()));
         return all.answer(

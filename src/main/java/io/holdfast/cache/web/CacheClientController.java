@@ -1,6 +1,6 @@
 package io.holdfast.cache.web;
 
-import io.holdfast.cache.service.ClientLeasing;
+import io.holdfast.cache.service.ClientLeaseOperations;
 import io.holdfast.cache.web.CacheClientResponses.ClientLeaseView;
 import io.holdfast.cache.web.CacheClientResponses.ClientsView;
 import io.holdfast.web.Api;
@@ -40,9 +40,9 @@ class CacheClientController {
                     example = "0")
             Long confirmed) {}
 
-    private final ClientLeasing leasing;
+    private final ClientLeaseOperations leasing;
 
-    CacheClientController(ClientLeasing leasing) {
+    CacheClientController(ClientLeaseOperations leasing) {
         this.leasing = leasing;
     }
 
@@ -70,7 +70,7 @@ class CacheClientController {
         if (confirmed < 0) {
             throw ProblemException.badRequest("\"confirmed\" must be at least 0, not " + confirmed);
         }
-        return ClientLeaseView.of(lease, leasing.poll(ClientLeasing.holder(client, lease), confirmed));
+        return ClientLeaseView.of(lease, leasing.poll(ClientLeaseOperations.holder(client, lease), confirmed));
     }
 
     @DeleteMapping("/{client}/leases/{lease}")
@@ -80,7 +80,7 @@ class CacheClientController {
     ResponseEntity<Object> close(
             @Parameter(description = CLIENT, example = "billing-1") @PathVariable String client,
             @Parameter(description = LEASE) @PathVariable String lease) {
-        leasing.close(ClientLeasing.holder(client, lease));
+        leasing.close(ClientLeaseOperations.holder(client, lease));
         return ResponseEntity.noContent().build();
     }
 

@@ -1,8 +1,8 @@
 package io.holdfast.cache.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.service.ClientLeasing;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.service.ClientLeaseOperations;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ final class CacheClientResponses {
             @Schema(description = "Nodes that did not answer; their clients are missing")
             List<String> unreachableNodes) {
 
-        static ClientsView of(ClientLeasing.Listing listing) {
+        static ClientsView of(ClientLeaseOperations.Listing listing) {
             var clients = new ArrayList<CacheClientView>();
             listing.byNode()
                     .forEach((node, views) -> views.forEach(view -> clients.add(new CacheClientView(

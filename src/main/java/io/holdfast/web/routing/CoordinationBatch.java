@@ -10,7 +10,7 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
-import io.holdfast.web.BatchAccounting;
+import io.holdfast.web.BatchAccount;
 import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -76,9 +76,9 @@ public final class CoordinationBatch {
             answered(why.type().status(), why.type().code());
         }
 
-        private BatchAccounting.Outcome outcome() {
+        private BatchAccount.Outcome outcome() {
             var position = reply == null ? "" : CoordinationGroup.GROUP + '=' + reply.sequence();
-            return new BatchAccounting.Outcome(key, operation, object, status, code, position);
+            return new BatchAccount.Outcome(key, operation, object, status, code, position);
         }
     }
 
@@ -107,7 +107,7 @@ public final class CoordinationBatch {
                 new Item(name.substring(0, Math.min(name.length(), IdempotencyKey.KEY_LENGTH_MAX)), operation, object);
         try {
             if (!items.isEmpty()) {
-                BatchAccounting.charge(bufferedRequest); // the first item was counted with the request
+                BatchAccount.charge(bufferedRequest); // the first item was counted with the request
             }
             item.request = new Request(
                     RequestInput.valid(() -> new IdempotencyKey(own.principal(), name)),
@@ -162,7 +162,6 @@ public final class CoordinationBatch {
 
     /** Passes the outcomes of all items to the audit trail. */
     public void audit() {
-        BatchAccounting.report(
-                bufferedRequest, items.stream().map(Item::outcome).toList());
+        BatchAccount.report(bufferedRequest, items.stream().map(Item::outcome).toList());
     }
 }

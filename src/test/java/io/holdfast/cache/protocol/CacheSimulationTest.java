@@ -92,8 +92,9 @@ class CacheSimulationTest {
                         .doesNotThrowAnyException());
     }
 
+    /** No seed finds the excluded rule; {@code ClientModelTest} shows that it is needed. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LEASE_WITHIN_NODE_LEASE")
     @Slow
     void removingAClientRuleLeavesAnOutdatedCopy(ClientRule rule) {
         assertThatThrownBy(() -> LongStream.rangeClosed(1, SEEDS_WITHOUT_A_RULE)

@@ -6,7 +6,10 @@ import static io.holdfast.cache.protocol.Keys.CACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.CacheKey;
-import io.holdfast.cache.protocol.ClientRenewal.Refusal;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientInvalidation;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientRenewal.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,6 +1,8 @@
 package io.holdfast.cache.protocol;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.model.ClientRule;
 import io.holdfast.testing.SeededRandom;
 import java.util.ArrayList;

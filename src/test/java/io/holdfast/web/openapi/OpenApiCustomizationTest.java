@@ -167,7 +167,8 @@ class OpenApiCustomizationTest {
             examples += checkResponse(Integer.parseInt(response.getKey()), resolve(response.getValue()));
         }
         assertThat(examples).as("examples of success").isPositive();
-        if (!operation.method().equals("get")) {
+        // Leases for client copies are kept in a node's memory, so their operations write nothing to a log.
+        if (!operation.method().equals("get") && !operation.path().startsWith("/api/v1/cache-clients/")) {
             assertThat(node.path("responses").propertyNames()).contains("400", "413", "429", "503");
             assertThat(node.path("responses").propertyNames().containsAll(List.of("422", "504")))
                     .as("what is changed can be asked for again, and what became of it can be unknown")

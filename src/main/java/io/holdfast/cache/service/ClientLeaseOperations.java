@@ -1,11 +1,11 @@
 package io.holdfast.cache.service;
 
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.ClientRenewal;
+import io.holdfast.cache.ClientView;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.catalog.CacheDefinition;
-import io.holdfast.cache.protocol.ClientIdentity;
-import io.holdfast.cache.protocol.ClientRenewal;
-import io.holdfast.cache.protocol.ClientView;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.NameSyntax;
 import io.holdfast.web.Caller;
@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Checks the requests of clients that keep copies, and converts refusals to problems. */
 @Component
-public final class ClientLeasing {
+public final class ClientLeaseOperations {
 
     private static final Pattern LEASE = Pattern.compile("[!-~]{1,255}\\.[0-9a-f]{32}");
 
@@ -32,7 +32,7 @@ public final class ClientLeasing {
     private final CacheRouter cacheRouter;
     private final CoordinationGroup coordinationGroup;
 
-    ClientLeasing(ClientLeases leases, CacheRouter cacheRouter, CoordinationGroup coordinationGroup) {
+    ClientLeaseOperations(ClientLeases leases, CacheRouter cacheRouter, CoordinationGroup coordinationGroup) {
         this.leases = leases;
         this.cacheRouter = cacheRouter;
         this.coordinationGroup = coordinationGroup;

@@ -4,10 +4,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 
 /** Lets the rate limit and the audit trail treat each item of a batch like a request of its own. */
-public final class BatchAccounting {
+public final class BatchAccount {
 
-    private static final String RATE = BatchAccounting.class.getName() + ".rate";
-    private static final String OUTCOMES = BatchAccounting.class.getName() + ".outcomes";
+    private static final String RATE = BatchAccount.class.getName() + ".rate";
+    private static final String OUTCOMES = BatchAccount.class.getName() + ".outcomes";
 
     /**
      * The outcome of one item, for the audit trail.
@@ -21,7 +21,7 @@ public final class BatchAccounting {
 
     private record Outcomes(List<Outcome> all) {}
 
-    private BatchAccounting() {}
+    private BatchAccount() {}
 
     /** @param charge counts one item, or throws a {@link ProblemException} if the caller has reached its limit */
     public static void limitRate(HttpServletRequest request, Runnable charge) {

@@ -1,4 +1,4 @@
-package io.holdfast.cache.protocol;
+package io.holdfast.cache;
 
 /**
  * Identifies an application process that keeps copies.

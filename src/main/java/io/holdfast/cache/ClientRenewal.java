@@ -1,4 +1,4 @@
-package io.holdfast.cache.protocol;
+package io.holdfast.cache;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
-package io.holdfast.cache.protocol;
+package io.holdfast.cache;
 
-import io.holdfast.cache.CacheName;
 import org.jspecify.annotations.Nullable;
 
 /**

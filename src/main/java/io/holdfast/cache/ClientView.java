@@ -1,4 +1,4 @@
-package io.holdfast.cache.protocol;
+package io.holdfast.cache;
 
 /**
  * The lease of a client, as its node sees it.
