@@ -389,6 +389,18 @@ class ConsolePageIT {
     }
 
     @Test
+    void cacheWithClientCopiesListsItsClients() {
+        page.run("await send('PUT', '/caches/console.users', {clientCopies: true});");
+        page.open("caches/console.users", "Clients that keep copies");
+
+        // A lease that is not polled ends soon, so new ones are opened until the page has been refreshed.
+        page.run("""
+                let count = 0;
+                const timer = setInterval(() => send('POST', `/cache-clients/reader-${count++}/leases`).catch(() => {}), 300);
+                try { await until(() => document.body.innerText.includes('reader-')); } finally { clearInterval(timer); }""");
+    }
+
+    @Test
     void countsIncludeAllPages() {
         var session = page.run(
                         MANY_LOCKS.replace(Integer.toString(LOCKS), "132").replace("many.", "counted.")

@@ -26,7 +26,7 @@ final class FillWaits {
         while (true) {
             // A plain read comes first: it is cheaper for the node, and times out sooner than a long poll.
             var found = reads.read(key, wait);
-            if (isFresh(found)) {
+            if (isFresh(found) || found.lease().isPresent()) {
                 return found;
             }
             var own = new CompletableFuture<Void>();

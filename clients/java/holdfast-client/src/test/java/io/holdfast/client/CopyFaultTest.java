@@ -116,8 +116,8 @@ class CopyFaultTest {
                             "+0 x0.99",
                             "FAKETIME_DONT_FAKE_MONOTONIC",
                             "0",
-                            "FAKETIME_FORCE_MONOTONIC_FIX",
-                            "0"))
+                            "FAKETIME_FORCE_MONOTONIC_FIX", // without it, the JVM's timed waits never end
+                            "1"))
                     .orElse(Map.of());
         }
     }

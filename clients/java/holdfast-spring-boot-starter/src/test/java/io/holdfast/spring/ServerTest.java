@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 
@@ -157,6 +160,30 @@ class ServerTest {
         Holdfast holdfast() {
             return holdfast;
         }
+    }
+
+    @EnableCaching
+    static class Caching {}
+
+    @Test
+    void onePropertyKeepsLocalCopiesThatFollowOtherInstances() {
+        var application = Applications.connectedTo(server.addresses()[0])
+                .withConfiguration(AutoConfigurations.of(HoldfastCacheAutoConfiguration.class))
+                .withUserConfiguration(Caching.class)
+                .withPropertyValues(
+                        "holdfast.client.cache.enabled=true", "holdfast.client.cache.caches.copied.local-copies=true");
+        application.run(first -> application.run(second -> {
+            var reader = first.getBean(CacheManager.class).getCache("copied");
+            var writer = second.getBean(CacheManager.class).getCache("copied");
+            writer.put("tea", 1L);
+            eventually(() -> reader.get("tea") != null
+                    && server.get("/api/v1/cache-clients").matches(".*\"copies\":[1-9].*"));
+
+            writer.put("tea", 2L);
+            assertThat(reader.get("tea", Long.class)).isEqualTo(2);
+            writer.clear();
+            assertThat(reader.get("tea")).isNull();
+        }));
     }
 
     private static LockRegistryLeaderInitiator candidate(Holdfast holdfast, Duration heartbeat) {
