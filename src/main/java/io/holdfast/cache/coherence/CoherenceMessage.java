@@ -125,7 +125,10 @@ sealed interface CoherenceMessage {
     record GrantCopies(String lease, ClientIdentity client, List<CacheKey> keys) implements ClientRequest {}
 
     /** @param lifetimes as returned by {@link io.holdfast.cache.access.ClientLeases#grant} */
-    record CopiesGranted(List<Long> lifetimes) implements CoherenceMessage {}
+    record CopiesGranted(List<Lifetime> lifetimes) implements CoherenceMessage {}
+
+    /** A record, because the codec has no lists of numbers. */
+    record Lifetime(long millis) {}
 
     /** Asks a node for the leases of its clients. */
     record ListClients() implements CoherenceMessage {}

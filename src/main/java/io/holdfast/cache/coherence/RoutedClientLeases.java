@@ -55,7 +55,7 @@ final class RoutedClientLeases implements ClientLeases {
     public List<Long> grant(String lease, ClientIdentity client, List<CacheKey> keys) {
         return send(new CoherenceMessage.GrantCopies(lease, client, keys), TIMEOUT)
                         instanceof CoherenceMessage.CopiesGranted(var lifetimes)
-                ? lifetimes
+                ? lifetimes.stream().map(CoherenceMessage.Lifetime::millis).toList()
                 : Collections.nCopies(keys.size(), 0L);
     }
 
