@@ -37,9 +37,10 @@ final class LocalClientLeases {
                 clients.close(close.lease(), close.client());
                 yield new CoherenceMessage.Noted();
             }
-            case CoherenceMessage.GrantCopies grant -> 
-                new CoherenceMessage.CopiesGranted(
-                        grant(grant).stream().map(CoherenceMessage.Lifetime::new).toList());
+            case CoherenceMessage.GrantCopies grant ->
+                new CoherenceMessage.CopiesGranted(grant(grant).stream()
+                        .map(CoherenceMessage.Lifetime::new)
+                        .toList());
         };
     }
 

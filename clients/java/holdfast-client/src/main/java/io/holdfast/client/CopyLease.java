@@ -142,7 +142,10 @@ final class CopyLease implements AutoCloseable {
         table = null;
         if (copies != null && copies.close()) {
             try {
-                cluster.send(Request.delete(path(copies)).toNode(copies.node).readOnly().within(CLOSE_LIMIT));
+                cluster.send(Request.delete(path(copies))
+                        .toNode(copies.node)
+                        .readOnly()
+                        .within(CLOSE_LIMIT));
             } catch (HoldfastException | ClientClosedException e) {
                 LOG.log(Level.DEBUG, "could not close the lease for copies, which will expire: {0}", e.getMessage());
             }

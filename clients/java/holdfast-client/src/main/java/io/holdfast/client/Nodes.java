@@ -73,7 +73,8 @@ final class Nodes {
                 return node;
             }
         }
-        return candidates.get(request.prefersLeader() ? 0 : ThreadLocalRandom.current().nextInt(candidates.size()));
+        return candidates.get(
+                request.prefersLeader() ? 0 : ThreadLocalRandom.current().nextInt(candidates.size()));
     }
 
     boolean haveAllFailed() {
