@@ -56,7 +56,7 @@ class ResultTest {
     @Test
     void aRowShowsWhatWasMeasured() {
         assertThat(ResultTable.row(run("etcd", 1, 16, 2_000, 0)).split("\\s+"))
-                .containsExactly("etcd", "16", "200", "2.00", "3.00", "4.00", "5.0", "3.000", "0", "25%");
+                .containsExactly("etcd", "16", "200", "2.00", "3.00", "4.00", "5.0", "3.000", "1.000", "0", "25%");
     }
 
     @Test
