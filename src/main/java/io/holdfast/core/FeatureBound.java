@@ -24,8 +24,11 @@ public interface FeatureBound {
      */
     int REVISED_RULES = 4;
 
+    /** The level that adds zones, regions and roles of nodes, leader placement, and the role for metrics. */
+    int TOPOLOGY = 5;
+
     /** The highest feature level that this version supports. */
-    int CURRENT = REVISED_RULES;
+    int CURRENT = TOPOLOGY;
 
     /** The feature level required to read this value. */
     int featureLevel();
