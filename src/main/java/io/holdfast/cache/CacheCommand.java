@@ -3,6 +3,7 @@ package io.holdfast.cache;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Since;
 import io.holdfast.core.Text;
 import java.util.List;
@@ -36,6 +37,20 @@ public sealed interface CacheCommand extends Command {
     @Override
     default boolean needsRoom() {
         return this instanceof Write || this instanceof Increment || this instanceof WriteAll || this instanceof Reload;
+    }
+
+    @Override
+    default void countResources(ResourceCounter counter) {
+        var kind = ResourceCounter.Kind.WRITTEN_KEY;
+        switch (this) {
+            case EntryChange change ->
+                counter.count(kind, change.cache(), change.key().key());
+            case WriteAll all -> all.items().forEach(item -> counter.count(kind, all.cache(), item.key()));
+            case DeleteAll all -> all.items().forEach(item -> counter.count(kind, all.cache(), item.key()));
+            default -> {
+                // No client has named a key.
+            }
+        }
     }
 
     /** A command about a single entry. */

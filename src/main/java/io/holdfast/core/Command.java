@@ -32,4 +32,7 @@ public interface Command {
     default long sequenceMin() {
         return 0;
     }
+
+    /** Reports the locks, queues or cache entries that the command addresses on behalf of a client. */
+    default void countResources(ResourceCounter counter) {}
 }

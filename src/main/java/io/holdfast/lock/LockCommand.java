@@ -5,14 +5,33 @@ import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
+import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.TicketId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of locks. */
 public sealed interface LockCommand extends Command {
+
+    @Override
+    default void countResources(ResourceCounter counter) {
+        Consumer<LockName> count = lock -> counter.count(ResourceCounter.Kind.LOCK, lock, "");
+        switch (this) {
+            case Acquire acquire -> acquire.wants().forEach(want -> count.accept(want.lock()));
+            case Release release -> release.holdRefs().forEach(hold -> count.accept(hold.lock()));
+            case Extend extend -> extend.holdRefs().forEach(hold -> count.accept(hold.lock()));
+            case ExtendMinHold extend -> extend.extension().countResources(counter);
+            case Convert convert -> count.accept(convert.holdRef().lock());
+            case RequestRevoke revoke -> count.accept(revoke.lock());
+            case ForceRelease release -> count.accept(release.lock());
+            case Cancel _, Claim _ -> {
+                // These complete an acquisition that has been counted.
+            }
+        }
+    }
 
     /**
      * Acquires all the locks or none, or joins all their queues with one ticket. A request for a single lock that the

@@ -3,6 +3,7 @@ package io.holdfast.queue;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Since;
 import io.holdfast.core.Text;
 import java.util.List;
@@ -12,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 public sealed interface QueueCommand extends Command {
 
     Shard shard();
+
+    @Override
+    default void countResources(ResourceCounter counter) {
+        counter.count(ResourceCounter.Kind.QUEUE, shard().queue(), "");
+    }
 
     /**
      * Creates the shard or updates its settings. A version that is not higher than the shard's changes nothing. A
