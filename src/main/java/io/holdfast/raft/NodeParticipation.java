@@ -1,0 +1,257 @@
+package io.holdfast.raft;
+
+import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.raft.backup.ClusterRestore;
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.membership.ClusterBootstrap;
+import io.holdfast.raft.membership.ClusterMembership;
+import io.holdfast.raft.membership.CoordinationGroupJoin;
+import io.holdfast.raft.membership.DataGroupMembership;
+import io.holdfast.raft.membership.DataGroupMemberships;
+import io.holdfast.raft.membership.OutdatedDisk;
+import io.holdfast.raft.ratis.RatisServer;
+import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.store.Identity;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes this node into its cluster and out of it, and owns its identity and Raft server. A data directory that has an
+ * identity is recovered at once; with an empty one, the node first finds out from the others whether it founds the
+ * cluster or joins it as a new peer.
+ */
+final class NodeParticipation {
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LINGER = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+
+    /** The data directory, and the components that may replace its contents at startup. */
+    record Disk(DataDirectory data, ClusterRestore restore, OutdatedDisk outdated) {}
+
+    private final NodeSetup setup;
+    private final DataDirectory data;
+    private final ClusterRestore restore;
+    private final OutdatedDisk outdatedDisk;
+    private final LocalGroups groups;
+    private final ClusterBootstrap clusterBootstrap;
+    private final ClusterMembership clusterMembership;
+    private final RatisServerStarter engineStart;
+    private final Executor threads;
+    private final DataGroupMemberships dataGroupMemberships;
+    private volatile Identity identity;
+    private volatile @Nullable RatisServer ratisServer;
+    private volatile @Nullable CoordinationGroupJoin coordinationGroupJoin;
+    private volatile @Nullable String refusal;
+    private volatile boolean leaving;
+
+    NodeParticipation(
+            NodeSetup setup,
+            Identity identity,
+            Disk disk,
+            LocalGroups groups,
+            ClusterBootstrap clusterBootstrap,
+            ClusterMembership clusterMembership,
+            RatisServerStarter engineStart,
+            Executor threads) {
+        this.setup = setup;
+        this.identity = identity;
+        this.data = disk.data();
+        this.restore = disk.restore();
+        this.outdatedDisk = disk.outdated();
+        this.groups = groups;
+        this.clusterBootstrap = clusterBootstrap;
+        this.clusterMembership = clusterMembership;
+        this.engineStart = engineStart;
+        this.threads = threads;
+        this.dataGroupMemberships = new DataGroupMemberships(threads, clusterMembership::placed);
+    }
+
+    /** Checks the data directory and prepares its groups; returns none unless the node belongs to a cluster. */
+    List<Prepared> recover() {
+        var known = identity;
+        if (known.removed() || known.clusterId().isEmpty()) {
+            return List.of();
+        }
+        var reason = ClusterBootstrap.refusal(setup.groups().dataGroups(), known.dataGroups());
+        if (reason != null) {
+            throw new ConfigurationRefusedException(reason);
+        }
+        var prepared = groups.prepare(known);
+        if (outdatedDisk.wasSetAside(known, prepared)) {
+            identity = restore.identity(known.node());
+            return recover();
+        }
+        return prepared;
+    }
+
+    /** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
+    void start(List<Prepared> prepared) {
+        var known = identity;
+        boolean isIn = !prepared.isEmpty();
+        if (known.removed()) {
+            clusterMembership.logRemoved(known);
+            return;
+        }
+        ratisServer = engineStart.start(isIn ? known.peer() : known.node(), prepared);
+        if (!isIn) {
+            threads.execute(this::join);
+            return;
+        }
+        LOG.info(
+                "recovered node={} peer={} cluster={} groups={} data={}",
+                known.node(),
+                known.peer(),
+                known.clusterId(),
+                prepared.stream().filter(LocalGroups.Prepared::isOnDisk).count(),
+                setup.node().dataDir());
+        enter(prepared);
+    }
+
+    private RatisServer runningEngine() {
+        var running = ratisServer;
+        if (running == null) {
+            throw new IllegalStateException("the Raft server has not been started");
+        }
+        return running;
+    }
+
+    private void join() {
+        switch (clusterBootstrap.decide(identity, () -> leaving)) {
+            case ClusterBootstrap.Verdict.Found found -> found(found.identity());
+            case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
+            case ClusterBootstrap.Verdict.Refuse refuse -> refusal = refuse.reason();
+            case ClusterBootstrap.Verdict.Wait _ -> LOG.debug("the node is stopping before it has joined the cluster");
+        }
+    }
+
+    private void found(Identity founder) {
+        refusal = restore.install(founder);
+        if (refusal != null) {
+            return;
+        }
+        settle(founder);
+        LOG.info(
+                "founding node={} cluster={} founders={} data-groups={}",
+                founder.node(),
+                founder.clusterId(),
+                founder.founders().keySet(),
+                founder.dataGroups());
+        enter(restore.isFor(founder) ? restartEngine(founder) : groups.prepare(founder));
+    }
+
+    private void rejoin(Identity newcomer) {
+        settle(newcomer);
+        LOG.warn("this disk is empty: node={} joining as peer={}", newcomer.node(), newcomer.peer());
+        enter(restartEngine(newcomer));
+    }
+
+    /** Restarts the Raft server, to load restored groups from disk or to use a new peer id. */
+    private List<Prepared> restartEngine(Identity self) {
+        var before = runningEngine();
+        ratisServer = null; // otherwise closing it would look like a failure
+        before.close();
+        var prepared = groups.prepare(self);
+        ratisServer = engineStart.start(self.peer(), prepared);
+        return prepared;
+    }
+
+    private void settle(Identity settled) {
+        data.store(settled);
+        identity = settled;
+    }
+
+    private void enter(List<Prepared> prepared) {
+        var running = runningEngine();
+        var coordination = prepared.getFirst();
+        var context = new DataGroupMembership.Dependencies(
+                groups,
+                setup.members(),
+                clusterMembership.nodeRegistry(),
+                clusterBootstrap,
+                () -> leaving || identity.removed(),
+                coordination.group()::isMember);
+        var join = new CoordinationGroupJoin(
+                coordination.group(), identity, setup.members(), clusterBootstrap, context.leaving());
+        coordinationGroupJoin = join;
+        threads.execute(() -> join.enter(running, coordination.isOnDisk()));
+        dataGroupMemberships.begin(prepared.subList(1, prepared.size()), identity, context, running);
+    }
+
+    /**
+     * Called when the cluster has removed this node: it stops taking part in all groups, and reports its removal to
+     * callers.
+     *
+     * @return false if the removal was already known
+     */
+    synchronized boolean markRemoved() {
+        if (identity.removed()) {
+            return false;
+        }
+        settle(identity.asRemoved());
+        clusterMembership.logRemoved(identity);
+        threads.execute(this::linger);
+        return true;
+    }
+
+    /** Keeps the Raft server running for a while: other nodes may still invalidate this node's cached copies. */
+    private void linger() {
+        try {
+            Thread.sleep(LINGER);
+            var running = ratisServer;
+            ratisServer = null;
+            if (running != null) {
+                running.close(CLOSE_TIMEOUT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    Identity identity() {
+        return identity;
+    }
+
+    @Nullable
+    RatisServer ratisServer() {
+        return ratisServer;
+    }
+
+    @Nullable
+    String refusal() {
+        return refusal;
+    }
+
+    boolean isSpare() {
+        var join = coordinationGroupJoin;
+        return join != null && join.isSpare() && !identity.removed();
+    }
+
+    /** See {@link DataGroupMemberships#show}. */
+    RaftGroupView show(RaftGroupView seen) {
+        return dataGroupMemberships.show(seen);
+    }
+
+    boolean isLeaving() {
+        return leaving;
+    }
+
+    /** Stops joining groups, because the node is shutting down. */
+    void leave() {
+        leaving = true;
+    }
+
+    void close() {
+        var running = ratisServer;
+        if (running != null) {
+            running.close(CLOSE_TIMEOUT);
+        }
+    }
+}
