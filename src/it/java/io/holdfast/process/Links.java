@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,10 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** The current state of the links between nodes. The relays consult it for every chunk. */
 final class Links {
 
+    private record Distance(Duration roundTrip, Duration jitter) {}
+
     private final Set<Link> cut = ConcurrentHashMap.newKeySet();
     private final Set<Link> muted = ConcurrentHashMap.newKeySet();
     private final Set<Link> refused = ConcurrentHashMap.newKeySet();
     private final Map<Link, Duration> delays = new ConcurrentHashMap<>();
+    private final Map<Link, Distance> distances = new ConcurrentHashMap<>();
+    private final Random random = new Random(Long.getLong("seed", 1));
     private final Map<String, Uplink> uplinks = new ConcurrentHashMap<>();
 
     /** Connections that were opened in an earlier generation silently drop their data. */
@@ -61,6 +66,25 @@ final class Links {
         delays.put(link, time);
     }
 
+    /** Sets the round trip between two nodes. A distance is not a fault, so healing does not remove it. */
+    void distance(String one, String other, Duration roundTrip) {
+        distance(one, other, roundTrip, Duration.ZERO);
+    }
+
+    /** @param jitter the maximum random delay that is added to each chunk, in each direction */
+    void distance(String one, String other, Duration roundTrip, Duration jitter) {
+        var distance = new Distance(roundTrip, jitter);
+        distances.put(new Link(one, other), distance);
+        distances.put(new Link(other, one), distance);
+    }
+
+    /** Waits for the round trip that TCP needs to open a connection over this link's distance. */
+    void awaitHandshake(Link connection) throws InterruptedException {
+        if (distances.get(connection) instanceof Distance distance) {
+            Thread.sleep(distance.roundTrip());
+        }
+    }
+
     /** Routes all of the node's outgoing peer traffic through the uplink. */
     void limit(String node, Uplink uplink) {
         uplinks.put(node, uplink);
@@ -82,7 +106,11 @@ final class Links {
     }
 
     long delayNanos(Link direction) {
-        return delays.getOrDefault(direction, Duration.ZERO).toNanos();
+        long nanos = delays.getOrDefault(direction, Duration.ZERO).toNanos();
+        if (distances.get(direction) instanceof Distance(var roundTrip, var jitter)) {
+            nanos += roundTrip.toNanos() / 2 + random.nextLong(jitter.toNanos() + 1);
+        }
+        return nanos;
     }
 
     /** Whether new connections are accepted immediately, regardless of their origin. */

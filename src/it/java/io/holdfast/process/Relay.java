@@ -131,6 +131,7 @@ final class Relay implements AutoCloseable {
         if (!outer.isConnected()) {
             connect(outer);
         }
+        links.awaitHandshake(link);
         inner.setTcpNoDelay(true);
         outer.setTcpNoDelay(true);
         pass(new Connection(link, inner, outer));
