@@ -2,6 +2,7 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.GroupMeter;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NotLeaderException;
@@ -15,15 +16,12 @@ import io.holdfast.raft.log.LeaderClock;
 import io.holdfast.raft.log.LeaderTasks;
 import io.holdfast.raft.log.ProposalBatch;
 import io.holdfast.raft.log.ProposalBatcher;
-import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.ratis.RatisServer;
-import io.holdfast.replica.EntryOutcome;
-import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.RequestOutcome;
 import java.time.Duration;
 import java.util.Collection;
@@ -33,7 +31,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.ClientInvocationId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -45,10 +42,7 @@ import org.jspecify.annotations.Nullable;
  * This node's replica of one Raft group: its state, and the ways to change, read and watch it. See
  * docs/internals/architecture.md.
  */
-public final class LocalGroup implements ReplicaStateMachine.Listener, AutoCloseable {
-
-    /** The index of a snapshot taken here, and the hash of its state. */
-    record Digest(long index, String hex) {}
+public final class LocalGroup implements AutoCloseable {
 
     private final String name;
     private final RaftGroupId id;
@@ -64,11 +58,9 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     private final MemoryLimit memory;
     private final DiskLimit disk;
     private final List<LeaderResponder> responders;
-    private final Runnable onChange;
+    private final GroupListener listener;
     private final ApplyStallDetector applyStallDetector = new ApplyStallDetector();
     private volatile @Nullable RatisServer ratisServer;
-
-    private volatile Digest digest = new Digest(-1, "");
 
     /** The node-wide components that a group uses. */
     public record Dependencies(
@@ -89,7 +81,6 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
         this.peerDirectory = dependencies.members();
         this.state = state;
         this.responders = dependencies.responders();
-        this.onChange = onChange;
         var timeout = dependencies.tuning().readTimeout();
         this.readIndex = new ReadIndex(this::division, name, dependencies.peerClients(), timeout.toMillis());
         this.reads = new ReadFreshness(this, readIndex, timeout);
@@ -115,6 +106,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
         this.gates = dependencies.gates();
         this.memory = dependencies.memory();
         this.disk = dependencies.disk();
+        this.listener = new GroupListener(this, proposer, proposalBatcher, gates, onChange);
     }
 
     /**
@@ -190,8 +182,16 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
         return leaderTasks;
     }
 
-    Digest digest() {
-        return digest;
+    GroupMeter meter() {
+        return proposalBatcher.meter();
+    }
+
+    GroupListener listener() {
+        return listener;
+    }
+
+    GroupListener.Digest digest() {
+        return listener.digest();
     }
 
     /** Whether this node is the leader, has applied all entries of earlier terms, and may serve reads. */
@@ -289,6 +289,9 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
 
     /** Waits, also through elections, until this replica has applied everything acknowledged before the call. */
     public void awaitFresh() {
+        if (leaderTasks.isLeading()) {
+            meter().countRead();
+        }
         reads.await();
     }
 
@@ -298,6 +301,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
      */
     public long confirmIndex() {
         requireToLead();
+        meter().countRead();
         return readIndex.confirm();
     }
 
@@ -311,6 +315,7 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
     public long confirmTerm(@Nullable TermConfirmation asker) {
         requireToLead();
         long term = leaderTerm();
+        meter().countRead();
         reads.awaitConfirmed(asker);
         if (!leads() || leaderTerm() != term) {
             throw whyNotLeader();
@@ -333,11 +338,6 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
             throw whyNotLeader();
         }
         return position.term();
-    }
-
-    private long term() {
-        var here = division();
-        return here == null ? -1 : here.getInfo().getCurrentTerm();
     }
 
     /** Cluster time as this node estimates it. */
@@ -384,60 +384,6 @@ public final class LocalGroup implements ReplicaStateMachine.Listener, AutoClose
             throw new NoLeaderException("this node has not joined the cluster yet");
         }
         return running;
-    }
-
-    @Override
-    public void applied(LogEntry entry, EntryOutcome entryOutcome) {
-        leaderTasks.applied(entry, entryOutcome);
-        if (!entryOutcome.events().isEmpty()) {
-            gates.of(name).applied(entryOutcome.events());
-        }
-    }
-
-    @Override
-    public void leading() {
-        var position = LeaderPosition.of(division());
-        if (position == null) {
-            return; // deposed since the entry was committed
-        }
-        gates.of(name).leading(position.term());
-        leaderTasks.begin();
-        onChange.run();
-    }
-
-    @Override
-    public void steppedDown() {
-        leaderTasks.end();
-        gates.of(name).steppedDown();
-        proposalBatcher.stepDown();
-        onChange.run();
-    }
-
-    @Override
-    public @Nullable ProposalBatch takeBatch(ClientInvocationId invocation) {
-        return invocation.getClientId().equals(proposer) ? proposalBatcher.takeBatch(invocation.getLongId()) : null;
-    }
-
-    @Override
-    public boolean mayAppend(ProposalBatch batch) {
-        return batch.isValidIn(term());
-    }
-
-    @Override
-    public void changed() {
-        onChange.run();
-    }
-
-    @Override
-    public void appendTimeEntry() {
-        if (leads()) {
-            proposalBatcher.appendTimeEntry();
-        }
-    }
-
-    @Override
-    public void snapshotTaken(long index, String hex) {
-        digest = new Digest(index, hex);
     }
 
     @Override

@@ -156,7 +156,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
                 new ReplicaStateMachine(
                         groupDependencies.codec(),
                         state,
-                        group,
+                        group.listener(),
                         new ReplicaStateMachine.Disk(
                                 setup.tuning(),
                                 budget,

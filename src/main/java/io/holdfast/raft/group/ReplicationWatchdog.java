@@ -64,7 +64,7 @@ public final class ReplicationWatchdog {
                         group.name(),
                         contact.matchIndex(),
                         committed);
-                group.appendTimeEntry();
+                group.listener().appendTimeEntry();
             }
             if (standing >= STUCK_MILLIS && nowMillis >= restUntilMillis) {
                 restUntilMillis = nowMillis + COOLDOWN_MILLIS;

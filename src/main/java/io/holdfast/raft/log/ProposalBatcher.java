@@ -1,6 +1,7 @@
 package io.holdfast.raft.log;
 
 import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.GroupMeter;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
@@ -41,6 +42,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
     private final ProposalQueue proposalQueue = new ProposalQueue(Saturation::isSaturated);
     private final Map<Long, ProposalBatch> inFlight = new ConcurrentHashMap<>();
     private final AtomicLong calls = new AtomicLong();
+    private final GroupMeter meter = new GroupMeter();
     private final Codec codec;
     private final LongSupplier clockMillis;
     private final Function<ProposalBatch, CompletableFuture<RaftClientReply>> log;
@@ -152,8 +154,17 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
     private void run() {
         for (var due = proposalQueue.start(); due != null; due = proposalQueue.start()) {
+            long startedNanos = System.nanoTime();
             var unused = propose(due);
+            for (var proposal : due) {
+                meter.countWrite(
+                        proposal.request().command(), proposal.bytes().length, startedNanos - proposal.arrivedNanos());
+            }
         }
+    }
+
+    public GroupMeter meter() {
+        return meter;
     }
 
     /**
