@@ -4,6 +4,7 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NoRoomException;
 import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.NodeLoad;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
@@ -48,6 +49,7 @@ final class PeerRequestDispatcher {
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
             Supplier<NodeFigures> figures,
+            Supplier<NodeLoad> load,
             SnapshotCopies snapshotCopies,
             AcknowledgedPositions acknowledgedPositions,
             LeaderLossDetector leaderLossDetector,
@@ -95,6 +97,7 @@ final class PeerRequestDispatcher {
             case PeerRequest.AskFigures _ ->
                 new PeerResponse.Figures(
                         peerDirectory.self().node(), self.figures().get());
+            case PeerRequest.AskLoad _ -> new PeerResponse.Load(self.load().get());
             case PeerRequest.Announce asked -> inGroup(LocalGroups.COORDINATION, _ -> announce(asked.member()));
             case PeerRequest.ComponentMessage asked -> carry(asked);
             case PeerRequest.CopySnapshot asked ->

@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.LoadSurvey;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.ReplicaVerification;
@@ -113,6 +114,11 @@ class RaftBeans {
     NodeSurvey nodeSurvey(RaftNode raftNode, FeatureLevel level, NodeFigures.Settings settings) {
         raftNode.figures().settings(() -> level.agreed() >= FeatureBound.REVISED_RULES ? settings : null);
         return raftNode.survey();
+    }
+
+    @Bean
+    LoadSurvey loadSurvey(RaftNode raftNode) {
+        return raftNode.clusterMembership().load();
     }
 
     @Bean

@@ -116,6 +116,7 @@ final class RaftNode {
                 memory::own,
                 clusterMembership.features()::reported,
                 figures,
+                clusterMembership.load()::own,
                 new SnapshotCopies(data.backupDirectory(), groups::machine),
                 clusterMembership.acknowledgedPositions(),
                 clusterMembership.leaderLossDetector(),

@@ -11,6 +11,7 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.group.PeerLoadSurvey;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -49,6 +50,7 @@ public final class ClusterMembership {
     private final ReplicaMigration replicaMigration;
     private final AcknowledgedPositions acknowledgedPositions;
     private final LeaderLossDetector leaderLossDetector;
+    private final PeerLoadSurvey load;
     private final int voters;
 
     /**
@@ -77,6 +79,7 @@ public final class ClusterMembership {
         int dataReplicas = setup.groups().dataReplicas();
         this.nodeRegistry = new NodeRegistry(
                 peerDirectory, this::coordination, setup.primitives().contains(NODES), dataReplicas);
+        this.load = new PeerLoadSurvey(peerDirectory, peerClients, dataGroups, groups);
         this.leaderHints = new LeaderHints(peerDirectory);
         this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, peerClients, nodeRegistry);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
@@ -122,6 +125,10 @@ public final class ClusterMembership {
         return leaderBalancer;
     }
 
+    public PeerLoadSurvey load() {
+        return load;
+    }
+
     public LeaderHints leaderHints() {
         return leaderHints;
     }
@@ -149,6 +156,7 @@ public final class ClusterMembership {
     /** Refreshes the node registry and the agreed features; called several times a second. */
     public void tick() {
         acknowledgedPositions.observe();
+        load.tick();
         nodeRegistry.tick();
         features.tick(knowsAllNodes()
                 && (!nodeRegistry.hasRegistry() || !nodeRegistry.rows().isEmpty()));

@@ -55,7 +55,9 @@ public final class PeerMessages {
             PeerResponse.Hash.class,
             PeerRequest.ExchangeVerdicts.class,
             PeerResponse.Verdicts.class,
-            PeerRequest.AskToRebuild.class);
+            PeerRequest.AskToRebuild.class,
+            PeerRequest.AskLoad.class,
+            PeerResponse.Load.class);
 
     private final Codec codec;
 

@@ -90,6 +90,9 @@ public sealed interface PeerRequest {
     /** Asks for the statistics of the node's process. Nodes of earlier versions do not support this request. */
     record AskFigures() implements PeerRequest {}
 
+    /** Asks for the node's request counts. Nodes of earlier versions do not support this request. */
+    record AskLoad() implements PeerRequest {}
+
     /**
      * Asks the node to copy a snapshot of its replica of the group, for a backup. Everything that was acknowledged
      * before this request is in it. Nodes of earlier versions do not support this request, nor the next two.

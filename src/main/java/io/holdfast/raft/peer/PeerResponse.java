@@ -1,6 +1,7 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.NodeLoad;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQueryResult;
@@ -117,6 +118,8 @@ public sealed interface PeerResponse {
     record Features(String node, int level, int agreed) implements PeerResponse {}
 
     record Figures(String node, NodeFigures figures) implements PeerResponse {}
+
+    record Load(NodeLoad load) implements PeerResponse {}
 
     /**
      * A snapshot was copied.
