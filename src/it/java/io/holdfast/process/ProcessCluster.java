@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -53,6 +54,7 @@ final class ProcessCluster implements AutoCloseable {
     private final Map<String, Node> nodes = new ConcurrentSkipListMap<>();
     private final Map<String, Relay> relays = new ConcurrentSkipListMap<>();
     private final Set<String> joined = new ConcurrentSkipListSet<>();
+    private final Map<String, Map<String, String>> nodeProperties = new ConcurrentSkipListMap<>();
     private final Links links = new Links();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpApi looks;
@@ -77,9 +79,15 @@ final class ProcessCluster implements AutoCloseable {
 
     /** Starts all nodes, and waits until they are ready and have a leader. */
     static ProcessCluster open(ClusterPlan plan) {
+        return open(plan, _ -> {});
+    }
+
+    /** @param layout configures the links before the nodes start */
+    static ProcessCluster open(ClusterPlan plan, Consumer<Links> layout) {
         SharedProcessCluster.close();
         var cluster = new ProcessCluster(plan);
         try {
+            layout.accept(cluster.links);
             cluster.names().forEach(cluster::start);
             cluster.awaitReady();
             cluster.awaitLeader();
@@ -117,6 +125,11 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     // Processes
+
+    /** Sets a property of one node, from its next start. */
+    void configure(String node, String property, String value) {
+        nodeProperties.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(property, value);
+    }
 
     void start(String node) {
         start(node, new PackagedJar(plan.jar(), plan.jvmOptions()));
@@ -414,6 +427,7 @@ final class ProcessCluster implements AutoCloseable {
             properties.put("holdfast.cluster.members", members());
         }
         plan.properties().forEach((name, value) -> properties.put(name, value.replace("{node}", node.name())));
+        properties.putAll(nodeProperties.getOrDefault(node.name(), Map.of()));
         return properties;
     }
 
