@@ -91,6 +91,9 @@ final class LeaderRequest {
     private int asked;
     private boolean uncertain;
 
+    /** The node that the previous attempt could not reach; null if it got a response. */
+    private @Nullable ClusterNode unreachable;
+
     LeaderRequest(Dependencies context, Duration time) {
         this.context = context;
         this.deadlineNanos = System.nanoTime() + time.toNanos();
@@ -157,7 +160,14 @@ final class LeaderRequest {
                     "no leader of " + context.group() + " is known; an election may be in progress");
         }
         var question = task.question().apply(uncertain);
-        var answer = context.leaderCalls().ask(target, question, task.bytes(), deadlineNanos, changeOfLeader(target));
+        PeerResponse answer;
+        try {
+            unreachable = null;
+            answer = context.leaderCalls().ask(target, question, task.bytes(), deadlineNanos, changeOfLeader(target));
+        } catch (NoLeaderException e) {
+            unreachable = target;
+            throw e;
+        }
         var wanted = task.answer().apply(answer);
         if (wanted == null) {
             throw failure(answer, target);
@@ -166,8 +176,8 @@ final class LeaderRequest {
     }
 
     /**
-     * The node to ask: the presumed leader; if this node has no replica and knows of no leader, each of the other nodes
-     * in turn.
+     * The node to ask: the presumed leader; if this node has no replica and knows of no reachable leader, each of the
+     * other nodes in turn. The members learn of a new leader before this node does.
      */
     private @Nullable ClusterNode target(@Nullable LocalGroup here) {
         var hinted = hint;
@@ -176,7 +186,7 @@ final class LeaderRequest {
             return hinted;
         }
         var leader = context.leader();
-        if (leader != null || (here != null && here.isMember())) {
+        if ((leader != null && !leader.equals(unreachable)) || (here != null && here.isMember())) {
             return leader == null || isSelf(leader.node()) ? null : leader;
         }
         var others = context.members().others();
