@@ -1,10 +1,14 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.ReplicaVerification;
+import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.Since;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A request between nodes, sent beside Ratis' own traffic over the same port. */
 public sealed interface PeerRequest {
@@ -23,8 +27,17 @@ public sealed interface PeerRequest {
     /**
      * Asks the leader for the ReadIndex: the index that the requesting member must have applied to serve a read that
      * started before this request.
+     *
+     * @param asker the requesting member's term, read after its read began; null if the leader must ask for it
      */
-    record ConfirmIndex(String group) implements PeerRequest {}
+    record ConfirmIndex(
+            String group,
+            @Since(FeatureBound.TOPOLOGY) @Nullable TermConfirmation asker) implements PeerRequest {
+
+        public ConfirmIndex(String group) {
+            this(group, null);
+        }
+    }
 
     /**
      * Asks the leader to add this peer to the group, in place of any older peer of the same node.
