@@ -64,10 +64,16 @@ public record Placement(List<List<String>> nodes, List<String> leaders) {
      * @param copies the number of replicas of each group; if there are no more nodes than that, each node has one
      */
     public static Placement moved(List<? extends Collection<String>> before, Collection<String> nodes, int copies) {
+        return moved(before, nodes, copies, FailureDomains.NONE);
+    }
+
+    /** Changes an existing placement to these nodes; spreading each group takes precedence over equal loads. */
+    public static Placement moved(
+            List<? extends Collection<String>> before, Collection<String> nodes, int copies, FailureDomains domains) {
         if (nodes.isEmpty() || copies < 1) {
             throw new IllegalArgumentException("a group requires at least one node");
         }
-        return among(BalancedReplicas.of(before, nodes, copies));
+        return among(BalancedReplicas.of(before, nodes, copies, domains));
     }
 
     /** Chooses the preferred leaders for groups whose nodes are given. */
