@@ -18,7 +18,18 @@ public record ClusterView(
         String clusterId,
         List<RaftGroupView> groups,
         List<NodeStatus> nodes,
-        Map<String, List<String>> allotments) {
+        Map<String, List<String>> allotments,
+        ClusterLayout layout) {
+
+    /** A cluster without labels. */
+    public ClusterView(
+            String node,
+            String clusterId,
+            List<RaftGroupView> groups,
+            List<NodeStatus> nodes,
+            Map<String, List<String>> allotments) {
+        this(node, clusterId, groups, nodes, allotments, ClusterLayout.UNIFORM);
+    }
 
     /** A cluster in which every node has a replica of every group. */
     public ClusterView(String node, String clusterId, List<RaftGroupView> groups, List<NodeStatus> nodes) {

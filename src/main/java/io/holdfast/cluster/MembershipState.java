@@ -13,6 +13,10 @@ public enum MembershipState {
      * that leaves.
      */
     SPARE,
+    /** The node has replicas of data groups, but no vote. */
+    DATA,
+    /** The node has no vote and no replica; it serves cached copies. */
+    EDGE,
     /** The node is being removed. */
     DRAINING,
     /** The node has been removed, and can join again only with an empty disk. */

@@ -1,6 +1,7 @@
 package io.holdfast.nodes;
 
 import io.holdfast.core.Text;
+import java.util.regex.Pattern;
 
 /**
  * The limits of the node registry. They never change and are not configurable, because they decide how a log entry is
@@ -20,7 +21,31 @@ public final class NodeLimits {
     /** The maximum number of nodes that a data group can be assigned to. */
     public static final int COPIES_MAX = 16;
 
+    /** Describes valid zones and regions in error messages. Every Kubernetes label value is valid. */
+    public static final String LABEL_SYNTAX = "1 to 63 letters, digits, dots, dashes and underscores";
+
+    static final int LEADER_REGIONS_MAX = 16;
+
+    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,63}");
+
     private NodeLimits() {}
+
+    /** Whether the text is a valid zone or region. */
+    public static boolean isLabel(String text) {
+        return LABEL.matcher(text).matches();
+    }
+
+    static void checkLabel(String kind, String label) {
+        if (!isLabel(label)) {
+            throw new IllegalArgumentException("a " + kind + " must have " + LABEL_SYNTAX);
+        }
+    }
+
+    static void checkGroup(int group) {
+        if (group < 0 || group >= GROUPS_MAX) {
+            throw new IllegalArgumentException("a data group number must be from 0 to " + (GROUPS_MAX - 1));
+        }
+    }
 
     static void checkName(String name) {
         if (name.isEmpty() || name.length() > NAME_LENGTH_MAX) {

@@ -2,11 +2,16 @@ package io.holdfast.nodes;
 
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Machine;
+import io.holdfast.core.MetadataMachine;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.Topic;
 import io.holdfast.nodes.NodeCommand.Allot;
 import io.holdfast.nodes.NodeCommand.Enlist;
+import io.holdfast.nodes.NodeCommand.Locate;
+import io.holdfast.nodes.NodeCommand.PreferLeader;
+import io.holdfast.nodes.NodeCommand.PreferRegions;
 import io.holdfast.nodes.NodeCommand.Remove;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeRecord.Status;
@@ -18,7 +23,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of the node registry. It stores the nodes' addresses, which nodes the groups have to remove, and
+ * The state machine of the node registry. It stores the nodes' addresses and labels, which nodes the groups have to remove, and
  * which nodes each data group is assigned to. It does not decide which nodes vote; the configurations of the Raft
  * groups do.
  *
@@ -26,10 +31,17 @@ import org.jspecify.annotations.Nullable;
  * peer id; INV-3 at least one node is active unless the registry is empty; INV-4 no data group is assigned to a node
  * that is leaving at that time.
  */
-public final class NodeMachine implements Machine<NodeCommand> {
+public final class NodeMachine implements Machine<NodeCommand>, MetadataMachine {
+
+    /**
+     * Written in place of the number of assignments to announce a {@link Topology} row. A registry without a topology
+     * has neither, so earlier versions can read its snapshots during an upgrade.
+     */
+    private static final int TOPOLOGY_FOLLOWS = -1;
 
     private final TreeMap<String, NodeRecord> rows = new TreeMap<>();
     private final TreeMap<Integer, ReplicaAssignment> replicaAssignments = new TreeMap<>();
+    private Topology topology = Topology.EMPTY;
     private long version;
 
     @Override
@@ -39,6 +51,12 @@ public final class NodeMachine implements Machine<NodeCommand> {
             case Retire retire -> retire(at, retire);
             case Remove remove -> remove(at, remove);
             case Allot allot -> allot(at, allot);
+            case Locate location -> locate(at, location);
+            case PreferRegions(var regions) ->
+                update(at, topology.withLeaderRegions(regions), new NodeRegistryEvent.RegionsPreferred(regions));
+            case PreferLeader leader -> preferLeader(at, leader);
+            case NodeCommand.Report report ->
+                CommandOutcome.of(new NodeResult.Recorded(), new NodeRegistryEvent.Reported(report));
         };
     }
 
@@ -105,16 +123,14 @@ public final class NodeMachine implements Machine<NodeCommand> {
         if (known.standing() == Status.REMOVED) {
             return CommandOutcome.of(removed);
         }
+        topology = topology.withLocation(Locate.unset(known.node()));
         put(at, new NodeRecord(known.place(), Status.REMOVED, at.millis()));
         return CommandOutcome.of(removed, new NodeRegistryEvent.Removed(known.node(), known.peer()));
     }
 
     private CommandOutcome<NodeResult> allot(Stamp at, Allot allot) {
-        for (var node : allot.nodes()) {
-            var known = rows.get(node);
-            if (known == null || known.isLeaving()) {
-                return refused(Reason.UNKNOWN_NODE);
-            }
+        if (!allot.nodes().stream().allMatch(this::isActive)) {
+            return refused(Reason.UNKNOWN_NODE);
         }
         var allotted = new NodeResult.Allotted(allot.group());
         var known = replicaAssignments.get(allot.group());
@@ -122,8 +138,40 @@ public final class NodeMachine implements Machine<NodeCommand> {
             return CommandOutcome.of(allotted);
         }
         replicaAssignments.put(allot.group(), new ReplicaAssignment(allot.group(), allot.nodes(), at.millis()));
-        version = at.sequence();
+        layoutChanged(at);
         return CommandOutcome.of(allotted, new NodeRegistryEvent.Allotted(allot.group(), allot.nodes()));
+    }
+
+    private CommandOutcome<NodeResult> locate(Stamp at, Locate location) {
+        if (!isActive(location.node())) {
+            return refused(Reason.UNKNOWN_NODE);
+        }
+        var event = new NodeRegistryEvent.Located(location.node(), location.zone(), location.region(), location.role());
+        return update(at, topology.withLocation(location), event);
+    }
+
+    private CommandOutcome<NodeResult> update(Stamp at, Topology updated, NodeRegistryEvent event) {
+        if (updated.equals(topology)) {
+            return CommandOutcome.of(new NodeResult.Recorded());
+        }
+        topology = updated;
+        layoutChanged(at);
+        return CommandOutcome.of(new NodeResult.Recorded(), event);
+    }
+
+    private CommandOutcome<NodeResult> preferLeader(Stamp at, PreferLeader leader) {
+        if (!isActive(leader.node())) {
+            return refused(Reason.UNKNOWN_NODE);
+        }
+        topology = topology.withLeader(leader);
+        version = at.sequence();
+        return CommandOutcome.of(
+                new NodeResult.Recorded(), new NodeRegistryEvent.LeaderPreferred(leader.group(), leader.node()));
+    }
+
+    private boolean isActive(String node) {
+        var known = rows.get(node);
+        return known != null && !known.isLeaving();
     }
 
     private static CommandOutcome<NodeResult> refused(Reason reason) {
@@ -132,6 +180,12 @@ public final class NodeMachine implements Machine<NodeCommand> {
 
     private void put(Stamp at, NodeRecord row) {
         rows.put(row.node(), row);
+        layoutChanged(at);
+    }
+
+    /** Advances the version, and discards the leaders that were chosen for the previous layout. */
+    private void layoutChanged(Stamp at) {
+        topology = topology.withoutLeaders();
         version = at.sequence();
     }
 
@@ -162,6 +216,20 @@ public final class NodeMachine implements Machine<NodeCommand> {
         return version;
     }
 
+    @Override
+    public long revision() {
+        return version;
+    }
+
+    @Override
+    public Topic changes() {
+        return new NodeRegistryEvent.RegistryTopic();
+    }
+
+    public Topology topology() {
+        return topology;
+    }
+
     /** The number of nodes that are not leaving. */
     public long activeCount() {
         return rows.values().stream().filter(row -> !row.isLeaving()).count();
@@ -174,6 +242,10 @@ public final class NodeMachine implements Machine<NodeCommand> {
     @Override
     public void save(RowSink sink) {
         sink.put(new Head(version));
+        if (!topology.equals(Topology.EMPTY)) {
+            sink.put(new AllotmentCount(TOPOLOGY_FOLLOWS));
+            sink.put(topology);
+        }
         sink.put(new AllotmentCount(replicaAssignments.size()));
         replicaAssignments.values().forEach(sink::put);
         rows.values().forEach(sink::put);
@@ -184,6 +256,10 @@ public final class NodeMachine implements Machine<NodeCommand> {
         version = source.take(Head.class).version();
         // Snapshots of release 2b42174 have no assignments: all nodes had all groups.
         int left = saved < 2 ? 0 : source.take(AllotmentCount.class).count();
+        if (left == TOPOLOGY_FOLLOWS) {
+            topology = source.take(Topology.class);
+            left = source.take(AllotmentCount.class).count();
+        }
         for (; left > 0; left--) {
             var replicaAssignment = source.take(ReplicaAssignment.class);
             replicaAssignments.put(replicaAssignment.group(), replicaAssignment);

@@ -26,7 +26,11 @@ public final class NodePrimitive extends Primitive<NodeCommand, NodeMachine> {
                 new TypeTag<>(1, 1, NodeCommand.Enlist.class),
                 new TypeTag<>(2, 1, NodeCommand.Retire.class),
                 new TypeTag<>(3, 1, NodeCommand.Remove.class),
-                new TypeTag<>(4, 1, NodeCommand.Allot.class));
+                new TypeTag<>(4, 1, NodeCommand.Allot.class),
+                new TypeTag<>(5, 1, NodeCommand.Locate.class),
+                new TypeTag<>(6, 1, NodeCommand.PreferRegions.class),
+                new TypeTag<>(7, 1, NodeCommand.PreferLeader.class),
+                new TypeTag<>(8, 1, NodeCommand.Report.class));
     }
 
     @Override
@@ -36,7 +40,8 @@ public final class NodePrimitive extends Primitive<NodeCommand, NodeMachine> {
                 new TypeTag<>(2, 1, NodeResult.Retiring.class),
                 new TypeTag<>(3, 1, NodeResult.Removed.class),
                 new TypeTag<>(4, 1, NodeResult.Refused.class),
-                new TypeTag<>(5, 1, NodeResult.Allotted.class));
+                new TypeTag<>(5, 1, NodeResult.Allotted.class),
+                new TypeTag<>(6, 1, NodeResult.Recorded.class));
     }
 
     @Override

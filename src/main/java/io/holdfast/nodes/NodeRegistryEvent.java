@@ -23,6 +23,16 @@ public sealed interface NodeRegistryEvent extends Event {
     /** The data group was assigned to exactly these nodes; its replicas are then migrated as needed. */
     record Allotted(int group, List<String> nodes) implements NodeRegistryEvent {}
 
+    /** The node's labels or role changed. */
+    record Located(String node, String zone, String region, NodeRole role) implements NodeRegistryEvent {}
+
+    record RegionsPreferred(List<String> regions) implements NodeRegistryEvent {}
+
+    /** Another node was chosen to lead the data group, to even out the load. */
+    record LeaderPreferred(int group, String node) implements NodeRegistryEvent {}
+
+    record Reported(NodeCommand.Report report) implements NodeRegistryEvent {}
+
     /** The topic of all changes to the node registry. */
     record RegistryTopic() implements Topic {}
 }

@@ -17,6 +17,9 @@ public sealed interface NodeResult extends Result {
     /** The data group is assigned to those nodes. */
     record Allotted(int group) implements NodeResult {}
 
+    /** The location, leader preference or report was accepted. */
+    record Recorded() implements NodeResult {}
+
     record Refused(Reason reason) implements NodeResult {}
 
     /** Why a command was refused. The order is part of the wire format: new reasons are added at the end. */

@@ -102,6 +102,7 @@ final class WireTypes {
                     List.of(
                             "io.holdfast.nodes.NodeMachine$Head",
                             "io.holdfast.nodes.NodeMachine$AllotmentCount",
+                            "io.holdfast.nodes.Topology",
                             "io.holdfast.nodes.ReplicaAssignment",
                             "io.holdfast.nodes.NodeRecord")),
             Map.entry("fence", List.of("io.holdfast.fence.FencingTokenTable$Mark")),

@@ -20,7 +20,17 @@ final class NodeEventMapping implements EventMapping {
 
     @Override
     public List<String> types() {
-        return List.of("node.enlisted", "node.draining", "node.removed", "data.allotted");
+        return List.of(
+                "node.enlisted",
+                "node.draining",
+                "node.removed",
+                "node.located",
+                "node.failed",
+                "node.recovered",
+                "leader.changed",
+                "data.allotted",
+                "data.balanced",
+                "placement.changed");
     }
 
     private static ApiEvent tell(NodeRegistryEvent event) {
@@ -32,6 +42,24 @@ final class NodeEventMapping implements EventMapping {
             case NodeRegistryEvent.Removed(var node, var peer) -> of("node.removed", node, peer);
             case NodeRegistryEvent.Allotted(var group, var nodes) ->
                 ApiEvent.of("data.allotted", "data-" + group).with("nodes", String.join(",", nodes));
+            case NodeRegistryEvent.Located(var node, var zone, var region, var role) ->
+                ApiEvent.of("node.located", node)
+                        .with("zone", zone)
+                        .with("region", region)
+                        .with("role", RequestInput.word(role));
+            case NodeRegistryEvent.RegionsPreferred(var regions) ->
+                ApiEvent.of("placement.changed", "cluster").with("leaderRegions", String.join(",", regions));
+            case NodeRegistryEvent.LeaderPreferred(var group, var node) ->
+                ApiEvent.of("data.balanced", "data-" + group).with("leader", node);
+            case NodeRegistryEvent.Reported(var report) ->
+                switch (report.observation()) {
+                    case LEADER_CHANGED ->
+                        ApiEvent.of("leader.changed", report.group())
+                                .with("node", report.node())
+                                .with("term", report.term());
+                    case NODE_FAILED -> ApiEvent.of("node.failed", report.node());
+                    case NODE_RECOVERED -> ApiEvent.of("node.recovered", report.node());
+                };
         };
     }
 

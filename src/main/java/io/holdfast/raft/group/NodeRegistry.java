@@ -3,18 +3,25 @@ package io.holdfast.raft.group;
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NodeRegions;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand;
+import io.holdfast.nodes.NodeCommand.Locate;
+import io.holdfast.nodes.NodeMachine;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeResult;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.nodes.ReplicaAssignment;
+import io.holdfast.nodes.Topology;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.peer.PeerDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * This node's copy of the node registry: the registered nodes, the voters of the coordination group, and which nodes
  * each data group is assigned to.
  */
-public final class NodeRegistry {
+public final class NodeRegistry implements NodeRegions {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.holdfast.story");
 
@@ -41,6 +48,10 @@ public final class NodeRegistry {
 
     private volatile List<NodeRecord> rows = List.of();
     private volatile List<ReplicaAssignment> replicaAssignments = List.of();
+    private volatile Topology topology = Topology.EMPTY;
+
+    /** The voters according to another node; null while this node reads its own replica. */
+    private volatile @Nullable List<String> reportedVoters;
 
     /**
      * @param hasRegistry whether the coordination group has a node registry at all
@@ -81,8 +92,49 @@ public final class NodeRegistry {
         return row != null && row.isLeaving();
     }
 
+    public Topology topology() {
+        return topology;
+    }
+
+    /** The node's configured role; {@code AUTO} if it is unknown. */
+    public NodeRole roleOf(String node) {
+        return topology.locationOf(node).role();
+    }
+
+    @Override
+    public String regionOf(String node) {
+        return topology.locationOf(node).region();
+    }
+
+    /** Whether the registry has exactly these labels and this role for the node. */
+    public boolean has(Locate location) {
+        return topology.locationOf(location.node()).equals(location);
+    }
+
+    /** Adopts a voter's registry; called instead of {@link #tick()}, by the same thread, on a node without a vote. */
+    public void follow(NodeMachine copy, List<String> voters) {
+        reportedVoters = List.copyOf(voters);
+        adopt(Contents.of(copy));
+        version = 0;
+    }
+
+    /** The contents of the registry at one version. */
+    private record Contents(List<NodeRecord> rows, List<ReplicaAssignment> assignments, Topology topology) {
+
+        static Contents of(NodeMachine machine) {
+            return new Contents(machine.list(), machine.allotments(), machine.topology());
+        }
+    }
+
+    private void adopt(Contents contents) {
+        topology = contents.topology();
+        heard(contents.rows());
+        replicaAssignments = contents.assignments();
+    }
+
     /** Reads the node registry again if it has changed; called several times a second by one thread. */
     public void tick() {
+        reportedVoters = null;
         var group = coordination.get();
         if (hasRegistry && group != null && group.isOpen()) {
             tick(group.state());
@@ -97,9 +149,7 @@ public final class NodeRegistry {
         try {
             long now = state.read(replica -> replica.machine(NODES).version());
             if (now != version) {
-                heard(state.read(replica -> replica.machine(NODES).list()));
-                replicaAssignments =
-                        state.read(replica -> replica.machine(NODES).allotments());
+                adopt(state.read(replica -> Contents.of(replica.machine(NODES))));
                 version = now;
             }
         } catch (NoLeaderException e) {
@@ -133,14 +183,14 @@ public final class NodeRegistry {
      * Whether there are more nodes than replicas of a data group, so that each group must be assigned to some of them.
      */
     public boolean hasSurplusNodes() {
-        return hasRegistry && currentVoters().size() > dataReplicas;
+        return hasRegistry && dataPeers().size() > dataReplicas;
     }
 
     /**
      * The target number of replicas per data group: the configured number, limited by the number of remaining nodes.
      */
     public int copies() {
-        long staying = currentVoters().stream()
+        long staying = dataPeers().stream()
                 .map(PeerDirectory::nodeOf)
                 .filter(node -> !isLeaving(node))
                 .distinct()
@@ -148,7 +198,7 @@ public final class NodeRegistry {
         return (int) Math.min(dataReplicas, staying);
     }
 
-    /** Whether the node, a voter of the coordination group, should host a replica of the group. */
+    /** Whether the node, a voter or a data node, should host a replica of the group. */
     public boolean isAssigned(String group, String node) {
         var nodes = assignedNodes(group);
         return nodes == null ? LocalGroups.numberOf(group) < 0 || !hasSurplusNodes() : nodes.contains(node);
@@ -162,12 +212,28 @@ public final class NodeRegistry {
                         "node={} peer={} standing={} address={}",
                         row.node(),
                         row.peer(),
-                        row.standing(),
+                        standingOf(row),
                         row.place().address());
             }
         }
         rows = List.copyOf(reported);
         peerDirectory.learn(rows);
+    }
+
+    /** The node's standing in the terms of the API. A node that has just registered without a vote is joining. */
+    private MembershipState standingOf(NodeRecord row) {
+        if (row.isLeaving()) {
+            return row.standing() == NodeRecord.Status.REMOVED ? MembershipState.REMOVED : MembershipState.DRAINING;
+        }
+        var voters = currentVoters();
+        if (voters.contains(row.peer())) {
+            return MembershipState.VOTER;
+        }
+        return switch (roleOf(row.node())) {
+            case DATA -> MembershipState.DATA;
+            case EDGE -> MembershipState.EDGE;
+            case AUTO -> voters.isEmpty() ? MembershipState.UNKNOWN : MembershipState.JOINING;
+        };
     }
 
     /** Whether only the timestamp differs: a node that was restarted registers again. */
@@ -176,8 +242,20 @@ public final class NodeRegistry {
         return known != null && reported.place().equals(known.place()) && reported.standing() == known.standing();
     }
 
-    /** The voters of the coordination group, as far as this node knows; empty if it has no replica of it. */
+    /** The peers that may have replicas of data groups: the voters, and the data nodes that were not removed. */
+    public List<String> dataPeers() {
+        var dataNodes = rows.stream()
+                .filter(row -> row.standing() != NodeRecord.Status.REMOVED && roleOf(row.node()) == NodeRole.DATA)
+                .map(NodeRecord::peer);
+        return Stream.concat(currentVoters().stream(), dataNodes).distinct().toList();
+    }
+
+    /** The voters of the coordination group, as far as this node knows; empty if it does not know them. */
     public List<String> currentVoters() {
+        var reported = reportedVoters;
+        if (reported != null) {
+            return reported;
+        }
         var here = division();
         return here == null ? List.of() : peers(here);
     }

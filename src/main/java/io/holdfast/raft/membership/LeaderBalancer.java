@@ -12,11 +12,13 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the leaders of the data groups evenly spread over the nodes. The leader of a group transfers leadership to the
  * preferred node once that node has been in contact and up to date for a while, and no connected member lags. The
- * coordination group's leader stays where it is: which node leads it makes no difference, and every client would notice
- * a change.
+ * coordination group's leader moves only to reach a leader region, because every client notices the change.
  */
 public final class LeaderBalancer {
 
@@ -38,6 +39,9 @@ public final class LeaderBalancer {
 
     /** A member that has been silent for this long counts as down, and does not delay a transfer. */
     private static final long AWAY_MILLIS = 5_000;
+
+    /** A node that declined leadership does not count as a healthy member of its region for this long. */
+    private static final long DECLINED_MILLIS = 30_000;
 
     private static final long LAG_MAX = 100;
     private static final long RPC_TIMEOUT_MILLIS = 1_000;
@@ -50,6 +54,7 @@ public final class LeaderBalancer {
     private final NodeRegistry nodeRegistry;
     private final Map<String, Long> steadySince = new HashMap<>();
     private final Map<String, Long> restUntil = new HashMap<>();
+    private final Map<String, Long> declinedUntil = new ConcurrentHashMap<>();
     private final AtomicBoolean busy = new AtomicBoolean();
 
     LeaderBalancer(PeerDirectory peerDirectory, int dataGroups, PeerClients peerClients, NodeRegistry nodeRegistry) {
@@ -60,20 +65,27 @@ public final class LeaderBalancer {
     }
 
     /**
-     * The preferred leader of the group among these nodes; null for the coordination group, and if there are no nodes.
+     * The preferred leader of the group among these nodes; null if there are none, and for the coordination group if
+     * all are equally good.
      */
     public @Nullable String best(String group, List<String> nodes) {
         int number = LocalGroups.numberOf(group);
+        var topology = nodeRegistry.topology();
+        var eligible = topology.inLeaderRegion(nodes);
         if (number < 0 || nodes.isEmpty()) {
-            return null;
+            return eligible.equals(nodes) ? null : Collections.min(eligible);
         }
-        var assignments = assignments();
+        var byLoad = topology.leaderOf(number);
+        if (byLoad != null && eligible.contains(byLoad)) {
+            return byLoad;
+        }
+        var assignments = assignments().stream().map(topology::inLeaderRegion).toList();
         var leader = assignments.isEmpty()
                 ? null
                 : Placement.among(assignments).leaders().get(number);
-        return leader != null && nodes.contains(leader)
+        return leader != null && eligible.contains(leader)
                 ? leader
-                : Placement.of(dataGroups, nodes, nodes.size()).leaders().get(number);
+                : Placement.of(dataGroups, eligible, eligible.size()).leaders().get(number);
     }
 
     /**
@@ -104,7 +116,7 @@ public final class LeaderBalancer {
 
     /** Starts a leadership transfer if one is due; called for each group about every second with a monotonic time. */
     public void tick(LocalGroup group, long nowMillis) {
-        var candidate = candidate(group);
+        var candidate = candidate(group, nowMillis);
         if (candidate == null) {
             steadySince.remove(group.name());
             return;
@@ -114,18 +126,39 @@ public final class LeaderBalancer {
         if (nowMillis - since >= STEADY_MILLIS && isRested && busy.compareAndSet(false, true)) {
             restUntil.put(group.name(), nowMillis + COOLDOWN_MILLIS);
             steadySince.remove(group.name());
-            Thread.ofVirtual().name("leader-spread").start(() -> handOver(group, candidate));
+            Thread.ofVirtual().name("leader-spread").start(() -> handOver(group, candidate, nowMillis));
         }
     }
 
     /** The peer that should lead instead of this node, if it is ready and no member lags; otherwise null. */
-    private @Nullable String candidate(LocalGroup group) {
+    private @Nullable String candidate(LocalGroup group, long nowMillis) {
         var here = group.division();
         if (here == null || !group.leads()) {
             return null;
         }
-        var wanted = best(group.name(), nodes(group, here));
+        var responsive = PeerContacts.of(here).stream()
+                .filter(contact -> contact.millis() < AWAY_MILLIS)
+                .map(contact -> PeerDirectory.nodeOf(contact.peer()))
+                .filter(node -> nowMillis >= declinedUntil.getOrDefault(node, Long.MIN_VALUE))
+                .toList();
+        var wanted = wanted(group.name(), nodes(group, here), responsive);
         return wanted == null || wanted.equals(peerDirectory.self().node()) ? null : candidate(here, wanted);
+    }
+
+    /**
+     * The node that should lead a group which this node leads; null if it makes no difference. Within a region, the
+     * leader waits for the preferred node; to reach a better region, any responsive member there will do.
+     */
+    private @Nullable String wanted(String group, List<String> members, List<String> responsive) {
+        var self = peerDirectory.self().node();
+        var healthy = members.stream()
+                .filter(node -> node.equals(self) || responsive.contains(node))
+                .toList();
+        if (members.contains(self)
+                && !nodeRegistry.topology().inLeaderRegion(healthy).contains(self)) {
+            return best(group, healthy);
+        }
+        return LocalGroups.numberOf(group) < 0 ? null : best(group, members);
     }
 
     private static @Nullable String candidate(RaftServer.Division here, String wanted) {
@@ -144,10 +177,11 @@ public final class LeaderBalancer {
         return candidate;
     }
 
-    private void handOver(LocalGroup group, String peer) {
+    private void handOver(LocalGroup group, String peer, long nowMillis) {
         try {
             var clusterNode = peerDirectory.node(PeerDirectory.nodeOf(peer));
             if (clusterNode == null || !isWilling(group, clusterNode)) {
+                declinedUntil.put(PeerDirectory.nodeOf(peer), nowMillis + DECLINED_MILLIS);
                 return;
             }
             group.handOver(peer, TRANSFER_MILLIS);

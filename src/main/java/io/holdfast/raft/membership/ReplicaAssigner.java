@@ -2,11 +2,12 @@ package io.holdfast.raft.membership;
 
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
+import io.holdfast.cluster.ClusterLayout;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeCommand.Allot;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.ReplicaAssignment;
-import io.holdfast.placement.Placement;
+import io.holdfast.nodes.Topology;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
@@ -17,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +40,7 @@ final class ReplicaAssigner {
     private final FailureDetector failureDetector;
     private final LeaderHints leaderHints;
     private final Numbers numbers;
+    private final PlacementPlan plan;
     private final AtomicBoolean busy = new AtomicBoolean();
 
     /** The configured numbers of voters of the coordination group, of data groups, and of replicas of each. */
@@ -56,6 +57,11 @@ final class ReplicaAssigner {
         this.failureDetector = failureDetector;
         this.leaderHints = leaderHints;
         this.numbers = numbers;
+        this.plan = new PlacementPlan(nodeRegistry, numbers);
+    }
+
+    ClusterLayout layout() {
+        return plan;
     }
 
     /** Assigns the next group if one is due; called about every second. */
@@ -86,11 +92,15 @@ final class ReplicaAssigner {
         var rows = coordination.state().read(replica -> replica.machine(NODES).list());
         var replicaAssignments =
                 coordination.state().read(replica -> replica.machine(NODES).allotments());
-        var nodes = nodes(rows, replicaAssignments);
+        var topology =
+                coordination.state().read(replica -> replica.machine(NODES).topology());
+        var nodes = plan.candidates(
+                rows, replicaAssignments.stream().map(ReplicaAssignment::nodes).toList(), topology);
         boolean isComplete =
                 nodes.size() >= nodeRegistry.copies() && knowsAll(rows, nodeRegistry.currentVoters(), this::isAlive);
-        var step =
-                isComplete && !nodes.isEmpty() ? next(replicaAssignments, nodes, number -> led(groups, number)) : null;
+        var step = isComplete && !nodes.isEmpty()
+                ? next(replicaAssignments, nodes, topology, number -> led(groups, number))
+                : null;
         if (step != null) {
             LOG.info("group={} is assigned to {}", LocalGroups.dataGroup(step.group()), step.nodes());
             nodeRegistry.submit(step);
@@ -107,24 +117,7 @@ final class ReplicaAssigner {
                 .allMatch(peer -> known.contains(peer) || !isAlive.test(PeerDirectory.nodeOf(peer)));
     }
 
-    /**
-     * The nodes that can hold data: the voters of the coordination group, and those that lost their vote with their
-     * disk and are about to regain it.
-     */
-    private Collection<String> nodes(List<NodeRecord> rows, List<ReplicaAssignment> replicaAssignments) {
-        var currentVoters = nodeRegistry.currentVoters();
-        boolean hasPlaces = currentVoters.size() < numbers.voters();
-        var nodes = new TreeSet<String>();
-        for (var row : rows) {
-            boolean isNamed = replicaAssignments.stream()
-                    .anyMatch(replicaAssignment -> replicaAssignment.nodes().contains(row.node()));
-            if (!row.isLeaving() && (currentVoters.contains(row.peer()) || (hasPlaces && isNamed))) {
-                nodes.add(row.node());
-            }
-        }
-        return nodes;
-    }
-
+    /** What the leader of the data group reports, be it this node or another; null if no leader is known. */
     private @Nullable Led led(List<LocalGroup> groups, int number) {
         var name = LocalGroups.dataGroup(number);
         return LeaderHints.own(groups).stream()
@@ -137,6 +130,7 @@ final class ReplicaAssigner {
     private @Nullable Allot next(
             List<ReplicaAssignment> replicaAssignments,
             Collection<String> nodes,
+            Topology topology,
             Function<Integer, @Nullable Led> led) {
         var assignedNodes = new TreeMap<Integer, List<String>>();
         replicaAssignments.forEach(
@@ -157,7 +151,7 @@ final class ReplicaAssigner {
             }
             before.add(wanted == null ? there : wanted);
         }
-        var after = Placement.moved(before, nodes, numbers.dataReplicas()).nodes();
+        var after = plan.target(before, nodes, topology);
         for (int number = 0; number < after.size(); number++) {
             var step = new Allot(number, after.get(number));
             if (!Objects.equals(step.nodes(), assignedNodes.get(number))) {

@@ -194,6 +194,7 @@ class ClusterController {
         return switch (node.standing()) {
             case VOTER, DRAINING, UNKNOWN -> RaftRole.FOLLOWER;
             case JOINING, CATCHING_UP, SPARE -> RaftRole.STARTING;
+            case DATA, EDGE -> RaftRole.ABSENT;
             case REMOVED -> RaftRole.CLOSED;
         };
     }
