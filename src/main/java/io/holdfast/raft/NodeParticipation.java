@@ -175,13 +175,16 @@ final class NodeParticipation {
                 groups,
                 setup.members(),
                 clusterMembership.nodeRegistry(),
-                clusterBootstrap,
+                clusterMembership.admissions(),
                 () -> leaving || identity.removed(),
                 coordination.group()::isMember);
         var join = new CoordinationGroupJoin(
-                coordination.group(), identity, setup.members(), clusterBootstrap, context.leaving());
+                coordination.group(), identity, setup.members(), clusterMembership.admissions(), context.leaving());
         coordinationGroupJoin = join;
-        threads.execute(() -> join.enter(running, coordination.isOnDisk()));
+        threads.execute(() -> {
+            clusterMembership.registration().beforeJoining();
+            join.enter(running, coordination.isOnDisk());
+        });
         dataGroupMemberships.begin(prepared.subList(1, prepared.size()), identity, context, running);
     }
 

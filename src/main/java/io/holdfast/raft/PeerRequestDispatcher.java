@@ -19,6 +19,7 @@ import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.membership.AcknowledgedPositions;
+import io.holdfast.raft.membership.Registrar;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerRequest;
@@ -45,6 +46,7 @@ final class PeerRequestDispatcher {
             Supplier<Identity> identity,
             BooleanSupplier leaving,
             NodeRegistry nodeRegistry,
+            Registrar registrar,
             Supplier<List<PeerResponse.Led>> led,
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
@@ -99,6 +101,8 @@ final class PeerRequestDispatcher {
                         peerDirectory.self().node(), self.figures().get());
             case PeerRequest.AskLoad _ -> new PeerResponse.Load(self.load().get());
             case PeerRequest.Announce asked -> inGroup(LocalGroups.COORDINATION, _ -> announce(asked.member()));
+            case PeerRequest.Register asked ->
+                inGroup(LocalGroups.COORDINATION, group -> self.registrar().register(group, asked));
             case PeerRequest.ComponentMessage asked -> carry(asked);
             case PeerRequest.CopySnapshot asked ->
                 inGroup(asked.group(), group -> self.snapshotCopies().copy(group));

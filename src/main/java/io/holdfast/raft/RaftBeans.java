@@ -4,6 +4,7 @@ import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.LoadSurvey;
 import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.StateMemory;
@@ -134,6 +135,11 @@ class RaftBeans {
     @Bean
     PeerMessenger peerMessenger(RaftNode raftNode) {
         return raftNode.messenger();
+    }
+
+    @Bean
+    NodeRegions nodeRegions(RaftNode raftNode) {
+        return raftNode.clusterMembership().nodeRegistry();
     }
 
     @Bean

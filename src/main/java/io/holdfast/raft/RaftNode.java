@@ -112,6 +112,7 @@ final class RaftNode {
                 this::identity,
                 () -> resigned || sharedStorage.hasStalled(),
                 clusterMembership.nodeRegistry(),
+                clusterMembership.registrar(),
                 clusterMembership::led,
                 memory::own,
                 clusterMembership.features()::reported,

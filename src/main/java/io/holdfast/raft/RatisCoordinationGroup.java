@@ -173,6 +173,7 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
                 raftNode.clusterId(),
                 raftNode.views(),
                 raftNode.clusterMembership().nodes(raftNode.group()),
-                raftNode.clusterMembership().nodeRegistry().assignedNodes());
+                raftNode.clusterMembership().nodeRegistry().assignedNodes(),
+                raftNode.clusterMembership().layout());
     }
 }

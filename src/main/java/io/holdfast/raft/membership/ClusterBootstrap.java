@@ -205,26 +205,4 @@ public final class ClusterBootstrap {
         return UUID.nameUUIDFromBytes((clusterName + new TreeMap<>(births)).getBytes(StandardCharsets.UTF_8))
                 .toString();
     }
-
-    /**
-     * Asks all known nodes in turn, until one answers as the group's leader, to admit this peer; returns the stage
-     * reached, or why it was declined.
-     */
-    PeerResponse askAdmission(String group, Identity self, PeerRequest.Part part, long term) {
-        var request = new PeerRequest.Admit(group, peerDirectory.place(self.peer()), part, term);
-        var reasons = new ArrayList<String>();
-        for (var address : peerDirectory.contactAddresses()) {
-            var answer = peerClients
-                    .ask(address, request, MembershipChanges.TIMEOUT.toMillis())
-                    .handle((value, failure) ->
-                            value != null ? value : new PeerResponse.Declined(String.valueOf(failure.getMessage())))
-                    .join();
-            if (answer instanceof PeerResponse.Declined declined) {
-                reasons.add(address + ": " + declined.reason());
-            } else {
-                return answer;
-            }
-        }
-        return new PeerResponse.Declined(String.join("; ", List.copyOf(reasons)));
-    }
 }

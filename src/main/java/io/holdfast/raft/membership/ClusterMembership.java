@@ -2,10 +2,12 @@ package io.holdfast.raft.membership;
 
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
+import io.holdfast.cluster.ClusterLayout;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -51,6 +53,10 @@ public final class ClusterMembership {
     private final AcknowledgedPositions acknowledgedPositions;
     private final LeaderLossDetector leaderLossDetector;
     private final PeerLoadSurvey load;
+    private final AdmissionRequests admissions;
+    private final Registrar registrar;
+    private final NodeRegistration registration;
+    private final LeaderLoadMonitor leaderLoadMonitor;
     private final int voters;
 
     /**
@@ -83,6 +89,9 @@ public final class ClusterMembership {
         this.leaderHints = new LeaderHints(peerDirectory);
         this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, peerClients, nodeRegistry);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
+        this.admissions = new AdmissionRequests(peerDirectory, peerClients, nodeRegistry, failureDetector);
+        this.registrar = new Registrar(nodeRegistry, failureDetector, features);
+        this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.nodeRemoval = new NodeRemoval(peerDirectory, nodeRegistry, leaderBalancer, leaderHints, failureDetector);
         this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry);
         this.replicaAssigner = new ReplicaAssigner(
@@ -92,6 +101,8 @@ public final class ClusterMembership {
                 leaderHints,
                 new ReplicaAssigner.Numbers(voters, dataGroups, dataReplicas));
         this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, voters);
+        this.leaderLoadMonitor = new LeaderLoadMonitor(
+                peerDirectory.self().node(), nodeRegistry, leaderHints, this::isAlive, features, load);
         this.maintenance = new MembershipMaintenance(
                 node,
                 setup.cluster(),
@@ -133,6 +144,22 @@ public final class ClusterMembership {
         return leaderHints;
     }
 
+    public AdmissionRequests admissions() {
+        return admissions;
+    }
+
+    public Registrar registrar() {
+        return registrar;
+    }
+
+    public NodeRegistration registration() {
+        return registration;
+    }
+
+    public ClusterLayout layout() {
+        return replicaAssigner.layout();
+    }
+
     /** The data groups that this node leads, as it reports them to others. */
     public List<PeerResponse.Led> led() {
         return LeaderHints.own(groups.get());
@@ -150,7 +177,13 @@ public final class ClusterMembership {
     }
 
     public MembershipChanges membershipChanges() {
-        return new MembershipChanges(nodeRegistry, leaderBalancer, features, voters);
+        return new MembershipChanges(
+                nodeRegistry,
+                leaderBalancer,
+                features,
+                registrar,
+                new VoterSelection(nodeRegistry, this::isAlive),
+                voters);
     }
 
     /** Refreshes the node registry and the agreed features; called several times a second. */
@@ -188,6 +221,10 @@ public final class ClusterMembership {
             nodeRemoval.tick(all);
             replicaMigration.tick(all);
             replicaAssigner.tick(all);
+            leaderLoadMonitor.tick(all, nowMillis);
+            if (features.agreed() >= FeatureBound.TOPOLOGY) {
+                registration.tick(all.getFirst());
+            }
         }
         maintenance.tick(nowMillis);
         acknowledgedPositions.tick(node.identity().get().peer(), nowMillis);

@@ -29,7 +29,7 @@ public final class CoordinationGroupJoin {
     private final LocalGroup group;
     private final Identity identity;
     private final PeerDirectory peerDirectory;
-    private final ClusterBootstrap clusterBootstrap;
+    private final AdmissionRequests admissions;
     private final BooleanSupplier leaving;
     private volatile boolean spare;
     private String loggedReason = "";
@@ -39,12 +39,12 @@ public final class CoordinationGroupJoin {
             LocalGroup group,
             Identity identity,
             PeerDirectory peerDirectory,
-            ClusterBootstrap clusterBootstrap,
+            AdmissionRequests admissions,
             BooleanSupplier leaving) {
         this.group = group;
         this.identity = identity;
         this.peerDirectory = peerDirectory;
-        this.clusterBootstrap = clusterBootstrap;
+        this.admissions = admissions;
         this.leaving = leaving;
     }
 
@@ -114,7 +114,7 @@ public final class CoordinationGroupJoin {
     }
 
     private boolean reached(PeerResponse.Stage wanted, Part part) {
-        var answer = clusterBootstrap.askAdmission(group.name(), identity, part, 0);
+        var answer = admissions.ask(group.name(), identity, part, 0);
         if (answer instanceof PeerResponse.Admission full && full.stage() == PeerResponse.Stage.FULL) {
             spare = true;
             logReason("the cluster has enough voters; this node is a spare");

@@ -67,7 +67,7 @@ public final class DataGroupMembership {
             LocalGroups groups,
             PeerDirectory members,
             NodeRegistry nodeRegistry,
-            ClusterBootstrap clusterBootstrap,
+            AdmissionRequests admissions,
             BooleanSupplier leaving,
             BooleanSupplier isVoter) {}
 
@@ -246,7 +246,7 @@ public final class DataGroupMembership {
 
     /** The leader's answer; null if no leader was found, or it declines. */
     private @Nullable Admission admission(Part part, long term) {
-        return switch (context.clusterBootstrap().askAdmission(name, identity, part, term)) {
+        return switch (context.admissions().ask(name, identity, part, term)) {
             case Admission admission -> admission;
             case PeerResponse.Declined declined -> {
                 logReason(declined.reason());

@@ -1,8 +1,6 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.nodes.NodeCommand.Enlist;
-import io.holdfast.nodes.NodeRecord.Status;
-import io.holdfast.nodes.NodeResult;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
@@ -57,13 +55,23 @@ public final class MembershipChanges implements Reconfiguration {
     private final NodeRegistry nodeRegistry;
     private final LeaderBalancer leaderBalancer;
     private final UpgradeAgreement features;
+    private final Registrar registrar;
+    private final VoterSelection voterSelection;
     private final int voters;
 
     /** @param voters how many voters the coordination group may have */
-    MembershipChanges(NodeRegistry nodeRegistry, LeaderBalancer leaderBalancer, UpgradeAgreement features, int voters) {
+    MembershipChanges(
+            NodeRegistry nodeRegistry,
+            LeaderBalancer leaderBalancer,
+            UpgradeAgreement features,
+            Registrar registrar,
+            VoterSelection voterSelection,
+            int voters) {
         this.nodeRegistry = nodeRegistry;
         this.leaderBalancer = leaderBalancer;
         this.features = features;
+        this.registrar = registrar;
+        this.voterSelection = voterSelection;
         this.voters = voters;
     }
 
@@ -117,34 +125,19 @@ public final class MembershipChanges implements Reconfiguration {
     private PeerResponse admitToPlace(
             RatisServer ratisServer, LocalGroup group, List<RaftPeer> current, PeerRequest.Admit asked) {
         if (nodeRegistry.hasRegistry()) {
-            var refusal = enlist(asked.newcomer());
+            var refusal = registrar.enlist(asked.newcomer());
             if (refusal != null) {
                 return refusal;
             }
         }
-        if (current.size() >= voters) {
+        if (current.size() >= voters
+                || (!asked.isReady()
+                        && voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000))) {
             return new PeerResponse.Admission(Stage.FULL);
         }
         return asked.isReady()
                 ? add(ratisServer, group, current, asked.newcomer())
                 : new PeerResponse.Admission(Stage.REMOVED);
-    }
-
-    private PeerResponse.@Nullable Declined enlist(Enlist newcomer) {
-        var leaving = nodeRegistry.rows().stream()
-                .filter(row -> row.standing() == Status.RETIRING)
-                .findFirst();
-        if (leaving.isPresent()) {
-            return new PeerResponse.Declined(
-                    leaving.get().node() + " is being removed; only one membership change can run at a time");
-        }
-        var known = nodeRegistry.row(newcomer.node());
-        if (known != null && !known.isLeaving() && known.place().equals(newcomer)) {
-            return null;
-        }
-        return nodeRegistry.submit(newcomer) instanceof NodeResult.Refused refused
-                ? new PeerResponse.Declined("the node registry rejected " + newcomer.peer() + ": " + refused.reason())
-                : null;
     }
 
     private PeerResponse admitToData(

@@ -57,7 +57,8 @@ public final class PeerMessages {
             PeerResponse.Verdicts.class,
             PeerRequest.AskToRebuild.class,
             PeerRequest.AskLoad.class,
-            PeerResponse.Load.class);
+            PeerResponse.Load.class,
+            PeerRequest.Register.class);
 
     private final Codec codec;
 

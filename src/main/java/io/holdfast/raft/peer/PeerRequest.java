@@ -7,6 +7,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.Since;
 import io.holdfast.nodes.NodeCommand.Enlist;
+import io.holdfast.nodes.NodeCommand.Locate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -158,4 +159,7 @@ public sealed interface PeerRequest {
 
     /** Asks whether the node is ready to lead the group. */
     record AskReadiness(String group) implements PeerRequest {}
+
+    /** Asks the leader of the coordination group to register a node with its labels and role; requires feature level 5. */
+    record Register(Enlist member, Locate location) implements PeerRequest {}
 }

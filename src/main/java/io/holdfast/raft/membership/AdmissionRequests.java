@@ -1,0 +1,78 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.store.Identity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Sends this node's requests to join a group or to be registered. */
+public final class AdmissionRequests {
+
+    private final PeerDirectory peerDirectory;
+    private final PeerClients peerClients;
+    private final NodeRegistry nodeRegistry;
+    private final FailureDetector failureDetector;
+
+    AdmissionRequests(
+            PeerDirectory peerDirectory,
+            PeerClients peerClients,
+            NodeRegistry nodeRegistry,
+            FailureDetector failureDetector) {
+        this.peerDirectory = peerDirectory;
+        this.peerClients = peerClients;
+        this.nodeRegistry = nodeRegistry;
+        this.failureDetector = failureDetector;
+    }
+
+    /**
+     * Asks all known nodes in turn, until one answers as the group's leader, to admit this peer; returns the stage
+     * reached, or why it was declined.
+     */
+    PeerResponse ask(String group, Identity self, PeerRequest.Part part, long term) {
+        var request = new PeerRequest.Admit(group, peerDirectory.place(self.peer()), part, term);
+        return askLeader(request, MembershipChanges.TIMEOUT);
+    }
+
+    /** Returns the first response that does not decline the request, or else all reasons. */
+    PeerResponse askLeader(PeerRequest request, Duration timeout) {
+        var reasons = new ArrayList<String>();
+        for (var address : addresses()) {
+            var answer = peerClients
+                    .ask(address, request, timeout.toMillis())
+                    .handle((value, failure) ->
+                            value != null ? value : new PeerResponse.Declined(String.valueOf(failure.getMessage())))
+                    .join();
+            if (answer instanceof PeerResponse.Declined declined) {
+                reasons.add(address + ": " + declined.reason());
+            } else {
+                return answer;
+            }
+        }
+        return new PeerResponse.Declined(String.join("; ", List.copyOf(reasons)));
+    }
+
+    /** Omits edge nodes and failed data nodes, each of which could delay the request by the whole timeout. */
+    private List<String> addresses() {
+        var byAddress = peerDirectory.others().stream().collect(Collectors.groupingBy(ClusterNode::address));
+        return peerDirectory.contactAddresses().stream()
+                .filter(address -> !byAddress.containsKey(address)
+                        || byAddress.get(address).stream().anyMatch(this::mayLead))
+                .toList();
+    }
+
+    private boolean mayLead(ClusterNode other) {
+        return switch (nodeRegistry.roleOf(other.node())) {
+            case AUTO -> true;
+            case DATA -> failureDetector.state(other.node()) != PeerState.FAILED;
+            case EDGE -> false;
+        };
+    }
+}
