@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.store.Identity;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
@@ -16,6 +17,7 @@ import io.holdfast.raft.transport.PeerAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.ratis.conf.RaftProperties;
 
 /** Starts the Ratis server under a peer id, with the groups that this node has on disk. */
 final class RatisServerStarter {
@@ -26,6 +28,7 @@ final class RatisServerStarter {
     private final SharedStorage sharedStorage;
     private final LocalGroups groups;
     private final PeerService service;
+    private final RaftProperties settings;
 
     /** @param storage the directory in which Ratis keeps the groups */
     RatisServerStarter(
@@ -41,14 +44,29 @@ final class RatisServerStarter {
         this.sharedStorage = sharedStorage;
         this.groups = groups;
         this.service = service;
+        this.settings = RatisSettings.properties(setup.tuning(), place());
+        applyElectionTimeout();
+    }
+
+    /** Adapts the election timeout to the links of a node that is about to open its first groups. */
+    void measureLinks(Identity identity) {
+        groups.electionTuning().measure(identity.founders().keySet());
+        applyElectionTimeout();
+    }
+
+    private void applyElectionTimeout() {
+        RatisSettings.timing(settings, groups.electionTuning().timeout(), isAlone());
     }
 
     /** @param prepared the groups that may be on disk */
     RatisServer start(String peer, List<Prepared> prepared) {
-        var settings = RatisSettings.properties(setup.tuning(), place());
         var interceptor = new ConsensusRequestInterceptor(peer, groups::isHeldBack);
         var endpoint = new SocketTransport.Endpoint(
-                address(), setup.tls(), service, List.of(interceptor, new DurableReplyInterceptor(groups)));
+                address(),
+                setup.tls(),
+                groups.roundTrips(),
+                service,
+                List.of(interceptor, new DurableReplyInterceptor(groups)));
         try {
             var starting = RatisServer.of(peer, groups::machine, settings, endpoint.parameters(), interceptor);
             var opening = prepared.stream()

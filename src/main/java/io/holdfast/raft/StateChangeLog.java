@@ -41,6 +41,9 @@ final class StateChangeLog {
     }
 
     private void noteRole(RaftGroupView now) {
+        if (role == RaftRole.CANDIDATE && now.role() == RaftRole.FOLLOWER && now.leader() == null) {
+            return; // without a majority, a node alternates between these roles
+        }
         boolean ripe = now.role() != RaftRole.LEADER || now.ready();
         if (ripe && (now.role() != role || (now.role() == RaftRole.LEADER && now.term() != term))) {
             LOG.info(

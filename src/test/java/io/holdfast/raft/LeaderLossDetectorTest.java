@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
+import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
@@ -51,7 +52,9 @@ class LeaderLossDetectorTest {
         Thread proxy;
         try (var listener = new ServerSocket(Ports.free(), 5, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + listener.getLocalPort();
-            assertThat(LeaderLossDetector.isGone(address)).as("it accepts").isFalse();
+            assertThat(LeaderLossDetector.isGone(address, new RoundTrips()))
+                    .as("it accepts")
+                    .isFalse();
             proxy = Thread.ofVirtual().start(() -> {
                 try {
                     while (true) {
@@ -62,16 +65,21 @@ class LeaderLossDetectorTest {
                 }
             });
             // A probe waits only briefly for the connection to end.
-            Eventually.until(() -> LeaderLossDetector.isGone(address), "a closed connection is not recognised");
+            Eventually.until(
+                    () -> LeaderLossDetector.isGone(address, new RoundTrips()),
+                    "a closed connection is not recognised");
         }
         proxy.join();
-        assertThat(LeaderLossDetector.isGone(address)).as("it refuses").isTrue();
+        assertThat(LeaderLossDetector.isGone(address, new RoundTrips()))
+                .as("it refuses")
+                .isTrue();
     }
 
     /** Like a name with an underscore, this form of the loopback address is not a valid URI host. */
     @Test
     void anyHostThatResolvesIsProbed() {
-        assertThat(LeaderLossDetector.isGone("127.1:" + Ports.free())).isTrue();
+        assertThat(LeaderLossDetector.isGone("127.1:" + Ports.free(), new RoundTrips()))
+                .isTrue();
     }
 
     @Test

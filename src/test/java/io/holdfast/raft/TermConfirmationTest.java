@@ -43,7 +43,7 @@ class TermConfirmationTest {
     }
 
     private boolean confirms(LocalGroup group, TermConfirmation asker) {
-        try (var readIndex = new ReadIndex(group::division, group.name(), peerClients, 100)) {
+        try (var readIndex = new ReadIndex(group::division, group.name(), peerClients, 100, () -> null)) {
             return readIndex.confirmedBy(asker) != ReadIndex.UNCONFIRMED;
         }
     }

@@ -9,7 +9,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * Tuning of Raft. The defaults suit a local network.
  *
- * @param electionTimeoutMin a follower that has no contact with a leader for about this long starts an election
+ * @param electionTimeoutMin a follower that has no contact with a leader for about this long starts an election;
+ *     if this and the maximum are null, both follow the measured round trips
  * @param readTimeout how long a read waits for a majority to confirm it before it is refused
  * @param snapshotThreshold log entries between snapshots
  * @param snapshotSize maximum bytes of log between snapshots: what has to be applied again after a crash
@@ -19,8 +20,8 @@ import org.springframework.util.unit.DataSize;
  */
 @ConfigurationProperties("holdfast.raft")
 public record ConsensusProperties(
-        @DefaultValue("500ms") Duration electionTimeoutMin,
-        @DefaultValue("1s") Duration electionTimeoutMax,
+        @Nullable Duration electionTimeoutMin,
+        @Nullable Duration electionTimeoutMax,
         @DefaultValue("2s") Duration readTimeout,
         @DefaultValue("50000") int snapshotThreshold,
         @DefaultValue("256MB") DataSize snapshotSize,
@@ -34,11 +35,7 @@ public record ConsensusProperties(
     static final DataSize LOG_SIZE_MIN = DataSize.ofMegabytes(2);
 
     public ConsensusProperties {
-        if (electionTimeoutMin.toMillis() < 50 || electionTimeoutMax.compareTo(electionTimeoutMin) <= 0) {
-            throw new ConfigurationRefusedException(
-                    "holdfast.raft.election-timeout-min is " + electionTimeoutMin + " and -max is " + electionTimeoutMax
-                            + "; use a minimum of at least 50ms and a greater maximum, for example 500ms and 1s");
-        }
+        var unused = configured(electionTimeoutMin, electionTimeoutMax);
         if (readTimeout.toMillis() < 100) {
             throw new ConfigurationRefusedException("holdfast.raft.read-timeout must be at least 100ms");
         }
@@ -61,5 +58,21 @@ public record ConsensusProperties(
             throw new ConfigurationRefusedException("holdfast.raft.disk-reserve is " + diskReserve
                     + "; use a size, for example 512MB, or 0 for no reserve");
         }
+    }
+
+    public boolean hasElectionTimeout() {
+        return electionTimeoutMin != null || electionTimeoutMax != null;
+    }
+
+    /** The configured election timeout, or else the one that suits this round trip. */
+    public ElectionTimeout electionTimeout(Duration roundTrip) {
+        return hasElectionTimeout()
+                ? configured(electionTimeoutMin, electionTimeoutMax)
+                : ElectionTimeout.of(roundTrip);
+    }
+
+    private static ElectionTimeout configured(@Nullable Duration min, @Nullable Duration max) {
+        return new ElectionTimeout(
+                min == null ? ElectionTimeout.LOCAL.min() : min, max == null ? ElectionTimeout.LOCAL.max() : max);
     }
 }

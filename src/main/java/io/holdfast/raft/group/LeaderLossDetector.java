@@ -6,6 +6,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest.AskLeaderLoss;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
+import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.transport.PeerAddress;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -63,10 +64,12 @@ public final class LeaderLossDetector {
         }
         var voters = here.getRaftConf().getCurrentPeers();
         var request = new AskLeaderLoss(group.name(), leader.peer());
+        // Each voter connects to the leader before it responds.
+        long timeoutMillis = peerClients.roundTrips().timeoutMillis(leader.address(), RPC_TIMEOUT_MILLIS);
         var asked = voters.stream()
                 .filter(voter -> !voter.getId().equals(here.getId())
                         && !voter.getId().toString().equals(leader.peer()))
-                .map(voter -> peerClients.ask(voter.getAddress(), request, RPC_TIMEOUT_MILLIS))
+                .map(voter -> peerClients.ask(voter.getAddress(), request, timeoutMillis))
                 .toList();
         var losses = asked.stream()
                 .map(LeaderLossDetector::lossOf)
@@ -101,7 +104,10 @@ public final class LeaderLossDetector {
     public LeaderLoss probe(LocalGroup group, String peer) {
         var here = group.division();
         var leader = group.leader();
-        if (here == null || leader == null || !leader.peer().equals(peer) || !isGone(leader.address())) {
+        if (here == null
+                || leader == null
+                || !leader.peer().equals(peer)
+                || !isGone(leader.address(), peerClients.roundTrips())) {
             return new LeaderLoss("", false, 0, 0);
         }
         return at(here);
@@ -118,10 +124,11 @@ public final class LeaderLossDetector {
      * Whether the host is up but no process listens on the port. A proxy in front of a dead node accepts the
      * connection and closes it immediately; a live node sends data or waits for the caller.
      */
-    public static boolean isGone(String address) {
+    public static boolean isGone(String address, RoundTrips roundTrips) {
+        int connectMillis = (int) roundTrips.timeoutMillis(address, CONNECT_MILLIS);
         var target = PeerAddress.parse(address);
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(PeerNames.of(target.host())[0], target.port()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(PeerNames.of(target.host())[0], target.port()), connectMillis);
             socket.setSoTimeout(LISTEN_MILLIS);
             return isEnded(socket);
         } catch (ConnectException e) {

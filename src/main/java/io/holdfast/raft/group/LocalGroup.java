@@ -8,6 +8,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.ProposalGate;
 import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;
@@ -20,6 +21,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.replica.RequestOutcome;
@@ -44,10 +46,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalGroup implements AutoCloseable {
 
+    /** A transfer takes a request, a vote and a heartbeat, up to three new connections. */
+    private static final int TRANSFER_ROUND_TRIPS = 12;
+
     private final String name;
     private final RaftGroupId id;
     private final ClientId proposer = ClientId.randomId();
     private final PeerDirectory peerDirectory;
+    private final RoundTrips roundTrips;
     private final AppliedState state;
     private final LeaderTasks leaderTasks;
     private final ReadIndex readIndex;
@@ -79,10 +85,16 @@ public final class LocalGroup implements AutoCloseable {
         this.name = name;
         this.id = id;
         this.peerDirectory = dependencies.members();
+        this.roundTrips = dependencies.peerClients().roundTrips();
         this.state = state;
         this.responders = dependencies.responders();
         var timeout = dependencies.tuning().readTimeout();
-        this.readIndex = new ReadIndex(this::division, name, dependencies.peerClients(), timeout.toMillis());
+        this.readIndex = new ReadIndex(
+                this::division,
+                name,
+                dependencies.peerClients(),
+                timeout.toMillis(),
+                () -> dependencies.codec().isReadableEverywhere(FeatureBound.TOPOLOGY) ? ownTermConfirmation() : null);
         this.reads = new ReadFreshness(this, readIndex, timeout);
         this.leaderTasks = new LeaderTasks(state, new LeaderClock(System::nanoTime), new LeaderTasks.Lead() {
             @Override
@@ -149,6 +161,9 @@ public final class LocalGroup implements AutoCloseable {
     void tick() {
         leaderTasks.tick();
         proposalBatcher.tick();
+        var interval = GroupLinks.pipelineInterval(division(), roundTrips);
+        proposalBatcher.pipeline(interval);
+        readIndex.pipeline(interval);
 
         applyStallDetector.tick(division(), state.index());
     }
@@ -298,11 +313,17 @@ public final class LocalGroup implements AutoCloseable {
     /**
      * The ReadIndex: the index that a follower must have applied before it answers a read. Only the leader can confirm
      * it.
+     *
+     * @param asker the confirmation that the requesting member sent along with its request; null if there is none
      */
-    public long confirmIndex() {
+    public long confirmIndex(@Nullable TermConfirmation asker) {
         requireToLead();
         meter().countRead();
-        return readIndex.confirm();
+        return readIndex.confirmWith(asker);
+    }
+
+    public long confirmIndex() {
+        return confirmIndex(null);
     }
 
     /**
@@ -323,10 +344,10 @@ public final class LocalGroup implements AutoCloseable {
         return term;
     }
 
-    /** A confirmation of this node's current term; null if the node has no replica. */
+    /** A confirmation of this node's current term; null unless it has a replica that may take part in consensus. */
     public @Nullable TermConfirmation ownTermConfirmation() {
         var here = division();
-        return here == null
+        return here == null || !state.trust().mayParticipate()
                 ? null
                 : new TermConfirmation(here.getId().toString(), here.getInfo().getCurrentTerm());
     }
@@ -361,9 +382,16 @@ public final class LocalGroup implements AutoCloseable {
 
     /** Transfers leadership to a peer; returns once it leads, or throws. */
     public void handOver(String peer, long timeoutMillis) {
+        var target = peerDirectory.node(PeerDirectory.nodeOf(peer));
+        long roundTripMillis =
+                target == null ? 0 : roundTrips.to(target.address()).toMillis();
         long transferStartMillis = leaderTasks.beginTransfer();
         try {
-            runningEngine().transfer(id, RaftPeerId.valueOf(peer), timeoutMillis);
+            runningEngine()
+                    .transfer(
+                            id,
+                            RaftPeerId.valueOf(peer),
+                            Math.max(timeoutMillis, TRANSFER_ROUND_TRIPS * roundTripMillis));
         } finally {
             leaderTasks.endTransfer(transferStartMillis);
         }

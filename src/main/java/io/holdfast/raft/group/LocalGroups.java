@@ -6,6 +6,7 @@ import io.holdfast.core.Scope;
 import io.holdfast.raft.log.AppliedState;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.ratis.DurableReplyInterceptor;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
@@ -55,6 +56,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     private final LogBudget budget;
     private final LocalGroup.Dependencies groupDependencies;
     private final Runnable onChange;
+    private final ElectionTuning electionTuning;
     private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
     private final Map<String, DurableIndex> durableIndexes = new ConcurrentHashMap<>();
     private final Map<ByteString, BooleanSupplier> returning = new ConcurrentHashMap<>();
@@ -73,6 +75,27 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         this.budget = budget;
         this.groupDependencies = groupDependencies;
         this.onChange = onChange;
+        this.electionTuning = new ElectionTuning(
+                setup.tuning(),
+                Objects.requireNonNull(setup.node().dataDir()),
+                groupDependencies.peerClients(),
+                setup.members()::others,
+                this::memberAddresses);
+    }
+
+    private List<String> memberAddresses() {
+        return all.stream()
+                .flatMap(group -> GroupLinks.others(group.division()).stream())
+                .distinct()
+                .toList();
+    }
+
+    public ElectionTuning electionTuning() {
+        return electionTuning;
+    }
+
+    public RoundTrips roundTrips() {
+        return groupDependencies.peerClients().roundTrips();
     }
 
     public static boolean isCoordination(LocalGroup group) {

@@ -43,10 +43,6 @@ final class ReadFreshness {
 
     /** For the leader: returns once a majority has confirmed that it leads, and its replica is up to date. */
     void awaitConfirmed(@Nullable TermConfirmation asker) {
-        long known = asker == null ? ReadIndex.UNCONFIRMED : readIndex.confirmedBy(asker);
-        group.state()
-                .awaitApplied(
-                        known == ReadIndex.UNCONFIRMED ? readIndex.confirm() : known,
-                        System.nanoTime() + intervalNanos);
+        group.state().awaitApplied(readIndex.confirmWith(asker), System.nanoTime() + intervalNanos);
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.ratis.LeaderPosition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Ratis' own linearizable reads are not used: a leader that was paused and deposed answers them from its old state.
  * See docs/internals/ratis.md.
  *
- * <p>Rounds run one after the other, and each serves all reads that are waiting; a read joins only a round that starts
- * after it arrived.
+ * <p>Each round serves all reads that are waiting; a read joins only a round that starts after it arrived. Rounds run
+ * one after the other, except on long links, where they overlap.
  */
 public final class ReadIndex implements AutoCloseable {
 
@@ -52,13 +53,18 @@ public final class ReadIndex implements AutoCloseable {
     private final long timeoutMillis;
     private final TermPoll termPoll;
     private final Thread thread;
+    private final Supplier<@Nullable TermConfirmation> ownTerm;
+    private volatile Duration pipelineInterval = Duration.ZERO;
     private volatile boolean closed;
 
+    /** @param ownTerm this member's current term for its leader; null if it must not be sent */
     public ReadIndex(
             Supplier<RaftServer.@Nullable Division> division,
             String groupName,
             PeerClients peerClients,
-            long timeoutMillis) {
+            long timeoutMillis,
+            Supplier<@Nullable TermConfirmation> ownTerm) {
+        this.ownTerm = ownTerm;
         this.division = division;
         this.groupName = groupName;
         this.peerClients = peerClients;
@@ -89,6 +95,12 @@ public final class ReadIndex implements AutoCloseable {
         }
     }
 
+    /** Like {@link #confirm}, but without a round if the requesting member {@linkplain #confirmedBy suffices}. */
+    long confirmWith(@Nullable TermConfirmation asker) {
+        long index = asker == null ? UNCONFIRMED : confirmedBy(asker);
+        return index == UNCONFIRMED ? confirm() : index;
+    }
+
     private static NoLeaderException unconfirmed() {
         return new NoLeaderException("no majority of the cluster confirmed in time that the read is up to date");
     }
@@ -97,21 +109,41 @@ public final class ReadIndex implements AutoCloseable {
         return new NoLeaderException("this node is stopping");
     }
 
+    /** Sets the time after which a round starts although others are running; zero on a local network. */
+    void pipeline(Duration interval) {
+        pipelineInterval = interval;
+    }
+
     private void run() {
-        var served = new ArrayList<CompletableFuture<Long>>();
         while (!closed) {
+            var reads = new ArrayList<CompletableFuture<Long>>();
             try {
-                served.add(arrivals.take());
-                arrivals.drainTo(served);
-                long index = round();
-                served.forEach(arrival -> arrival.complete(index));
+                reads.add(arrivals.take());
+                arrivals.drainTo(reads);
+                var interval = pipelineInterval;
+                if (interval.isZero()) {
+                    serve(reads);
+                } else {
+                    Thread.ofVirtual().name("read-round").start(() -> serve(reads));
+                    Thread.sleep(interval);
+                }
             } catch (InterruptedException e) {
-                served.forEach(arrival -> arrival.completeExceptionally(stopping()));
                 return;
             } catch (RuntimeException | Error e) {
-                served.forEach(arrival -> arrival.completeExceptionally(e));
+                reads.forEach(read -> read.completeExceptionally(e));
             }
-            served.clear();
+        }
+    }
+
+    private void serve(List<CompletableFuture<Long>> reads) {
+        try {
+            long index = round();
+            reads.forEach(read -> read.complete(index));
+        } catch (InterruptedException e) {
+            reads.forEach(read -> read.completeExceptionally(stopping()));
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            reads.forEach(read -> read.completeExceptionally(e));
         }
     }
 
@@ -137,8 +169,10 @@ public final class ReadIndex implements AutoCloseable {
         // Later reads wait for this round, so it must not wait for a leader that has been replaced.
         BooleanSupplier isReplaced =
                 () -> info.getCurrentTerm() != term || !peer.getId().equals(info.getLeaderId());
-        var answer = await(
-                peerClients.ask(peer.getAddress(), new PeerRequest.ConfirmIndex(groupName), timeoutMillis, isReplaced));
+        // The term is read after all reads of this round have begun; see confirmedBy.
+        var asker = peerClients.roundTrips().isLong(peer.getAddress()) ? ownTerm.get() : null;
+        var answer = await(peerClients.ask(
+                peer.getAddress(), new PeerRequest.ConfirmIndex(groupName, asker), timeoutMillis, isReplaced));
         return switch (answer) {
             case PeerResponse.Confirmed confirmed -> confirmed.index();
             case PeerResponse.Declined declined -> throw new NoLeaderException(declined.reason());

@@ -10,7 +10,7 @@ import org.apache.ratis.protocol.RaftPeer;
 
 /**
  * Polls the members of a group for their terms in each {@link ReadIndex} round. The members of the previous majority
- * are polled first, and the others only after a short delay (hedged requests). Not thread-safe.
+ * are polled first, and the others only after a short delay (hedged requests). Rounds may overlap.
  */
 final class TermPoll {
 
@@ -20,7 +20,7 @@ final class TermPoll {
     private final Function<RaftPeer, CompletableFuture<PeerResponse>> ask;
     private final long hedgeMillis;
     private final long timeoutMillis;
-    private Set<String> lastMajority = Set.of();
+    private volatile Set<String> lastMajority = Set.of();
 
     /** @param hedgeMillis how long to wait for the last majority before the others are asked */
     TermPoll(Function<RaftPeer, CompletableFuture<PeerResponse>> ask, long hedgeMillis, long timeoutMillis) {
@@ -38,7 +38,7 @@ final class TermPoll {
         var first = others.stream().filter(this::agreedLast).toList();
         ask(first, quorum);
         if (first.isEmpty() || !quorum.await(hedgeMillis)) {
-            ask(others.stream().filter(peer -> !agreedLast(peer)).toList(), quorum);
+            ask(others.stream().filter(peer -> !first.contains(peer)).toList(), quorum);
         }
         boolean agreed = await(quorum, isDeposed);
         lastMajority = agreed ? quorum.agreeing() : Set.of();

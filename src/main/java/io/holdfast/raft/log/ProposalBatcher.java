@@ -163,6 +163,11 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
         }
     }
 
+    /** See {@link ProposalQueue#pipeline}. */
+    public void pipeline(Duration interval) {
+        proposalQueue.pipeline(interval);
+    }
+
     public GroupMeter meter() {
         return meter;
     }

@@ -1,6 +1,7 @@
 package io.holdfast.raft.log;
 
 import io.holdfast.wire.Codec;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The queue of requests that wait for a log entry, and the rule for when the next entry is due (group commit): if none
  * is in flight, at once or after a short {@link BatchLinger}; otherwise only when enough requests are waiting to
  * justify another entry. An entry costs every node about the same whatever its size, so batching pays off.
+ *
+ * <p>If the majority is far away, waiting for the entry in flight would cost up to a second round trip. Entries then
+ * start at a fixed interval instead.
  */
 final class ProposalQueue {
 
@@ -27,6 +31,7 @@ final class ProposalQueue {
     static final int ENTRY_REQUESTS_MAX = 256;
     static final int ENTRY_BYTES_MAX = 256 * 1_024;
     static final int IN_FLIGHT_MAX = 4;
+    static final int LONG_LINK_IN_FLIGHT_MAX = 16;
     static final int PIPELINE_REQUESTS_MIN = 128;
     static final int PIPELINE_BYTES_MIN = 32 * 1_024;
 
@@ -40,6 +45,7 @@ final class ProposalQueue {
     private final Condition due = lock.newCondition();
     private final ArrayDeque<ProposalBatch.Proposal> waiting = new ArrayDeque<>();
     private final BatchLinger linger;
+    private volatile long pipelineNanos;
     private long bytes;
     private boolean lingering;
     private boolean closed;
@@ -59,12 +65,24 @@ final class ProposalQueue {
         return Math.clamp(heapBytes / 32, Codec.ENTRY_BYTES_MAX, 32L << 20);
     }
 
-    /** Adds a request; false if too many are waiting, or have waited for too long. */
-    boolean offer(ProposalBatch.Proposal proposal) {
-        return offer(List.of(proposal));
+    /** Sets the time after which an entry starts although others are in flight; zero on a local network. */
+    void pipeline(Duration interval) {
+        if (interval.toNanos() == pipelineNanos) {
+            return;
+        }
+        lock.lock();
+        try {
+            pipelineNanos = interval.toNanos();
+            signalIfDue();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    /** Adds the requests of one caller, all or none. They may exceed the limits if there is room for the first. */
+    /**
+     * Adds the requests of one caller, all or none; false if too many are waiting, or have waited for too
+     * long. They may exceed the limits if there is room for the first.
+     */
     boolean offer(List<ProposalBatch.Proposal> proposals) {
         lock.lock();
         try {
@@ -137,7 +155,15 @@ final class ProposalQueue {
     }
 
     private long lingerNanos() {
-        return closed || isWorthAnEntry() ? 0 : linger.leftNanos(waiting.size(), System.nanoTime());
+        if (closed || isWorthAnEntry()) {
+            return 0;
+        }
+        if (pipelineNanos == 0) {
+            return linger.leftNanos(waiting.size(), System.nanoTime());
+        }
+        return inFlight.isEmpty()
+                ? 0
+                : Math.max(0, inFlight.getLast().startedNanos() + pipelineNanos - System.nanoTime());
     }
 
     /** Starts no further entries with requests. */
@@ -155,7 +181,7 @@ final class ProposalQueue {
     boolean startEmpty() {
         lock.lock();
         try {
-            if (inFlight.size() == IN_FLIGHT_MAX) {
+            if (inFlight.size() >= IN_FLIGHT_MAX) {
                 return false;
             }
             inFlight.addLast(new Started(0, 0, System.nanoTime()));
@@ -226,7 +252,14 @@ final class ProposalQueue {
     }
 
     private boolean isDue() {
-        return !waiting.isEmpty() && (inFlight.isEmpty() || (inFlight.size() < IN_FLIGHT_MAX && isWorthAnEntry()));
+        if (waiting.isEmpty()) {
+            return false;
+        }
+        // An oversized request keeps the lower limit, which bounds the memory of the entries in flight.
+        if (pipelineNanos > 0 && waiting.getFirst().bytes().length <= ENTRY_BYTES_MAX) {
+            return inFlight.size() < LONG_LINK_IN_FLIGHT_MAX;
+        }
+        return inFlight.isEmpty() || (inFlight.size() < IN_FLIGHT_MAX && isWorthAnEntry());
     }
 
     private boolean isWorthAnEntry() {

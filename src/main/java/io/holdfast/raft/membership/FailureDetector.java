@@ -4,7 +4,6 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
-import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import java.util.Map;
 import java.util.Set;
@@ -73,19 +72,20 @@ public final class FailureDetector {
         var names = others.stream().map(ClusterNode::node).collect(Collectors.toSet());
         marks.keySet().retainAll(names);
         loggedStates.keySet().retainAll(names);
+        peerClients
+                .roundTrips()
+                .retain(others.stream().map(ClusterNode::address).collect(Collectors.toSet()));
     }
 
     private void ask(ClusterNode other) {
-        var unused = peerClients
-                .ask(other.address(), new PeerRequest.Ping(), TIMEOUT_MILLIS)
-                .whenComplete((answer, _) -> {
-                    inFlight.remove(other.node());
-                    if (answer instanceof PeerResponse.Pong pong && pong.node().equals(other.node())) {
-                        heard(pong);
-                    } else if (answer != null) {
-                        onWrongNode(other, answer);
-                    }
-                });
+        var unused = peerClients.ping(other.address(), TIMEOUT_MILLIS).whenComplete((answer, _) -> {
+            inFlight.remove(other.node());
+            if (answer instanceof PeerResponse.Pong pong && pong.node().equals(other.node())) {
+                heard(pong);
+            } else if (answer != null) {
+                onWrongNode(other, answer);
+            }
+        });
     }
 
     /**

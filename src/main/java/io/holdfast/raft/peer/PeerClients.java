@@ -1,5 +1,6 @@
 package io.holdfast.raft.peer;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,7 @@ public final class PeerClients implements AutoCloseable {
     private final PeerTls tls;
     private final LongSupplier cluster;
     private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
+    private final RoundTrips roundTrips = new RoundTrips();
     private final Thread watch;
     private volatile Consumer<String> onDisconnect = _ -> {};
     private volatile boolean closed;
@@ -88,6 +90,7 @@ public final class PeerClients implements AutoCloseable {
      * connection: dependent stages must not block.
      *
      * @param address host:port of the other node's Raft server
+     * @param timeoutMillis for a local network; it is {@linkplain RoundTrips#timeoutMillis extended} on a long link
      */
     public CompletableFuture<PeerResponse> ask(String address, PeerRequest request, long timeoutMillis) {
         return ask(address, request, timeoutMillis, () -> false);
@@ -105,12 +108,25 @@ public final class PeerClients implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new UnsentException(new IllegalStateException("this node is stopping")));
         }
-        var answer = stream(address).ask(bytes, timeoutMillis, abandoned);
+        var answer = stream(address).ask(bytes, roundTrips.timeoutMillis(address, timeoutMillis), abandoned);
         busy = true;
         if (resting) {
             LockSupport.unpark(watch);
         }
         return answer;
+    }
+
+    /** Sends a ping, and records its round trip if the node responds. */
+    public CompletableFuture<PeerResponse> ping(String address, long timeoutMillis) {
+        long sentNanos = System.nanoTime();
+        return ask(address, new PeerRequest.Ping(), timeoutMillis).thenApply(response -> {
+            roundTrips.record(address, Duration.ofNanos(System.nanoTime() - sentNanos));
+            return response;
+        });
+    }
+
+    public RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     /** Sets the listener that receives the address of a node when its connection has broken; it must not block. */

@@ -30,21 +30,29 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(ConsensusMethods.class);
 
     private final RaftServer server;
+    private final CandidateTieBreak tieBreak;
     private final SnapshotChunks chunks = new SnapshotChunks();
 
-    ConsensusMethods(RaftServer server) {
+    ConsensusMethods(RaftServer server, CandidateTieBreak tieBreak) {
+        this.tieBreak = tieBreak;
         this.server = server;
     }
 
     @Override
     public void requestVote(RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {
-        answerOnce(
-                vote -> {
-                    var unused = participating(server, vote.getServerRequest());
-                    return server.requestVote(vote);
-                },
-                request,
-                replies);
+        answerOnce(this::vote, request, replies);
+    }
+
+    /** Serves a {@link VoteStream}, which relies on the replies being in the order of the requests. */
+    StreamObserver<RequestVoteRequestProto> requestVotes(StreamObserver<RequestVoteReplyProto> replies) {
+        return blocking(this::vote, replies);
+    }
+
+    private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        var unused = participating(server, request.getServerRequest());
+        var reply = server.requestVote(request);
+        tieBreak.answered(request, reply, System.nanoTime());
+        return reply;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.holdfast.raft.ratis;
 
 import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.raft.config.ElectionTimeout;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -42,24 +44,23 @@ public final class RatisSettings {
         var settings = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(settings, List.of(place.storage().toFile()));
         RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
-        timing(settings, tuning, place.isAlone());
+        timing(settings, tuning.electionTimeout(Duration.ZERO), place.isAlone());
         log(settings, place.segmentBytes());
         snapshots(settings);
         requireDurability(settings);
         return settings;
     }
 
-    private static void timing(RaftProperties settings, ConsensusProperties tuning, boolean isAlone) {
-        RaftServerConfigKeys.Rpc.setTimeoutMin(
-                settings, millis(tuning.electionTimeoutMin().toMillis()));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(
-                settings, millis(tuning.electionTimeoutMax().toMillis()));
+    /** Sets the timeouts of elections. Ratis reads them when it opens a group; open groups keep theirs. */
+    public static void timing(RaftProperties settings, ElectionTimeout timeout, boolean isAlone) {
+        RaftServerConfigKeys.Rpc.setTimeoutMin(settings, millis(timeout.min().toMillis()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(settings, millis(timeout.max().toMillis()));
         // Ten seconds by default: after a network partition heals, the cluster would wait that long for its leader to
         // stand again. It is also the pause after which a leader steps down, which in a single-node cluster would only
         // interrupt its clients. A pause that followers tolerate must not depose the leader either.
         long stepDownMillis = Math.max(
                 isAlone ? PAUSE_ALONE_MILLIS : STEP_DOWN_WAIT_MILLIS,
-                tuning.electionTimeoutMin().toMillis());
+                timeout.min().toMillis());
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, millis(stepDownMillis));
         RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
         // IdempotencyTable recognises repeated requests; Ratis' cache need only outlive its own retries, of which there

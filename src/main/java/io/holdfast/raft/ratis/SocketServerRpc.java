@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the node's port for Ratis, and sends election RPCs. Each RPC uses a new connection, so a restarted node is
- * reached immediately.
+ * reached immediately. On long links, a vote request tries a kept connection first.
  */
 final class SocketServerRpc implements RaftServerRpc {
 
@@ -40,24 +40,31 @@ final class SocketServerRpc implements RaftServerRpc {
 
     private final RaftServer server;
     private final SocketTransport.Endpoint endpoint;
+    private final VoteStreams voteStreams;
+    private final CandidateTieBreak tieBreak = new CandidateTieBreak();
     private volatile @Nullable PeerPort port;
 
     SocketServerRpc(RaftServer server, SocketTransport.Endpoint endpoint) {
         this.server = server;
         this.endpoint = endpoint;
+        this.voteStreams = new VoteStreams(server, endpoint.tls(), endpoint.roundTrips());
     }
 
     @Override
     public void start() throws IOException {
-        var consensus = ServerInterceptors.intercept(new ConsensusMethods(server), endpoint.interceptors());
+        var methods = new ConsensusMethods(server, tieBreak);
+        var consensus = ServerInterceptors.intercept(methods, endpoint.interceptors());
+        var votes = ServerInterceptors.intercept(VoteStream.service(methods::requestVotes), endpoint.interceptors());
         port = PeerPort.open(
                 endpoint.address(),
-                List.of(consensus, endpoint.service().definition()),
+                List.of(consensus, votes, endpoint.service().definition()),
                 endpoint.tls().certificates());
+        voteStreams.start();
     }
 
     @Override
     public void close() throws IOException {
+        voteStreams.close();
         var open = port;
         if (open != null) {
             open.close();
@@ -66,7 +73,20 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return call(RaftServerProtocolServiceGrpc.getRequestVoteMethod(), request.getServerRequest(), request);
+        var address = addressOf(request.getServerRequest());
+        try {
+            var reply = voteStreams.request(address, request);
+            if (reply == null) {
+                reply = call(RaftServerProtocolServiceGrpc.getRequestVoteMethod(), request.getServerRequest(), request);
+            }
+            if (endpoint.roundTrips().isLong(address)) {
+                Thread.sleep(tieBreak.pause(request, endpoint.roundTrips().to(address), System.nanoTime()));
+            }
+            return reply;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while calling " + address);
+        }
     }
 
     @Override
@@ -75,13 +95,18 @@ final class SocketServerRpc implements RaftServerRpc {
         return call(RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod(), request.getServerRequest(), request);
     }
 
-    private <Q, A> A call(MethodDescriptor<Q, A> method, RaftRpcRequestProto header, Q request) throws IOException {
+    private String addressOf(RaftRpcRequestProto header) throws IOException {
         var id = RaftPeerId.valueOf(header.getReplyId());
         var peer = ConsensusMethods.participating(server, header).getRaftConf().getPeer(id);
         if (peer == null) {
             throw new IOException(id + " is not a member of the group");
         }
-        var call = endpoint.tls().channelTo(peer.getAddress()).newCall(method, CallOptions.DEFAULT);
+        return peer.getAddress();
+    }
+
+    private <Q, A> A call(MethodDescriptor<Q, A> method, RaftRpcRequestProto header, Q request) throws IOException {
+        var id = RaftPeerId.valueOf(header.getReplyId());
+        var call = endpoint.tls().channelTo(addressOf(header)).newCall(method, CallOptions.DEFAULT);
         var reply = ClientCalls.futureUnaryCall(call, request);
         try {
             return reply.get(CALL_MILLIS, TimeUnit.MILLISECONDS);
@@ -122,6 +147,6 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
-        // No connection outlives its call.
+        // Broken connections are replaced without this notice.
     }
 }

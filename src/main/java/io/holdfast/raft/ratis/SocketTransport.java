@@ -2,6 +2,7 @@ package io.holdfast.raft.ratis;
 
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.raft.peer.RoundTrips;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,11 @@ public final class SocketTransport implements RpcType {
      * @param interceptors applied to each Raft request, in reverse order
      */
     public record Endpoint(
-            InetSocketAddress address, PeerTls tls, PeerService service, List<ServerInterceptor> interceptors) {
+            InetSocketAddress address,
+            PeerTls tls,
+            RoundTrips roundTrips,
+            PeerService service,
+            List<ServerInterceptor> interceptors) {
 
         /** The parameters for Ratis' server. */
         public Parameters parameters() {

@@ -87,7 +87,7 @@ class DeposedLeaderTest {
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void aMajorityInTheNextTermConfirmsNoRead(int calls) {
         var division = deposedAfter(calls);
-        try (var readIndex = new ReadIndex(() -> division, "coordination", peerClients, 10_000)) {
+        try (var readIndex = new ReadIndex(() -> division, "coordination", peerClients, 10_000, () -> null)) {
             assertThatThrownBy(readIndex::confirm).isInstanceOf(NoLeaderException.class);
         }
     }
@@ -96,7 +96,7 @@ class DeposedLeaderTest {
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void aMemberInTheNextTermConfirmsNoRead(int calls) {
         var division = deposedAfter(calls);
-        try (var readIndex = new ReadIndex(() -> division, "coordination", peerClients, 10_000)) {
+        try (var readIndex = new ReadIndex(() -> division, "coordination", peerClients, 10_000, () -> null)) {
             assertThat(readIndex.confirmedBy(new TermConfirmation("n2", NEW_TERM)))
                     .isEqualTo(ReadIndex.UNCONFIRMED);
         }
@@ -105,7 +105,7 @@ class DeposedLeaderTest {
     @Test
     void aMemberInTheSameTermConfirmsTheCommitIndex() {
         var division = deposedAfter(Integer.MAX_VALUE);
-        try (var readIndex = new ReadIndex(() -> division, "coordination", peerClients, 10_000)) {
+        try (var readIndex = new ReadIndex(() -> division, "coordination", peerClients, 10_000, () -> null)) {
             assertThat(readIndex.confirmedBy(new TermConfirmation("n2", OLD_TERM)))
                     .isEqualTo(OLD_COMMIT);
         }

@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.wire.Codec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -27,16 +28,16 @@ class ProposalQueueTest {
         offer((int) (ProposalQueue.BYTES_MAX / large), large);
         offer(1, (int) (ProposalQueue.BYTES_MAX % large));
 
-        assertThat(proposalQueue.offer(proposal(1, 0))).isFalse();
+        assertThat(offer(proposal(1, 0))).isFalse();
     }
 
     @Test
     void onlyARequestThatStillWaitsCanBeRemoved() {
         var taken = proposal(SMALL, System.nanoTime());
-        proposalQueue.offer(taken);
+        offer(taken);
         proposalQueue.start();
         var waiting = proposal(SMALL, System.nanoTime());
-        proposalQueue.offer(waiting);
+        offer(waiting);
 
         assertThat(proposalQueue.remove(taken)).isFalse();
         assertThat(proposalQueue.remove(waiting)).isTrue();
@@ -120,7 +121,7 @@ class ProposalQueueTest {
     @Test
     void aFullQueueRejectsRequests() {
         offer(ProposalQueue.REQUESTS_MAX, SMALL);
-        assertThat(proposalQueue.offer(proposal(SMALL, 0))).isFalse();
+        assertThat(offer(proposal(SMALL, 0))).isFalse();
     }
 
     /** Rejecting lease renewals would cause even more load. */
@@ -129,44 +130,38 @@ class ProposalQueueTest {
         offer(ProposalQueue.REQUESTS_MAX, SMALL);
         long late = ProposalQueue.WAIT_NANOS_MAX + 1;
 
-        assertThat(proposalQueue.offer(proposal(null, ProposalQueue.OWN_BYTES_MAX + 1, 0)))
-                .isFalse();
+        assertThat(offer(proposal(null, ProposalQueue.OWN_BYTES_MAX + 1, 0))).isFalse();
         for (int i = 0; i < ProposalQueue.OWN_MAX; i++) {
-            assertThat(proposalQueue.offer(proposal(null, ProposalQueue.OWN_BYTES_MAX, late)))
-                    .isTrue();
+            assertThat(offer(proposal(null, ProposalQueue.OWN_BYTES_MAX, late))).isTrue();
         }
-        assertThat(proposalQueue.offer(proposal(null, 1, 0))).isFalse();
+        assertThat(offer(proposal(null, 1, 0))).isFalse();
     }
 
     @Test
     void aRequestThatWouldWaitTooLongIsRejectedImmediately() {
-        proposalQueue.offer(proposal(SMALL, 0));
+        offer(proposal(SMALL, 0));
 
-        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX)))
-                .isTrue();
-        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
-                .isFalse();
+        assertThat(offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX))).isTrue();
+        assertThat(offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1))).isFalse();
         proposalQueue.start();
-        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
+        assertThat(offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
                 .as("its entry has not ended")
                 .isFalse();
         proposalQueue.ended();
-        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
-                .isTrue();
+        assertThat(offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1))).isTrue();
     }
 
     @Test
     void emptyEntryInFlightDoesNotCauseRequestsToBeRejected() {
         proposalQueue.startEmpty();
 
-        assertThat(proposalQueue.offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1)))
-                .isTrue();
+        assertThat(offer(proposal(SMALL, ProposalQueue.WAIT_NANOS_MAX + 1))).isTrue();
     }
 
     @Test
     void oldRequestsAreRemoved() {
-        proposalQueue.offer(proposal(SMALL, 10));
-        proposalQueue.offer(proposal(SMALL, 20));
+        offer(proposal(SMALL, 10));
+        offer(proposal(SMALL, 20));
 
         assertThat(proposalQueue.takeOlderThan(20)).hasSize(1);
         assertThat(proposalQueue.size()).isOne();
@@ -175,12 +170,36 @@ class ProposalQueueTest {
     /** The queue's owner is responsible for withdrawing the remaining requests. */
     @Test
     void aClosedQueueStartsNoEntry() {
-        proposalQueue.offer(proposal(SMALL, 10));
+        offer(proposal(SMALL, 10));
 
         proposalQueue.close();
 
         assertThat(proposalQueue.start()).isNull();
         assertThat(proposalQueue.size()).isOne();
+    }
+
+    @Test
+    void onALongLinkEntriesOverlapAtTheIntervalUpToALimit() {
+        var interval = Duration.ofMillis(5);
+        proposalQueue.pipeline(interval);
+        long begun = System.nanoTime();
+        for (int entry = 0; entry < ProposalQueue.LONG_LINK_IN_FLIGHT_MAX; entry++) {
+            offer(1, SMALL);
+            assertThat(start()).hasSize(1);
+        }
+        assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                .isGreaterThanOrEqualTo(interval.multipliedBy(ProposalQueue.LONG_LINK_IN_FLIGHT_MAX - 1));
+        assertThat(proposalQueue.startEmpty()).isFalse();
+
+        offer(1, SMALL);
+        var next = CompletableFuture.supplyAsync(this::start, Thread::startVirtualThread);
+        assertThat(next).failsWithin(interval.multipliedBy(10));
+        proposalQueue.ended();
+        assertThat(next.join()).hasSize(1);
+    }
+
+    private boolean offer(ProposalBatch.Proposal proposal) {
+        return proposalQueue.offer(List.of(proposal));
     }
 
     private List<ProposalBatch.Proposal> start() {
@@ -189,7 +208,7 @@ class ProposalQueueTest {
 
     private void offer(int count, int bytes) {
         for (int i = 0; i < count; i++) {
-            assertThat(proposalQueue.offer(proposal(bytes, 0))).isTrue();
+            assertThat(offer(proposal(bytes, 0))).isTrue();
         }
     }
 

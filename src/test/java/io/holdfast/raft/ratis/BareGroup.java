@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
+import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.testing.Authority;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.wire.Codec;
@@ -133,7 +134,8 @@ final class BareGroup implements AutoCloseable {
         var service =
                 new PeerService(new PeerMessages(new Codec(List.of())), _ -> null, ForkJoinPool.commonPool(), () -> 0);
         var tls = certificates == null ? PeerTls.NONE : PeerTls.of(certificates);
-        var parameters = new SocketTransport.Endpoint(new InetSocketAddress("127.0.0.1", port), tls, service, List.of())
+        var parameters = new SocketTransport.Endpoint(
+                        new InetSocketAddress("127.0.0.1", port), tls, new RoundTrips(), service, List.of())
                 .parameters();
 
         var server = RaftServer.newBuilder()

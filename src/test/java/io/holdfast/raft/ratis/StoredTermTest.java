@@ -45,7 +45,7 @@ class StoredTermTest {
         int port = Ports.free();
         var server = group.start(BareGroup.peer("n2", port), port, List.of());
         follower = server.getDivision(group.id());
-        methods = new ConsensusMethods(server);
+        methods = new ConsensusMethods(server, new CandidateTieBreak());
         header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8("n1"))
                 .setReplyId(ByteString.copyFromUtf8("n2"))
