@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.store.Identity;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
@@ -14,6 +13,7 @@ import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.raft.transport.PeerAddress;
+import io.holdfast.store.Identity;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;

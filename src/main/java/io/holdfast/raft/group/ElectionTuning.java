@@ -1,6 +1,5 @@
 package io.holdfast.raft.group;
 
-import java.util.Set;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.raft.config.ConsensusProperties;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
  * keeps a long round trip in a file for its next start.
  */
 public final class ElectionTuning implements LinkMonitor {
+
+    public static final Duration TICK = Duration.ofSeconds(1);
 
     static final String FILE = "round-trip";
 
@@ -80,8 +82,10 @@ public final class ElectionTuning implements LinkMonitor {
             return;
         }
         var all = nodes.get();
-var remaining = all.stream().filter(node -> founders.contains(node.node())).toList();
-var addresses = (remaining.isEmpty() ? all : remaining).stream().map(ClusterNode::address).toList();
+        var remaining =
+                all.stream().filter(node -> founders.contains(node.node())).toList();
+        var addresses = (remaining.isEmpty() ? all : remaining)
+                .stream().map(ClusterNode::address).toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             addresses.forEach(address -> threads.execute(() -> pingWhileFar(address)));
         }
@@ -103,7 +107,7 @@ var addresses = (remaining.isEmpty() ? all : remaining).stream().map(ClusterNode
         }
     }
 
-    /** Updates the file if the round trip has changed by more than a tenth; called periodically. */
+    /** Updates the file if the round trip has changed by more than a tenth; called every {@link #TICK}. */
     public synchronized void tick() {
         var addresses = members.get();
         var roundTrip = longest(addresses);
