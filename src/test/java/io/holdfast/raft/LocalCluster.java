@@ -12,7 +12,9 @@ import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.nodes.NodeCommand;
 import io.holdfast.nodes.NodePrimitive;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
@@ -77,6 +79,7 @@ final class LocalCluster implements AutoCloseable {
     private BiConsumer<String, RaftNode> beforeStart = (_, _) -> {};
     private final List<String> members = new ArrayList<>();
     private final Map<String, String> joined = new LinkedHashMap<>();
+    private final Map<String, NodeCommand.Locate> locations = new ConcurrentHashMap<>();
     private int voters = ClusterProperties.VOTERS_DEFAULT;
     private Duration replaceAfter = Duration.ZERO;
     private int replicas = ClusterProperties.VOTERS_DEFAULT;
@@ -243,6 +246,17 @@ final class LocalCluster implements AutoCloseable {
         return this;
     }
 
+    /** Sets the role that the node has from its next start. */
+    LocalCluster role(String node, NodeRole role) {
+        return locate(node, "", "", role);
+    }
+
+    /** Sets the labels and the role that the node has from its next start. */
+    LocalCluster locate(String node, String zone, String region, NodeRole role) {
+        locations.put(node, new NodeCommand.Locate(node, zone, region, role));
+        return this;
+    }
+
     /** Sets the number of replicas of each data group. */
     LocalCluster replicas(int most) {
         replicas = most;
@@ -256,7 +270,9 @@ final class LocalCluster implements AutoCloseable {
     }
 
     private RatisCoordinationGroup start(String node, int configuredGroups, ClusterProperties cluster) {
-        var properties = new NodeProperties(node, data(node), "127.0.0.1", 0);
+        var location = locations.getOrDefault(node, NodeCommand.Locate.unset(node));
+        var properties = new NodeProperties(
+                node, data(node), "127.0.0.1", 0, location.zone(), location.region(), location.role());
         var dependencies = new NodeSetup(
                 properties,
                 cluster,
