@@ -133,6 +133,7 @@ final class NodeParticipation {
     }
 
     private void found(Identity founder) {
+        engineStart.measureLinks(founder);
         refusal = restore.install(founder);
         if (refusal != null) {
             return;
@@ -148,6 +149,7 @@ final class NodeParticipation {
     }
 
     private void rejoin(Identity newcomer) {
+        engineStart.measureLinks(newcomer);
         settle(newcomer);
         LOG.warn("this disk is empty: node={} joining as peer={}", newcomer.node(), newcomer.peer());
         enter(restartEngine(newcomer));

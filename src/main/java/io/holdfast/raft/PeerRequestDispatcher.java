@@ -81,7 +81,8 @@ final class PeerRequestDispatcher {
         return switch (peerRequest) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
-            case PeerRequest.ConfirmIndex asked -> inGroup(asked.group(), PeerRequestDispatcher::confirmIndex);
+            case PeerRequest.ConfirmIndex asked ->
+                inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(asked.asker())));
             case PeerRequest.Admit asked -> inGroup(asked.group(), group -> group.admitPeer(asked));
             case PeerRequest.AskReadiness asked -> inGroup(asked.group(), this::readinessToLead);
             case PeerRequest.Propose asked -> asLeader(asked.group(), group -> execute(group, asked));
@@ -180,11 +181,6 @@ final class PeerRequestDispatcher {
         } catch (ClusterException e) {
             return new PeerResponse.Declined(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static PeerResponse confirmIndex(LocalGroup group) {
-
-        return new PeerResponse.Confirmed(group.confirmIndex());
     }
 
     private static PeerResponse termOf(LocalGroup group) {

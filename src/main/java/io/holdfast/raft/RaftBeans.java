@@ -1,11 +1,14 @@
 package io.holdfast.raft;
 
+import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.cluster.LoadSurvey;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.StateMemory;
 import io.holdfast.core.FeatureBound;
@@ -16,6 +19,7 @@ import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.config.VerifyProperties;
+import io.holdfast.raft.group.ElectionTuning;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeSetup;
@@ -140,6 +144,22 @@ class RaftBeans {
     @Bean
     NodeRegions nodeRegions(RaftNode raftNode) {
         return raftNode.clusterMembership().nodeRegistry();
+    }
+
+    @Bean
+    LinkMonitor linkMonitor(RaftNode raftNode) {
+        return raftNode.electionTuning();
+    }
+
+    @Bean
+    PeriodicTask roundTripRecording(RaftNode raftNode) {
+        return new PeriodicTask("round-trips", ElectionTuning.TICK, raftNode.electionTuning()::tick);
+    }
+
+    @Bean
+    PeriodicTask clusterEventReporting(CoordinationGroup group, FeatureLevel level) {
+        return new PeriodicTask(
+                "cluster-events", ClusterEventReporter.TICK, new ClusterEventReporter(group, level)::tick);
     }
 
     @Bean

@@ -5,6 +5,7 @@ import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.DiskLimit;
+import io.holdfast.raft.group.ElectionTuning;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.GroupTicker;
 import io.holdfast.raft.group.LocalGroup;
@@ -176,6 +177,10 @@ final class RaftNode {
     /** The state change log of each group, the coordination group first. */
     List<StateChangeLog> stateChangeLogs() {
         return stateChangeLogs;
+    }
+
+    ElectionTuning electionTuning() {
+        return groups.electionTuning();
     }
 
     GroupGates gates() {
