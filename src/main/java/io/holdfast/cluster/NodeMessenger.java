@@ -21,6 +21,11 @@ public interface NodeMessenger {
      */
     CompletableFuture<Payload> ask(String node, Payload request, Duration timeout);
 
+    /** Extends a timeout that suits a local network if the link to this node is long. */
+    default Duration timeoutFor(String node, Duration local) {
+        return local;
+    }
+
     /**
      * Registers the handler of requests to this node; it runs on a thread for each request. Called once, before the
      * node starts.
