@@ -131,8 +131,7 @@ public final class MembershipChanges implements Reconfiguration {
             }
         }
         if (current.size() >= voters
-                || (!asked.isReady()
-                        && voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000))) {
+                || voterSelection.mustYield(asked.newcomer().node(), System.nanoTime() / 1_000_000)) {
             return new PeerResponse.Admission(Stage.FULL);
         }
         return asked.isReady()
