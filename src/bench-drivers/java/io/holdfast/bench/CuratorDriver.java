@@ -145,7 +145,7 @@ final class CuratorDriver implements Driver {
                 if (code != KeeperException.Code.OK) {
                     throw KeeperException.create(code);
                 }
-                return new Entry(value, stat.getMzxid());
+                return new Entry(value.length, stat.getMzxid());
             });
         }
 

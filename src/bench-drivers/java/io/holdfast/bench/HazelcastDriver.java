@@ -56,7 +56,7 @@ final class HazelcastDriver implements Driver {
             if (value == null) {
                 throw new IOException(key + " is missing");
             }
-            return new Entry(value, 0);
+            return new Entry(value.length, 0);
         }
 
         @Override

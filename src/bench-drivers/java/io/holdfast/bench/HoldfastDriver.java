@@ -87,8 +87,8 @@ final class HoldfastDriver implements Driver {
 
         @Override
         public Entry get(String key) throws IOException {
-            var entry = cache.get(key).orElseThrow(() -> new IOException(key + " is missing"));
-            return new Entry(entry.value().bytes(), entry.version());
+            var entry = cache.getReadOnly(key).orElseThrow(() -> new IOException(key + " is missing"));
+            return new Entry(entry.value().remaining(), entry.version());
         }
 
         @Override

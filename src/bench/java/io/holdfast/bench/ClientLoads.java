@@ -112,7 +112,7 @@ record ClientLoads(Driver driver, Cluster cluster) {
         public void read(int key) throws IOException {
             long expected = written.get(key);
             var entry = cache.get(KEYS.get(key));
-            if (entry.value().length != VALUE.length) {
+            if (entry.size() != VALUE.length) {
                 throw new IOException("unexpected value of " + KEYS.get(key));
             }
             if (entry.version() < expected) {

@@ -85,7 +85,7 @@ class ClientLoadsTest {
 
         @Override
         public Entry get(String key) {
-            return new Entry(value, isBroken ? 0 : version.get());
+            return new Entry(value.length, isBroken ? 0 : version.get());
         }
 
         @Override

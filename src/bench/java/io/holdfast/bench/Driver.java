@@ -21,8 +21,8 @@ interface Driver extends AutoCloseable {
         void release() throws IOException;
     }
 
-    /** A value, and a number that increases with each write of its key; 0 if the system has no such number. */
-    record Entry(byte[] value, long version) {}
+    /** The size of a value, and a number that increases with each write of its key; 0 if the system has none. */
+    record Entry(int size, long version) {}
 
     /** A cache, used by one thread. */
     interface Cache {

@@ -44,9 +44,14 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
 
     /** Returns the entry from a local copy, or null if there is none. */
     CacheLookup copy(String key) {
-        var table = lease == null ? null : lease.table();
-        var copy = table == null ? null : table.get(new CopyTable.Key(normalizedName, key));
+        var copy = sharedCopy(key);
         return copy == null ? null : withOwnBytes(copy);
+    }
+
+    /** Like {@link #copy}, but with the bytes that all readers share, which must not be modified. */
+    CacheLookup sharedCopy(String key) {
+        var table = lease == null ? null : lease.table();
+        return table == null ? null : table.get(new CopyTable.Key(normalizedName, key));
     }
 
     CacheLookup read(String key, Wait wait) throws InterruptedException {

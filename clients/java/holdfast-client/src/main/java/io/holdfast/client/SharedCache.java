@@ -121,6 +121,15 @@ public final class SharedCache {
     }
 
     /**
+     * Like {@link #get(String)}, but returns the value in a read-only buffer. This is faster for a {@linkplain
+     * #withLocalCopies local copy}, whose bytes need not be duplicated.
+     */
+    public Optional<ReadOnlyEntry> getReadOnly(String key) {
+        var copy = reads.sharedCopy(key);
+        return (copy == null ? get(key) : copy.entry()).map(ReadOnlyEntry::of);
+    }
+
+    /**
      * Returns the value for the key, loading and storing it if it is missing. Only one caller in the cluster runs its
      * loader; the others wait for the result.
      *

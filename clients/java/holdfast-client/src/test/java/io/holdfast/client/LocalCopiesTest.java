@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import static io.holdfast.client.Waits.async;
 import static io.holdfast.client.Waits.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -106,6 +107,24 @@ class LocalCopiesTest extends FakeNodeFixture {
         assertEquals("old", cache.getOrLease("a").entry().orElseThrow().value().text());
         assertEquals("old", cache.getAll(List.of("a")).get("a").value().text());
         assertEquals(before, requests());
+    }
+
+    @Test
+    void readOnlyValueIsUnaffectedByOtherReadersAndLaterWrites() {
+        awaitCopy();
+        int before = requests();
+        var first = cache.getReadOnly("a").orElseThrow().value();
+        var second = cache.getReadOnly("a").orElseThrow().value();
+        assertEquals(before, requests());
+        assertTrue(first.isReadOnly());
+        assertEquals("old", UTF_8.decode(first).toString());
+
+        value = "new";
+        invalidate(1);
+
+        var third = cache.getReadOnly("a").orElseThrow().value();
+        assertEquals("new", UTF_8.decode(third).toString());
+        assertEquals("old", UTF_8.decode(second).toString());
     }
 
     @Test
