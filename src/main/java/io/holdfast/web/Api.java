@@ -12,6 +12,9 @@ public final class Api {
     /** Response header: the leader, if the request was forwarded or redirected to it. */
     public static final String LEADER = "Holdfast-Leader";
 
+    /** Response header of a queue with one shard: the node that serves its messages without forwarding. */
+    public static final String QUEUE_LEADER = "Holdfast-Queue-Leader";
+
     /** Request header: {@code forward} or {@code redirect}, if the node is not the leader. */
     public static final String ROUTING = "Holdfast-Routing";
 

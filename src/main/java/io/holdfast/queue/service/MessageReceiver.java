@@ -162,6 +162,7 @@ public final class MessageReceiver {
             QueueDefinition queue, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
         requireSupported(receiveOptions);
         mutation.check();
+        shardRouter.announceLeader(queue, mutation);
         var received = new Collected(queue, receiveOptions, mutation);
         var from = receiveOptions.shard() == null
                 ? ShardRouter.of(queue)

@@ -67,6 +67,7 @@ public final class MessageSender {
     public SendResult send(QueueDefinition queue, OutgoingMessage outgoingMessage, DataGroupMutation mutation) {
         var newMessage = newMessage(queue, outgoingMessage);
         mutation.check();
+        shardRouter.announceLeader(queue, mutation);
         if (outgoingMessage.group() == null && outgoingMessage.deduplicationId() == null && leadsAny(queue)) {
             mutation.generateKey(key -> shardRouter
                     .groupOf(ShardRouter.of(queue, route(outgoingMessage, key, 0)))
@@ -86,6 +87,7 @@ public final class MessageSender {
         var results = new SendResult[parsedMessages.size()];
         var parts = parts(queue, parsedMessages, mutation.key(), results);
         mutation.check();
+        shardRouter.announceLeader(queue, mutation);
         if (parts.isEmpty()) {
             throw new ProblemException(Objects.requireNonNull(results[0].problem()));
         }

@@ -100,6 +100,7 @@ public final class MessageSettler {
             messageReceiver.requireSupported(receiveOptions);
         }
         mutation.check();
+        shardRouter.announceLeader(queue, mutation);
         var parts = parts(queue, decisions);
         var receivingPart = receiveOptions == null ? null : receivingPart(parts, receiveOptions);
         var replies = shardRouter.each(

@@ -119,6 +119,14 @@ public final class ShardRouter {
         return groups.group(table.group(HashSlots.of(shard.queue().value(), shard.number())));
     }
 
+    /** Names the leader of a queue with one shard in the response, so that the client can save a hop next time. */
+    void announceLeader(QueueDefinition queue, DataGroupMutation mutation) {
+        var leader = queue.settings().shards() == 1 ? groupOf(of(queue, 0)).leader() : null;
+        if (leader != null) {
+            mutation.queueLeader(leader.node());
+        }
+    }
+
     public static List<Shard> of(QueueDefinition queue) {
         return of(queue.queue(), queue.settings().shards());
     }

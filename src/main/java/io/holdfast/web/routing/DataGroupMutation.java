@@ -80,6 +80,11 @@ public final class DataGroupMutation extends Mutation {
         return DisconnectDetection.isClientThere(bufferedRequest);
     }
 
+    /** Sets the response header {@value Api#QUEUE_LEADER}. */
+    public void queueLeader(String node) {
+        response.setHeader(Api.QUEUE_LEADER, node);
+    }
+
     /** The idempotency key of the request. */
     public String key() {
         return bufferedRequest.key().key();

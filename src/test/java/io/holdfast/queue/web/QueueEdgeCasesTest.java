@@ -6,12 +6,14 @@ import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.Shard;
 import io.holdfast.testing.Eventually;
+import io.holdfast.web.Api;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
 import io.holdfast.web.SwitchableFeatureLevel;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,6 +67,22 @@ class QueueEdgeCasesTest {
     void unsatisfiableDefinitionIsRefused(String settings, String remedy) {
         assertThat(http.put(queue, settings).detail()).contains(remedy);
         assertThat(http.get(queue).status()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "4, false"})
+    void onlyAQueueWithOneShardNamesItsLeader(int shards, boolean isNamed) {
+        define("{\"shards\":" + shards + "}");
+        var sent = http.post(queue + "/messages", "1");
+        var batch = http.post(queue + "/messages/batch", "{\"messages\":[{\"body\":2}]}");
+        var received = http.post(queue + "/receive", "{}");
+        var settled =
+                http.post(queue + "/settle", "{\"acks\":[" + received.json().at("/messages/0/receipt") + "]}");
+
+        assertThat(List.of(sent, batch, received, settled))
+                .allMatch(response -> response.status() < 300)
+                .allMatch(response ->
+                        String.valueOf(response.header(Api.QUEUE_LEADER)).matches("n[12]") == isNamed);
     }
 
     @Test

@@ -3,7 +3,11 @@ package io.holdfast.client;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Tracks the health of the configured nodes, and chooses the node for each request. */
@@ -24,6 +28,9 @@ final class Nodes {
         volatile Health health = Health.UNKNOWN;
         private volatile String name = "";
 
+        /** Orders the nodes for cache requests, differently in each client. */
+        private final int cacheRank = ThreadLocalRandom.current().nextInt();
+
         private Node(URI base) {
             this.base = base;
         }
@@ -38,7 +45,10 @@ final class Nodes {
         }
     }
 
+    private static final int QUEUE_LEADERS_MAX = 4_096;
+
     final List<Node> all;
+    private final Map<String, String> queueLeaders = new ConcurrentHashMap<>();
     private volatile String leader = "";
 
     Nodes(Collection<URI> bases) {
@@ -51,8 +61,9 @@ final class Nodes {
     }
 
     /**
-     * Chooses among the healthiest of the nodes that have not been tried, of which there must be one. Requests that
-     * prefer no node are spread at random.
+     * Chooses among the healthiest of the nodes that have not been tried, of which there must be one. Cache requests
+     * stay with one node, so that an entry is fetched and invalidated there alone. Other requests that prefer no node
+     * are spread at random.
      */
     Node choose(Request request, Collection<Node> tried) {
         var candidates = new ArrayList<Node>();
@@ -67,14 +78,21 @@ final class Nodes {
                 candidates.add(node);
             }
         }
-        var preferred = request.prefersLeader() ? leader : request.preferredNode();
+        var preferred = preferredName(request);
         for (var node : candidates) {
             if (!preferred.isEmpty() && node.name.equals(preferred)) {
                 return node;
             }
         }
+        if (request.isForCache()) {
+            return Collections.min(candidates, Comparator.comparingInt(node -> node.cacheRank));
+        }
         return candidates.get(
                 request.prefersLeader() ? 0 : ThreadLocalRandom.current().nextInt(candidates.size()));
+    }
+
+    private String preferredName(Request request) {
+        return request.prefersLeader() ? leader : queueLeaders.getOrDefault(request.queue(), request.preferredNode());
     }
 
     boolean haveAllFailed() {
@@ -89,6 +107,15 @@ final class Nodes {
             leader = forwardedTo;
         } else if (request.isChange() && request.prefersLeader() && reply.status() < 300) {
             leader = node.name;
+        }
+        noteQueueLeader(request.queue(), reply.header("Holdfast-Queue-Leader"));
+    }
+
+    private void noteQueueLeader(String queue, String name) {
+        if (queue.isEmpty() || name.isEmpty()) {
+            queueLeaders.remove(queue);
+        } else if (queueLeaders.put(queue, name) == null && queueLeaders.size() > QUEUE_LEADERS_MAX) {
+            queueLeaders.clear(); // each queue in use is learned again from its next response
         }
     }
 

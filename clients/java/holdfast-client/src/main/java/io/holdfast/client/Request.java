@@ -15,6 +15,8 @@ final class Request {
     /** The characters that HTTP does not allow in a header name. */
     private static final String SEPARATORS = "\"(),/:;<=>?@[\\]{}";
 
+    private static final String QUEUES = "/api/v1/queues/";
+
     /** Shared by all retries, so that a change takes effect only once; null if none is sent. */
     private String idempotencyKey;
 
@@ -49,7 +51,7 @@ final class Request {
         this.target = target;
         isChange = !method.equals("GET");
         idempotencyKey = isChange ? UUID.randomUUID().toString() : null;
-        prefersLeader = isChange && !target.startsWith("/api/v1/queues/") && !target.startsWith("/api/v1/cache");
+        prefersLeader = isChange && !target.startsWith(QUEUES) && !isForCache();
     }
 
     static Request get(String target) {
@@ -160,6 +162,16 @@ final class Request {
 
     boolean prefersLeader() {
         return prefersLeader;
+    }
+
+    boolean isForCache() {
+        return target.startsWith("/api/v1/cache");
+    }
+
+    /** Returns the encoded name of the queue whose messages the request concerns, or an empty string. */
+    String queue() {
+        int end = target.startsWith(QUEUES) ? target.indexOf('/', QUEUES.length()) : -1;
+        return end < 0 ? "" : target.substring(QUEUES.length(), end);
     }
 
     String preferredNode() {

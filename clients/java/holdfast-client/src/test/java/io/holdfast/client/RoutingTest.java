@@ -10,6 +10,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +58,35 @@ class RoutingTest {
     void changesGoToTheLeaderThatAFollowerNames() {
         follower.on("/change", call -> Answer.json(200, Map.of()).with("Holdfast-Leader", leader.address()));
         eventually(() -> IntStream.range(0, 20).allMatch(round -> changeReaches(leader)));
+    }
+
+    private Set<String> nodesReached(String... path) {
+        return IntStream.range(0, 40)
+                .mapToObj(round -> cluster.send(Request.post(Request.path(path), Map.of())))
+                .map(reply -> reply.header("Holdfast-Node"))
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void queueRequestsFollowTheLeaderOfTheirQueue() {
+        for (var named : List.of(leader, follower)) {
+            var answer = Answer.json(200, Map.of()).with("Holdfast-Queue-Leader", named.address());
+            List.of(leader, follower).forEach(node -> node.on("/jobs/messages", call -> answer));
+            eventually(() -> nodesReached("queues", "jobs", "messages").equals(Set.of(named.address())));
+            eventually(() -> nodesReached("queues", "other", "messages").size() == 2);
+        }
+        follower.close();
+        eventually(() -> nodesReached("queues", "jobs", "messages").equals(Set.of(leader.address())));
+    }
+
+    @Test
+    void cacheRequestsStayWithOneNodeUntilItFails() {
+        eventually(() -> nodesReached("caches", "users", "purge").size() == 1);
+        boolean usesLeader = nodesReached("caches", "users", "purge").contains(leader.address());
+
+        (usesLeader ? leader : follower).close();
+
+        assertEquals(Set.of((usesLeader ? follower : leader).address()), nodesReached("caches", "users", "purge"));
     }
 
     @Test
