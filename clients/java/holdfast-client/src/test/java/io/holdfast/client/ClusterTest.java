@@ -243,10 +243,10 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
         var process = start(PausedHolder.class);
         try (var output = process.inputReader()) {
             long token = Long.parseLong(output.readLine().replace("token ", ""));
-            signal(process, "STOP");
+            Signals.send(process, "STOP");
             try (var hold = holdfast.locks().acquire("paused", LockOptions.waiting(Duration.ofMinutes(1)))) {
                 assertTrue(hold.token() > token);
-                signal(process, "CONT");
+                Signals.send(process, "CONT");
                 resume(process);
                 assertEquals(
                         List.of("held false", "refused guard-failed", "lost"),
@@ -331,14 +331,6 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
         return servers.requests().send(Request.get(Request.path("locks", lock))).json();
     }
 
-    private static void signal(Process process, String signal) throws IOException, InterruptedException {
-        assertEquals(
-                0,
-                new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()))
-                        .start()
-                        .waitFor());
-    }
-
     /** No lock is lost, the tokens stay the same, and every waiter is served. No message is lost either. */
     @Test
     @Order(Integer.MAX_VALUE)
@@ -376,9 +368,9 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
         var load = new LockLoad(holdfast);
         load.awaitProgress();
         var frozen = servers.process(servers.leader());
-        signal(frozen, "STOP");
+        Signals.send(frozen, "STOP");
         load.awaitProgress();
-        signal(frozen, "CONT");
+        Signals.send(frozen, "CONT");
         load.awaitProgress();
         var traffic = new QueueTraffic(holdfast.queue("outlives"));
         servers.process(servers.leader()).destroyForcibly().onExit().join();

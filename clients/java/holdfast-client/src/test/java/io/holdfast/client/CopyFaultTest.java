@@ -149,14 +149,6 @@ class CopyFaultTest {
         eventually(() -> floors.reads(reader.number()) > before + 10 * ReadFloors.KEYS);
     }
 
-    private static void signal(Process process, String signal) throws Exception {
-        assertEquals(
-                0,
-                new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid())
-                        .start()
-                        .waitFor());
-    }
-
     @Test
     @Order(1)
     void copiesFollowWritesAndAreReturnedAtShutdown() throws Exception {
@@ -176,13 +168,13 @@ class CopyFaultTest {
     @Test
     @Order(2)
     void pausedKilledAndDisconnectedClientsReadNothingStale() throws Exception {
-        try (var link = new CuttableLink(servers.addresses()[0])) {
+        try (var link = new TcpRelay(servers.addresses()[0])) {
             var paused = reader(Map.of(), servers.addresses());
             var killed = reader(Map.of(), servers.addresses());
             var disconnected = reader(slowClock(), link.address());
             awaitCopies(paused, killed, disconnected);
 
-            signal(paused.process(), "STOP");
+            Signals.send(paused.process(), "STOP");
             killed.process().destroyForcibly();
             link.cut();
             writeAll();
@@ -190,7 +182,7 @@ class CopyFaultTest {
             for (int key = 0; key < ReadFloors.KEYS; key++) {
                 assertEquals(List.of(), holders(key), "no later write waits for these clients");
             }
-            signal(paused.process(), "CONT");
+            Signals.send(paused.process(), "CONT");
             awaitReads(paused);
         }
     }
@@ -203,12 +195,12 @@ class CopyFaultTest {
         var mobile = reader(Map.of(), servers.addresses());
         awaitCopies(stranded, mobile);
 
-        signal(servers.process(failing), "STOP");
+        Signals.send(servers.process(failing), "STOP");
         try {
             writeAll();
             awaitReads(mobile);
         } finally {
-            signal(servers.process(failing), "CONT");
+            Signals.send(servers.process(failing), "CONT");
         }
         awaitReads(stranded);
         awaitCopies(stranded, mobile);

@@ -38,7 +38,7 @@ interface LockWaitContract {
     @Test
     default void threeHundredWaitersShareAFewConnectionsAndAreServedInOrder() throws Exception {
         awaitLockBatches();
-        try (var proxy = new CountingProxy(servers().addresses()[servers().leader()]);
+        try (var proxy = new TcpRelay(servers().addresses()[servers().leader()]);
                 var holdfast = servers().client().nodes(proxy.address()).build()) {
             var lock = holdfast.locks().lock("crowded");
             lock.lock();
@@ -70,7 +70,7 @@ interface LockWaitContract {
     @Test
     default void waitersForPermitsAndLeadershipShareAFewConnections() throws Exception {
         awaitLockBatches();
-        try (var proxy = new CountingProxy(servers().addresses()[servers().leader()]);
+        try (var proxy = new TcpRelay(servers().addresses()[servers().leader()]);
                 var holdfast = servers().client().nodes(proxy.address()).build()) {
             var semaphore = holdfast.semaphore("crowded");
             var election = holdfast.election("crowded");

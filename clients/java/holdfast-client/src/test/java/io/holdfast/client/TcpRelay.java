@@ -1,0 +1,72 @@
+package io.holdfast.client;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Relays connections to a node on loopback. Once it is cut, it discards all bytes, but keeps the connections open. */
+final class TcpRelay implements AutoCloseable {
+
+    private final ServerSocket listener = new ServerSocket(Ports.next(), 500, InetAddress.getLoopbackAddress());
+    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private volatile boolean isCut;
+
+    TcpRelay(String node) throws IOException {
+        int port = URI.create(node).getPort();
+        Waits.async(() -> {
+            while (true) {
+                relay(listener.accept(), new Socket(InetAddress.getLoopbackAddress(), port));
+            }
+        });
+    }
+
+    private void relay(Socket client, Socket node) {
+        sockets.addAll(List.of(client, node));
+        Waits.async(() -> copy(client, node));
+        Waits.async(() -> copy(node, client));
+    }
+
+    private Void copy(Socket from, Socket to) throws IOException {
+        try {
+            to.setTcpNoDelay(true);
+            var bytes = new byte[8_192];
+            for (int count; (count = from.getInputStream().read(bytes)) >= 0; ) {
+                if (!isCut) {
+                    to.getOutputStream().write(bytes, 0, count);
+                }
+            }
+            return null;
+        } finally {
+            if (!isCut) {
+                sockets.removeAll(List.of(from, to));
+                from.close();
+                to.close();
+            }
+        }
+    }
+
+    /** Returns the number of open connections. */
+    int connections() {
+        return sockets.size() / 2;
+    }
+
+    String address() {
+        return "http://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    void cut() {
+        isCut = true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        for (var socket : sockets) {
+            socket.close();
+        }
+    }
+}
