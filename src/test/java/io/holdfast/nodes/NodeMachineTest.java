@@ -7,6 +7,9 @@ import io.holdfast.core.Stamp;
 import io.holdfast.nodes.NodeCommand.Allot;
 import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Enlist;
+import io.holdfast.nodes.NodeCommand.Locate;
+import io.holdfast.nodes.NodeCommand.PreferLeader;
+import io.holdfast.nodes.NodeCommand.PreferRegions;
 import io.holdfast.nodes.NodeCommand.Remove;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeRecord.Status;
@@ -160,6 +163,47 @@ class NodeMachineTest {
     }
 
     /** Release 2b42174 wrote only the node registry's version and the nodes. */
+    @Test
+    void topologySurvivesASnapshotAndAddsNoRowsWhileEmpty() {
+        ask(place("n1", "n1", 1));
+        ask(new Allot(0, List.of("n1")));
+        ask(Locate.unset("n1"));
+        var plain = new Rows();
+        machine.save(plain);
+        assertThat(plain.all()).hasSize(4);
+
+        var location = new Locate("n1", "a", "eu", NodeRole.DATA);
+        ask(location);
+        ask(new PreferRegions(List.of("eu")));
+        ask(new PreferLeader(0, "n1"));
+        var rows = new Rows();
+        machine.save(rows);
+        var loaded = new NodeMachine();
+        loaded.load(rows.source(), NodePrimitive.NODES.snapshotVersion());
+
+        assertThat(loaded.topology())
+                .isEqualTo(new Topology(List.of(location), List.of("eu"), List.of(new PreferLeader(0, "n1"))));
+        assertThat(loaded.allotments()).isEqualTo(machine.allotments());
+        assertThat(loaded.list()).isEqualTo(machine.list());
+    }
+
+    @Test
+    void removedNodeLosesItsLabelsAndLeaderships() {
+        ask(place("n1", "n1", 1));
+        ask(place("n2", "n2", 2));
+        var location = new Locate("n2", "a", "", NodeRole.AUTO);
+        ask(location);
+        ask(new PreferLeader(0, "n2"));
+        ask(location);
+        assertThat(machine.topology().leaderOf(0)).isEqualTo("n2");
+
+        ask(retire("n2"));
+        ask(new Remove("n2", "n2"));
+
+        assertThat(ask(location)).isEqualTo(new Refused(Reason.UNKNOWN_NODE));
+        assertThat(machine.topology()).isEqualTo(Topology.EMPTY);
+    }
+
     @Test
     void aSnapshotOfRelease2b42174IsReadable() {
         ask(place("n1", "n1", 1));
