@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,20 @@ public record ClusterView(
     /** The group that holds sessions and locks. */
     public RaftGroupView coordination() {
         return groups.getFirst();
+    }
+
+    /** The sorted member nodes of each group, in the order of the groups; an empty list where they are unknown. */
+    public Map<String, List<String>> members() {
+        var members = new LinkedHashMap<String, List<String>>();
+        for (var group : groups) {
+            members.put(
+                    group.group(),
+                    group.peers().stream()
+                            .map(peer -> peer.member().node())
+                            .sorted()
+                            .toList());
+        }
+        return members;
     }
 
     public boolean leads() {

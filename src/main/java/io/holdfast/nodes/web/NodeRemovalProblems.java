@@ -37,7 +37,11 @@ final class NodeRemovalProblems {
         var left = nodes.stream()
                 .filter(one -> !is(one, node) && one.standing() == MembershipState.VOTER)
                 .toList();
-        if (left.size() < VOTERS_MIN && !isForced) {
+        // A live data node takes the vacated vote.
+        long successors = nodes.stream()
+                .filter(one -> one.standing() == MembershipState.DATA && one.state() == PeerState.ALIVE)
+                .count();
+        if (left.size() + successors < VOTERS_MIN && !isForced) {
             return Problem.of(
                             TOO_FEW_VOTERS,
                             "without " + node + " there would be " + left.size()

@@ -6,6 +6,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.nodes.web.NodeController.RemovalView;
+import io.holdfast.nodes.web.PlacementController.PlacementView;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
@@ -27,6 +28,8 @@ class NodeWebConfiguration {
     ApiDocs nodeDocs() {
         return ApiDocs.of(
                 NodeRemovalProblems.class,
+                OperationDocs.of("getPlacement", PlacementView.class),
+                OperationDocs.of("setPlacement", PlacementView.class),
                 OperationDocs.of("removeNode", RemovalView.class).removes());
     }
 

@@ -1,7 +1,9 @@
 package io.holdfast.web.server;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.cluster.ClusterView;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.NodeSurvey.Reply;
@@ -9,6 +11,9 @@ import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.web.Api;
+import io.holdfast.web.server.LayoutResponses.LinksView;
+import io.holdfast.web.server.LayoutResponses.RebalancingView;
+import io.holdfast.web.server.LayoutResponses.SurvivalView;
 import io.holdfast.web.server.NodeFiguresResponses.FiguresView;
 import io.holdfast.web.server.NodeFiguresResponses.Missing;
 import io.swagger.v3.oas.annotations.Operation;
@@ -19,6 +24,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -40,8 +46,10 @@ class ClusterController {
      * @param leader the leader of the coordination group; null if none is known
      * @param groups the Raft groups and their leaders, the coordination group first
      * @param quarantined the data that nodes have moved aside before they rebuilt their replicas
+     * @param survives null while this node does not know the members of all groups
      */
     @Schema(name = "Cluster")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record ClusterStatusView(
             String node,
             @JsonInclude @Nullable String leader,
@@ -49,7 +57,12 @@ class ClusterController {
             String clusterId,
             List<NodeView> nodes,
             List<LedGroupView> groups,
-            List<VerdictResponses.QuarantineView> quarantined) {}
+            List<VerdictResponses.QuarantineView> quarantined,
+            String name,
+            List<String> leaderRegions,
+            @Nullable SurvivalView survives,
+            RebalancingView rebalancing,
+            @Nullable LinksView links) {}
 
     /**
      * A Raft group: one for coordination, such as locks and sessions, and others for the data of queues and caches.
@@ -113,16 +126,31 @@ class ClusterController {
                     description =
                             "NO_ANSWER: no response within half a second; EARLIER_VERSION: the node is not upgraded yet")
             @Nullable
-            Missing figuresMissing) {}
+            Missing figuresMissing,
+
+            @Nullable String zone,
+            @Nullable String region,
+            @Schema(description = "auto, data or edge") String configuredRole) {}
+
+    private record ClusterName(String value) {}
 
     private final CoordinationGroup coordinationGroup;
     private final NodeSurvey survey;
     private final ReplicaVerification verification;
+    private final @Nullable LinkMonitor links;
+    private final ClusterName name;
 
-    ClusterController(CoordinationGroup coordinationGroup, NodeSurvey survey, ReplicaVerification verification) {
+    ClusterController(
+            CoordinationGroup coordinationGroup,
+            NodeSurvey survey,
+            ReplicaVerification verification,
+            @Nullable LinkMonitor links,
+            @Value("${holdfast.cluster.name:holdfast}") String name) {
         this.coordinationGroup = coordinationGroup;
         this.survey = survey;
         this.verification = verification;
+        this.links = links;
+        this.name = new ClusterName(name);
     }
 
     @GetMapping("/cluster")
@@ -141,7 +169,7 @@ class ClusterController {
                 ? survey.ask(view.nodes().stream().map(NodeStatus::member).toList())
                 : Map.<String, Reply>of();
         var nodes = view.nodes().stream()
-                .map(node -> node(group, node, replies.get(node.member().node())))
+                .map(node -> node(view, node, replies.get(node.member().node())))
                 .toList();
         var reports = verification.all();
         var groups = view.groups().stream()
@@ -154,15 +182,21 @@ class ClusterController {
                 view.clusterId(),
                 nodes,
                 groups,
-                VerdictResponses.quarantined(reports));
+                VerdictResponses.quarantined(reports),
+                name.value(),
+                view.layout().leaderRegions(),
+                SurvivalView.of(view),
+                RebalancingView.of(view),
+                links == null ? null : LinksView.of(links.status()));
     }
 
-    private static NodeView node(RaftGroupView group, NodeStatus node, @Nullable Reply reply) {
+    private static NodeView node(ClusterView view, NodeStatus node, @Nullable Reply reply) {
         var clusterNode = node.member();
+        var labels = view.layout().labelsOf(clusterNode.node());
         return new NodeView(
                 clusterNode.node(),
                 clusterNode.peer(),
-                role(group, node).name(),
+                role(view.coordination(), node).name(),
                 node.standing().name(),
                 clusterNode.client(),
                 clusterNode.address(),
@@ -170,7 +204,10 @@ class ClusterController {
                 known(node.matchIndex()),
                 known(node.lastContactMillis()),
                 reply instanceof Reply.Answered(var figures) ? FiguresView.of(figures) : null,
-                missing(reply));
+                missing(reply),
+                labels.zone().isEmpty() ? null : labels.zone(),
+                labels.region().isEmpty() ? null : labels.region(),
+                labels.role());
     }
 
     private static @Nullable Missing missing(@Nullable Reply reply) {

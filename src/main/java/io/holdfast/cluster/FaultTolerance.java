@@ -1,0 +1,196 @@
+package io.holdfast.cluster;
+
+import io.holdfast.cluster.ClusterLayout.Labels;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many further failures leave every group with a majority, in the worst case. It is computed from the groups'
+ * actual members; those that have failed count as lost.
+ *
+ * @param limitedBy the group that tolerates the least
+ * @param reason why that group tolerates no more
+ * @param warnings where the cluster falls short of what its labels suggest, each with the remedy
+ */
+public record FaultTolerance(
+        int nodes, int zones, int regions, String limitedBy, String reason, List<String> warnings) {
+
+    /** With fewer zones or regions, one of them always has at least half of a group's members. */
+    private static final int DOMAINS_MIN = 3;
+
+    /** Returns null if this node does not know the members of all groups. */
+    public static @Nullable FaultTolerance of(ClusterView view) {
+        var failed = view.nodes().stream()
+                .filter(node -> node.state() == PeerState.FAILED)
+                .map(node -> node.member().node())
+                .toList();
+        return of(view.members(), failed, view.layout());
+    }
+
+    static @Nullable FaultTolerance of(Map<String, List<String>> members, List<String> failed, ClusterLayout layout) {
+        if (members.values().stream().anyMatch(List::isEmpty)) {
+            return null;
+        }
+        var groups = members.entrySet().stream()
+                .map(group -> new Quorum(group.getKey(), group.getValue(), failed, layout))
+                .toList();
+        var weakest = Collections.min(
+                groups,
+                Comparator.comparingInt(Quorum::regions)
+                        .thenComparingInt(Quorum::zones)
+                        .thenComparingInt(Quorum::margin));
+        return new FaultTolerance(
+                Math.max(0, groups.stream().mapToInt(Quorum::margin).min().orElseThrow()),
+                groups.stream().mapToInt(Quorum::zones).min().orElseThrow(),
+                weakest.regions(),
+                weakest.name(),
+                weakest.describe(),
+                warnings(groups, layout));
+    }
+
+    /** The greatest tolerated loss in words, such as "any one zone". */
+    public String summary() {
+        if (regions > 0) {
+            return any(regions, "region");
+        }
+        if (zones > 0) {
+            return any(zones, "zone");
+        }
+        return nodes > 0 ? any(nodes, "node") : "no node";
+    }
+
+    private static String any(int count, String kind) {
+        return count == 1 ? "any one " + kind : "any " + count + " " + kind + "s";
+    }
+
+    private static List<String> warnings(List<Quorum> groups, ClusterLayout layout) {
+        var nodes = groups.stream()
+                .flatMap(group -> group.members().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        var warnings = new ArrayList<String>();
+        for (var domain : Domain.values()) {
+            var unlabelled = domain.unlabelled(nodes, layout);
+            if (unlabelled.isEmpty() && domain.partition(nodes, layout).size() >= DOMAINS_MIN) {
+                groups.stream()
+                        .filter(group -> group.withoutFailures().tolerated(domain) == 0)
+                        .findFirst()
+                        .ifPresent(group -> warnings.add(group.name() + " does not survive the loss of a "
+                                + domain.word() + "; " + remedy(group, domain)));
+            } else if (!unlabelled.isEmpty() && unlabelled.size() < nodes.size()) {
+                warnings.add("only some nodes have a %1$s; set holdfast.node.%1$s on %2$s"
+                        .formatted(domain.word(), String.join(", ", unlabelled)));
+            }
+        }
+        var regions = Domain.REGION.partition(nodes, layout).keySet();
+        layout.leaderRegions().stream()
+                .filter(region -> !regions.contains(region))
+                .forEach(region -> warnings.add("the leader region " + region
+                        + " has no member of any group; add a node there or change leaderRegions"));
+        return warnings;
+    }
+
+    private static String remedy(Quorum group, Domain domain) {
+        return group.name().equals(CoordinationGroup.GROUP)
+                ? "add or replace voters until each " + domain.word() + " has fewer than half of them"
+                : "wait for rebalancing, or add nodes or replicas until each " + domain.word()
+                        + " has fewer than half of its members";
+    }
+
+    private enum Domain {
+        ZONE,
+        REGION;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String label(Labels labels) {
+            return this == ZONE ? labels.zone() : labels.region();
+        }
+
+        List<String> unlabelled(List<String> nodes, ClusterLayout layout) {
+            return nodes.stream()
+                    .filter(node -> label(layout.labelsOf(node)).isEmpty())
+                    .toList();
+        }
+
+        /** Counts the nodes in each domain. Zones of the same name differ only if all regions are known. */
+        Map<String, Integer> partition(List<String> nodes, ClusterLayout layout) {
+            boolean isQualified =
+                    this == ZONE && REGION.unlabelled(nodes, layout).isEmpty();
+            var sizes = new TreeMap<String, Integer>();
+            for (var node : nodes) {
+                var labels = layout.labelsOf(node);
+                sizes.merge((isQualified ? labels.region() + "/" : "") + label(labels), 1, Integer::sum);
+            }
+            return sizes;
+        }
+    }
+
+    private record Quorum(String name, List<String> members, List<String> failed, ClusterLayout layout) {
+
+        Quorum withoutFailures() {
+            return new Quorum(name, members, List.of(), layout);
+        }
+
+        List<String> reachable() {
+            return members.stream().filter(node -> !failed.contains(node)).toList();
+        }
+
+        int majority() {
+            return members.size() / 2 + 1;
+        }
+
+        /** How many more members may fail; negative if the majority is lost. */
+        int margin() {
+            return reachable().size() - majority();
+        }
+
+        /** A zone lies within one region, so regions give a lower bound even without zone labels. */
+        int zones() {
+            return Math.max(tolerated(Domain.ZONE), regions());
+        }
+
+        int regions() {
+            return tolerated(Domain.REGION);
+        }
+
+        /** Removes the largest domains first. A member without a label may be in any, so it is lost with the first. */
+        int tolerated(Domain domain) {
+            var unlabelled = domain.unlabelled(reachable(), layout);
+            var labelled = reachable().stream()
+                    .filter(node -> !unlabelled.contains(node))
+                    .toList();
+            int left = margin() - unlabelled.size();
+            int count = 0;
+            for (int size : domain.partition(labelled, layout).values().stream()
+                    .sorted(Comparator.reverseOrder())
+                    .toList()) {
+                left -= size;
+                count += left >= 0 ? 1 : 0;
+            }
+            return count;
+        }
+
+        String describe() {
+            var text = name + " needs " + majority() + " of " + members.size() + " members and has "
+                    + reachable().size();
+            for (var domain : Domain.values()) {
+                if (margin() > 0 && domain.unlabelled(members, layout).isEmpty() && tolerated(domain) == 0) {
+                    var largest = Collections.max(
+                            domain.partition(reachable(), layout).entrySet(), Map.Entry.comparingByValue());
+                    return text + ", " + largest.getValue() + " of them in " + domain.word() + " " + largest.getKey();
+                }
+            }
+            return text;
+        }
+    }
+}
