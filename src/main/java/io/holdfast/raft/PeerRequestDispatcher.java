@@ -82,6 +82,8 @@ final class PeerRequestDispatcher {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->
+                inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(null)));
+            case PeerRequest.ConfirmIndexWithTerm asked ->
                 inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(asked.asker())));
             case PeerRequest.Admit asked -> inGroup(asked.group(), group -> group.admitPeer(asked));
             case PeerRequest.AskReadiness asked -> inGroup(asked.group(), this::readinessToLead);

@@ -58,6 +58,7 @@ public final class PeerMessages {
             PeerRequest.AskToRebuild.class,
             PeerRequest.AskLoad.class,
             PeerResponse.Load.class,
+            PeerRequest.ConfirmIndexWithTerm.class,
             PeerRequest.Register.class);
 
     private final Codec codec;

@@ -2,10 +2,8 @@ package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.TermConfirmation;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
-import io.holdfast.core.Since;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeCommand.Locate;
 import java.util.List;
@@ -28,17 +26,20 @@ public sealed interface PeerRequest {
     /**
      * Asks the leader for the ReadIndex: the index that the requesting member must have applied to serve a read that
      * started before this request.
-     *
-     * @param asker the requesting member's term, read after its read began; null if the leader must ask for it
      */
-    record ConfirmIndex(
-            String group,
-            @Since(FeatureBound.TOPOLOGY) @Nullable TermConfirmation asker) implements PeerRequest {
+    record ConfirmIndex(String group) implements PeerRequest {
 
-        public ConfirmIndex(String group) {
-            this(group, null);
+        public ConfirmIndex(String group, @Nullable TermConfirmation unused) {
+            this(group);
         }
     }
+
+    /**
+     * Like {@link ConfirmIndex}, but saves the leader a request for the member's term; requires feature level 5.
+     *
+     * @param asker the requesting member's term, read after its read began
+     */
+    record ConfirmIndexWithTerm(String group, TermConfirmation asker) implements PeerRequest {}
 
     /**
      * Asks the leader to add this peer to the group, in place of any older peer of the same node.
