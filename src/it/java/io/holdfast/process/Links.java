@@ -1,5 +1,6 @@
 package io.holdfast.process;
 
+import java.util.List;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -76,6 +77,11 @@ final class Links {
         var distance = new Distance(roundTrip, jitter);
         distances.put(new Link(one, other), distance);
         distances.put(new Link(other, one), distance);
+    }
+
+    /** Sets the same distance between all of these nodes. */
+    void distance(List<String> nodes, Duration roundTrip, Duration jitter) {
+        nodes.forEach(one -> nodes.forEach(other -> distance(one, other, roundTrip, jitter)));
     }
 
     /** Waits for the round trip that TCP needs to open a connection over this link's distance. */
