@@ -1,7 +1,7 @@
 package io.holdfast.process;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import io.holdfast.process.Reply.Answered;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +26,14 @@ class LongLinksIT {
     void aFrozenLeaderIsReplacedAndReportedAndNoReadIsStale() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         var plan = ClusterPlan.of("long-links", 3).with("holdfast.data-groups", 1);
-        var cluster = artifacts.of(ProcessCluster.open(plan, links -> links.distance(NODES, ROUND_TRIP, Duration.ZERO)));
+        var cluster =
+                artifacts.of(ProcessCluster.open(plan, links -> links.distance(NODES, ROUND_TRIP, Duration.ZERO)));
         try (var api = new RetryingClient(cluster)) {
-            assertThat(NODES).anySatisfy(node -> assertThat(api.get(node, "/cluster").at("/links/electionTimeoutMillis").asLong())
-                    .isGreaterThanOrEqualTo(6 * ROUND_TRIP.toMillis()));
+            assertThat(NODES)
+                    .anySatisfy(node -> assertThat(api.get(node, "/cluster")
+                                    .at("/links/electionTimeoutMillis")
+                                    .asLong())
+                            .isGreaterThanOrEqualTo(6 * ROUND_TRIP.toMillis()));
             acquire(api, "n1", "before");
             assertHeldEverywhere(api, "before");
 
@@ -53,7 +57,9 @@ class LongLinksIT {
     }
 
     private static void assertHeldEverywhere(RetryingClient api, String lock) {
-        NODES.forEach(node -> assertThat(api.get(node, "/locks/" + lock).path("holders")).as(node).hasSize(1));
+        NODES.forEach(node -> assertThat(api.get(node, "/locks/" + lock).path("holders"))
+                .as(node)
+                .hasSize(1));
     }
 
     private static JsonNode awaitEvent(RetryingClient api, String node, String since, String type, String name) {

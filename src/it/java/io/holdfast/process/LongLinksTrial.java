@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.holdfast.process.Reply.Answered;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,14 +55,20 @@ class LongLinksTrial {
 
     @Test
     void aFarNodeDoesNotDelayWritesAndItsDiskIsAtMostASecondBehind() throws Exception {
-        var plan = ClusterPlan.of("far-node", 3).with("holdfast.node.region", "${region.{node}:near}").with("region.n3", "far");
+        var plan = ClusterPlan.of("far-node", 3)
+                .with("holdfast.node.region", "${region.{node}:near}")
+                .with("region.n3", "far");
         var cluster = artifacts.of(ProcessCluster.open(plan, links -> moveThirdNode(links, FAR)));
         Map<String, Duration> ages;
         try (var api = new RetryingClient(cluster)) {
             api.put("n1", "/cluster/placement", Map.of("leaderRegions", List.of("near")));
             api.put("n1", "/caches/trial", Map.of());
             measure("warm-up", CLIENTS, 200, () -> write(api));
-            Await.until(TIMEOUT, "near leaders", () -> api.get("n1", "/cluster").path("groups").findValuesAsString("leader"), leaders -> !leaders.contains("n3"));
+            Await.until(
+                    TIMEOUT,
+                    "near leaders",
+                    () -> api.get("n1", "/cluster").path("groups").findValuesAsString("leader"),
+                    leaders -> !leaders.contains("n3"));
             awaitRoundTrips(api);
 
             var far = measure("write, n3 at 80 ms", 1, 500, () -> write(api));
@@ -82,7 +89,9 @@ class LongLinksTrial {
                     .map(ages::get)
                     .toList();
             var oldest = lost.stream().max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-            System.out.printf("archive: %d of %d writes missing, the oldest %d ms before the cut%n", lost.size(), ages.size(), oldest.toMillis());
+            System.out.printf(
+                    "archive: %d of %d writes missing, the oldest %d ms before the cut%n",
+                    lost.size(), ages.size(), oldest.toMillis());
             assertThat(oldest).isLessThan(Duration.ofSeconds(1));
         }
     }
@@ -95,7 +104,8 @@ class LongLinksTrial {
         try (var api = new RetryingClient(cluster)) {
             var leader = cluster.awaitLeader();
             var follower = cluster.namesWithout(leader).getFirst();
-            Runnable acquire = () -> api.post(leader, "/locks/" + nextName() + "/acquire", Map.of("owner", "alice", "ttl", "10m"));
+            Runnable acquire =
+                    () -> api.post(leader, "/locks/" + nextName() + "/acquire", Map.of("owner", "alice", "ttl", "10m"));
             Runnable read = () -> api.get(follower, "/locks/name-1");
             measure("warm-up", 4 * CLIENTS, 40, acquire);
             measure("warm-up", 4 * CLIENTS, 25, read);
@@ -122,17 +132,22 @@ class LongLinksTrial {
                 var frozen = cluster.awaitLeader();
                 long begun = System.nanoTime();
                 cluster.pause(frozen);
-                api.post(cluster.awaitLeaderOtherThan(frozen), "/locks/" + nextName() + "/acquire", Map.of("owner", "alice", "ttl", "10m"));
+                api.post(
+                        cluster.awaitLeaderOtherThan(frozen),
+                        "/locks/" + nextName() + "/acquire",
+                        Map.of("owner", "alice", "ttl", "10m"));
                 millis.add((System.nanoTime() - begun) / 1_000_000);
                 cluster.resume(frozen);
             }
         }
-        System.out.println("ms from the freeze to a write: " + millis.stream().sorted().toList());
+        System.out.println(
+                "ms from the freeze to a write: " + millis.stream().sorted().toList());
         assertThat(millis).allMatch(time -> time < 8_000);
     }
 
     private ProcessCluster openAt(Duration roundTrip) {
-        return artifacts.of(ProcessCluster.open(ClusterPlan.of("regions", 3), links -> links.distance(NODES, roundTrip, Duration.ZERO)));
+        return artifacts.of(ProcessCluster.open(
+                ClusterPlan.of("regions", 3), links -> links.distance(NODES, roundTrip, Duration.ZERO)));
     }
 
     private static void moveThirdNode(Links links, Duration roundTrip) {
@@ -142,7 +157,11 @@ class LongLinksTrial {
 
     private static void awaitRoundTrips(RetryingClient api) {
         for (var node : NODES) {
-            var links = Await.until(TIMEOUT, "round trips", () -> api.get(node, "/cluster").path("links"), seen -> seen.path("roundTripMillis").size() == 2);
+            var links = Await.until(
+                    TIMEOUT,
+                    "round trips",
+                    () -> api.get(node, "/cluster").path("links"),
+                    seen -> seen.path("roundTripMillis").size() == 2);
             System.out.println(node + ": " + links);
         }
     }
@@ -174,7 +193,15 @@ class LongLinksTrial {
     private static Path saveFromDisk(ProcessCluster cluster, String node) throws IOException, InterruptedException {
         var archive = cluster.directory().resolve("far.backup");
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(java, "-jar", PackagedJar.prepared().path().toString(), "backup", "save", "--from-disk", cluster.dataDirectory(node).toString(), archive.toString())
+        var process = new ProcessBuilder(
+                        java,
+                        "-jar",
+                        PackagedJar.prepared().path().toString(),
+                        "backup",
+                        "save",
+                        "--from-disk",
+                        cluster.dataDirectory(node).toString(),
+                        archive.toString())
                 .redirectErrorStream(true)
                 .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -186,15 +213,17 @@ class LongLinksTrial {
     private static Latency measure(String what, int clients, int requestsEach, Runnable request) {
         var millis = new double[clients * requestsEach];
         var running = IntStream.range(0, clients)
-                .mapToObj(client -> CompletableFuture.runAsync(() -> {
-                    var random = new SplittableRandom(client);
-                    for (int i = 0; i < requestsEach; i++) {
-                        LockSupport.parkNanos(clients == 1 ? 0 : random.nextLong(FAR.toNanos() / 2));
-                        long begun = System.nanoTime();
-                        request.run();
-                        millis[client * requestsEach + i] = (System.nanoTime() - begun) / 1e6;
-                    }
-                }, Thread::startVirtualThread))
+                .mapToObj(client -> CompletableFuture.runAsync(
+                        () -> {
+                            var random = new SplittableRandom(client);
+                            for (int i = 0; i < requestsEach; i++) {
+                                LockSupport.parkNanos(clients == 1 ? 0 : random.nextLong(FAR.toNanos() / 2));
+                                long begun = System.nanoTime();
+                                request.run();
+                                millis[client * requestsEach + i] = (System.nanoTime() - begun) / 1e6;
+                            }
+                        },
+                        Thread::startVirtualThread))
                 .toList();
         running.forEach(CompletableFuture::join);
         Arrays.sort(millis);

@@ -99,7 +99,7 @@ public final class LocalGroup implements AutoCloseable {
         this.leaderTasks = new LeaderTasks(state, new LeaderClock(System::nanoTime), new LeaderTasks.Lead() {
             @Override
             public void confirm() {
-                var unused = confirmIndex();
+                var unused = confirmIndex(null);
             }
 
             @Override
@@ -320,10 +320,6 @@ public final class LocalGroup implements AutoCloseable {
         requireToLead();
         meter().countRead();
         return readIndex.confirmWith(asker);
-    }
-
-    public long confirmIndex() {
-        return confirmIndex(null);
     }
 
     /**
