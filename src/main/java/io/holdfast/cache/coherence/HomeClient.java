@@ -4,6 +4,7 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.protocol.InvalidationScope;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.core.Request;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,11 @@ interface HomeClient {
      * @param shown the new value for this node to keep; null if it must not keep it
      */
     record Changed(DataGroupReply reply, CoherenceMessage.@Nullable ReadReply shown) {}
+
+    /** Extends a wait for the home that suits a local network, if the link to the home is long. */
+    default Duration timeout(Duration local) {
+        return local;
+    }
 
     /** Reads an entry. */
     CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos);

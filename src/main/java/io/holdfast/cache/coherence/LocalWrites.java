@@ -67,7 +67,9 @@ final class LocalWrites {
             var outcome = RemoteRead.await(
                     change,
                     timeouts,
-                    Math.min(deadlineNanos - System.nanoTime(), RemoteReads.REFRESH_TIMEOUT.toNanos()));
+                    Math.min(
+                            deadlineNanos - System.nanoTime(),
+                            homeClient.timeout(RemoteReads.REFRESH_TIMEOUT).toNanos()));
             return outcome == null || !outcome.isKept() ? null : outcome.seen();
         } catch (TimeoutException e) {
             return null;

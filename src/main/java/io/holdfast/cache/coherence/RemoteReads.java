@@ -91,7 +91,11 @@ final class RemoteReads {
         long left = deadlineNanos - System.nanoTime();
         boolean isRefresh = remoteRead.read().isRefresh();
         try {
-            return remoteRead.await(timeouts, isRefresh ? Math.min(left, REFRESH_TIMEOUT.toNanos()) : left);
+            return remoteRead.await(
+                    timeouts,
+                    isRefresh
+                            ? Math.min(left, homeClient.timeout(REFRESH_TIMEOUT).toNanos())
+                            : left);
         } catch (TimeoutException e) {
             if (!isRefresh) {
                 throw new NoLeaderException("the entry's home node did not respond in time");

@@ -31,6 +31,12 @@ final class RoutedHomeClient implements HomeClient {
         this.messageCodec = messageCodec;
     }
 
+    @Override
+    public Duration timeout(Duration local) {
+        var leader = group.leader();
+        return leader == null ? local : nodeMessenger.timeoutFor(leader.node(), local);
+    }
+
     /** Retries until the deadline, which is safe because a read changes nothing. */
     @Override
     public CoherenceMessage.ReadReply ask(CacheKey key, long incarnation, long deadlineNanos) {
