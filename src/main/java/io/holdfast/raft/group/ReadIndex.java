@@ -171,8 +171,10 @@ public final class ReadIndex implements AutoCloseable {
                 () -> info.getCurrentTerm() != term || !peer.getId().equals(info.getLeaderId());
         // The term is read after all reads of this round have begun; see confirmedBy.
         var asker = peerClients.roundTrips().isLong(peer.getAddress()) ? ownTerm.get() : null;
-        var answer = await(peerClients.ask(
-                peer.getAddress(), new PeerRequest.ConfirmIndex(groupName, asker), timeoutMillis, isReplaced));
+        PeerRequest request = asker == null
+                ? new PeerRequest.ConfirmIndex(groupName)
+                : new PeerRequest.ConfirmIndexWithTerm(groupName, asker);
+        var answer = await(peerClients.ask(peer.getAddress(), request, timeoutMillis, isReplaced));
         return switch (answer) {
             case PeerResponse.Confirmed confirmed -> confirmed.index();
             case PeerResponse.Declined declined -> throw new NoLeaderException(declined.reason());
