@@ -4,9 +4,14 @@ import io.holdfast.core.Bounds;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.Since;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Read-only queries about the cache partitions and node leases of one data group. */
+/**
+ * Queries about the cache partitions and node leases of one data group. None changes replicated state. {@link UseEntry}
+ * and {@link SelectUnused} update the eviction order, which is private to each replica; a home sends them only to its
+ * own.
+ */
 public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQuery<A> {
 
     /**
@@ -21,6 +26,9 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
         }
     }
 
+    /** Reads one entry like {@link OfEntry}, and counts that as a use of it. */
+    record UseEntry(CacheKey key) implements CacheQuery<CacheQueryResult.EntryLookup> {}
+
     /** Returns the state and counters of a cache's partition. */
     record OfPart(CacheName cache) implements CacheQuery<CacheQueryResult.PartView> {}
 
@@ -29,6 +37,21 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
 
         public SelectVictims {
             Bounds.check("limit", limit, 1, CacheLimits.EVICTION_MAX);
+        }
+    }
+
+    /**
+     * Selects entries to evict in the order of the cache's settings.
+     *
+     * @param uses what nodes have reported about the candidates of the previous selection
+     * @param lookahead how many candidates to return beyond the victims
+     */
+    record SelectUnused(CacheName cache, List<CopyUse> uses, int lookahead)
+            implements CacheQuery<CacheQueryResult.Selection> {
+
+        public SelectUnused {
+            uses = List.copyOf(uses);
+            Bounds.check("lookahead", lookahead, 0, CacheLimits.EVICTION_MAX);
         }
     }
 

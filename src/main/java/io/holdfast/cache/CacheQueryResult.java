@@ -119,6 +119,19 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
     }
 
     /**
+     * The entries to evict, unless they were used in copies.
+     *
+     * @param candidates the keys of the victims and of the entries that are next in line; empty if use is irrelevant
+     */
+    record Selection(List<CacheCommand.Victim> victims, List<String> candidates) implements CacheQueryResult {
+
+        public Selection {
+            victims = List.copyOf(victims);
+            candidates = List.copyOf(candidates);
+        }
+    }
+
+    /**
      * An entry that is waiting to be written to the backing store.
      *
      * @param content null for a negative entry and for a deletion

@@ -7,13 +7,15 @@ import io.holdfast.core.Since;
 /**
  * The configuration of a cache.
  *
- * @param bytesMax how many bytes of entries the cache holds; beyond it, the least recently written entries are evicted
+ * @param bytesMax how many bytes of entries the cache holds; beyond it, entries are evicted
  * @param windows the lifetimes of entries that are written without their own
  * @param jitterPercent the lifetime of an entry is shortened by a random share of up to this many percent, so that
  *     entries do not all expire at once
  * @param negativeMillis how long a negative entry ("there is none") is fresh if it is written without a lifetime
  * @param backing the backing store, if any
  * @param clientCopies whether clients may keep copies of entries
+ * @param eviction which entries are evicted first
+ * @param copies which nodes may keep copies of entries
  */
 public record CacheSettings(
         long bytesMax,
@@ -21,7 +23,24 @@ public record CacheSettings(
         int jitterPercent,
         long negativeMillis,
         Backing backing,
-        @Since(FeatureBound.REVISED_RULES) boolean clientCopies) {
+        @Since(FeatureBound.REVISED_RULES) boolean clientCopies,
+        @Since(FeatureBound.TOPOLOGY) EvictionOrder eviction,
+        @Since(FeatureBound.TOPOLOGY) CopyScope copies) {
+
+    /** The order in which entries are evicted. */
+    public enum EvictionOrder {
+        /** Entries that are not used go first. */
+        USE,
+        /** The least recently written entries go first. */
+        WRITTEN
+    }
+
+    /** The nodes that may keep copies of an entry. */
+    public enum CopyScope {
+        ALL,
+        /** Only the nodes in the region of the entry's home. */
+        LEADER_REGION
+    }
 
     /** The kind of backing store. */
     public enum Backing {
@@ -37,7 +56,7 @@ public record CacheSettings(
             new CacheSettings(1L << 30, Freshness.NEVER_EXPIRES, 0, 60_000, Backing.NONE);
 
     public CacheSettings(long bytesMax, Freshness windows, int jitterPercent, long negativeMillis, Backing backing) {
-        this(bytesMax, windows, jitterPercent, negativeMillis, backing, false);
+        this(bytesMax, windows, jitterPercent, negativeMillis, backing, false, EvictionOrder.USE, CopyScope.ALL);
     }
 
     public CacheSettings {

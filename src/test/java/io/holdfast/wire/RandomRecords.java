@@ -90,7 +90,9 @@ final class RandomRecords {
                     random.nextInt(CacheSettings.JITTER_PERCENT_MAX),
                     random.nextLong(1, CacheLimits.WINDOW_MILLIS_MAX),
                     draw(List.of(CacheSettings.Backing.values())),
-                    random.nextBoolean());
+                    random.nextBoolean(),
+                    draw(List.of(CacheSettings.EvictionOrder.values())),
+                    draw(List.of(CacheSettings.CopyScope.values())));
         }
         return type == QueueSettings.class ? queueSettings() : null;
     }

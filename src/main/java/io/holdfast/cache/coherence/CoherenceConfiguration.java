@@ -6,10 +6,16 @@ import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.ReadThrough;
+import io.holdfast.cache.access.VictimSelection;
+import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cache.protocol.CopyState;
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.NodeMessenger;
+import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.cluster.ShutdownPhases;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -40,6 +46,8 @@ class CoherenceConfiguration {
             DataGroups groups,
             NodeMessenger nodeMessenger,
             ProposalGates gates,
+            FeatureLevel featureLevel,
+            CopyPolicy copyPolicy,
             CoherenceProperties properties,
             SuspendAwareClock clock,
             MeterRegistry registry) {
@@ -47,6 +55,8 @@ class CoherenceConfiguration {
                 new EntryRouter(groups),
                 nodeMessenger,
                 gates,
+                featureLevel,
+                copyPolicy,
                 properties,
                 clock,
                 new HomeMeters(registry),
@@ -106,6 +116,24 @@ class CoherenceConfiguration {
             ObjectProvider<BackingStore> store) {
         return new ReadThrough(
                 new CoherentEntryAccess(groups, clock), entryRouter, store.getIfAvailable(() -> BackingStore.NONE));
+    }
+
+    @Bean
+    CopyPolicy copyPolicy(CoordinationGroup coordinationGroup, NodeRegions regions) {
+        return CopyPolicy.byRegion(coordinationGroup.node(), regions::regionOf, cache -> {
+            try {
+                return coordinationGroup.readLocal(CacheCatalogPrimitive.CACHES, (caches, _) -> caches.find(cache));
+            } catch (ClusterException _) {
+                return null;
+            }
+        });
+    }
+
+    /** Replaces the selection by write order. */
+    @Bean
+    @Primary
+    VictimSelection victimSelection(CoherentGroups groups) {
+        return groups::selectVictims;
     }
 
     @Bean

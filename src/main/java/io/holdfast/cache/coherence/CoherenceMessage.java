@@ -1,10 +1,13 @@
 package io.holdfast.cache.coherence;
 
+import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.ClientIdentity;
 import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.ClientView;
+import io.holdfast.cache.CopyUse;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.protocol.CopyGrant;
 import io.holdfast.cache.protocol.InvalidationScope;
@@ -135,6 +138,19 @@ sealed interface CoherenceMessage {
 
     record ClientsListed(List<ClientView> clients) implements CoherenceMessage {}
 
+    /** Asks the home which entries to evict. This message and the following ones require feature level 5. */
+    record AskVictims(String group, CacheName cache) implements CoherenceMessage {}
+
+    record VictimsSelected(List<CacheCommand.Victim> victims) implements CoherenceMessage {}
+
+    /** Asks a node about the use of its copies of these entries. */
+    record AskUses(String group, CacheName cache, List<String> keys) implements CoherenceMessage {}
+
+    record UsesReported(List<CopyUse> uses) implements CoherenceMessage {}
+
+    /** The answer of a node that cannot decode the request, or encode its response. */
+    record CodecFailure(String reason) implements CoherenceMessage {}
+
     List<Class<? extends Record>> TYPES = List.of(
             Read.class,
             ReadReply.class,
@@ -155,7 +171,12 @@ sealed interface CoherenceMessage {
             GrantCopies.class,
             CopiesGranted.class,
             ListClients.class,
-            ClientsListed.class);
+            ClientsListed.class,
+            AskVictims.class,
+            VictimsSelected.class,
+            AskUses.class,
+            UsesReported.class,
+            CodecFailure.class);
 
     /** Encodes and decodes messages. */
     final class MessageCodec {

@@ -6,13 +6,15 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.EntryRouter;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ProposalGates;
-import io.holdfast.core.Payload;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,10 +43,12 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     private static final Duration IDLE_TICK = Duration.ofMillis(250);
 
     /** The components for one data group. */
-    record Part(LocalCopies node, HomeGate home, LeaseRenewal leaseRenewal) {}
+    record Part(LocalCopies node, HomeGate home, LeaseRenewal leaseRenewal, RoutedVictimSelection victims) {}
 
     private final EntryRouter entryRouter;
     private final NodeMessenger nodeMessenger;
+    private final FeatureLevel featureLevel;
+    private final CoherenceCalls calls;
     private final HomeMeters meters;
     private final RefreshMeters refreshMeters;
     private final CoherenceMessage.MessageCodec messageCodec = new CoherenceMessage.MessageCodec();
@@ -61,6 +65,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             EntryRouter entryRouter,
             NodeMessenger nodeMessenger,
             ProposalGates gates,
+            FeatureLevel featureLevel,
+            CopyPolicy copyPolicy,
             CoherenceProperties properties,
             SuspendAwareClock clock,
             HomeMeters meters,
@@ -69,6 +75,8 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     CoherentGroups(Dependencies dependencies) {
         this.entryRouter = dependencies.entryRouter();
         this.nodeMessenger = dependencies.nodeMessenger();
+        this.featureLevel = dependencies.featureLevel();
+        this.calls = new CoherenceCalls(nodeMessenger, featureLevel);
         this.meters = dependencies.meters();
         this.refreshMeters = dependencies.refreshMeters();
         this.coherenceSendQueue = new CoherenceSendQueue(nodeMessenger, messageCodec, this, threads);
@@ -83,7 +91,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         this.clientLeases = new LocalClientLeases(clients, key -> of(key).node(), threads);
         for (int number = 0; number < entryRouter.count(); number++) {
             var group = entryRouter.group(number);
-            var home = new HomeGate(group, settings, this, meters, messageCodec, timeout);
+            var home = new HomeGate(group, settings, dependencies.copyPolicy(), this, meters, messageCodec, timeout);
             dependencies.gates().install(group.name(), home);
             var route = new RoutedHomeClient(group, home, nodeMessenger, messageCodec);
             long bytes = properties.nearBytes().toBytes() / entryRouter.count();
@@ -101,9 +109,10 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                             coherenceSendQueue.report(leader.node(), group.name(), report);
                         }
                     });
-            parts.add(new Part(node, home, new LeaseRenewal(nodeMessenger.self(), node, clock, threads, properties)));
+            var renewal = new LeaseRenewal(nodeMessenger.self(), node, clock, threads, properties);
+            parts.add(new Part(node, home, renewal, new RoutedVictimSelection(group, home, calls)));
         }
-        nodeMessenger.receive(this::answer);
+        nodeMessenger.receive(request -> calls.answer(request, this::reply));
     }
 
     void start() {
@@ -186,8 +195,11 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         throw new IllegalArgumentException("unknown data group " + group);
     }
 
-    private Payload answer(Payload question) {
-        return messageCodec.write(reply(messageCodec.read(question)));
+    /** See {@link VictimSelection#select}. */
+    List<CacheCommand.Victim> selectVictims(DataGroup group, CacheName cache) {
+        return featureLevel.agreed() < FeatureBound.TOPOLOGY
+                ? VictimSelection.BY_WRITE_ORDER.select(group, cache)
+                : named(group.name()).victims().select(cache);
     }
 
     @Override
@@ -204,6 +216,10 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                 named(late.group()).home().done(late.node(), late.done());
                 yield new CoherenceMessage.Noted();
             }
+            case CoherenceMessage.AskVictims asked ->
+                named(asked.group()).victims().answer(asked.cache());
+            case CoherenceMessage.AskUses asked ->
+                new CoherenceMessage.UsesReported(named(asked.group()).node().takeUses(asked.cache(), asked.keys()));
             case CoherenceMessage.ClientRequest request -> clientLeases.answer(request);
             case CoherenceMessage.ListClients _ -> new CoherenceMessage.ClientsListed(clients.views());
             case CoherenceMessage.InspectEntry look -> seen(named(look.group()), look.key());
@@ -229,13 +245,9 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return part.node().seen(key, home);
     }
 
-    /** Sends a request to a node, which may be this one. The result is null if there is no answer in time. */
+    /** See {@link CoherenceCalls#ask}. */
     CompletableFuture<@Nullable CoherenceMessage> ask(String node, CoherenceMessage request, Duration timeout) {
-        return nodeMessenger
-                .ask(node, messageCodec.write(request), timeout)
-                .<@Nullable CoherenceMessage>thenApply(messageCodec::read)
-                .exceptionally(_ -> null)
-                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return calls.ask(node, request, timeout);
     }
 
     CoherenceInspector.InvalidationCounts invalidationCounts(CacheName cache) {

@@ -20,6 +20,7 @@ final class CopyRefresh {
     static final int WEIGHT_MAX = 8 * 1_024 + 256;
 
     private final DataGroup group;
+    private final CopyPolicy copyPolicy;
     private final BiConsumer<String, Supplier<CoherenceMessage.Offer>> offers;
     private final BiConsumer<String, MessageToHome.Evicted> withheld;
 
@@ -29,9 +30,11 @@ final class CopyRefresh {
      */
     CopyRefresh(
             DataGroup group,
+            CopyPolicy copyPolicy,
             BiConsumer<String, Supplier<CoherenceMessage.Offer>> offers,
             BiConsumer<String, MessageToHome.Evicted> withheld) {
         this.group = group;
+        this.copyPolicy = copyPolicy;
         this.offers = offers;
         this.withheld = withheld;
     }
@@ -49,7 +52,7 @@ final class CopyRefresh {
      * case the node has no copy, and the grant is returned so that the next change need not wait for the node.
      */
     CoherenceMessage.@Nullable ReadReply shown(String node, CacheKey key, CopyGrant grant) {
-        var shown = shown(key, grant);
+        var shown = copyPolicy.allows(key.cache(), node) ? shown(key, grant) : null;
         if (shown == null) {
             withheld.accept(node, new MessageToHome.Evicted(key, grant.term(), grant.number()));
         }

@@ -42,6 +42,7 @@ final class HomeGate implements ProposalGate {
 
     private final DataGroup group;
     private final HomeSettings settings;
+    private final CopyPolicy copyPolicy;
     private final HomeOutput output;
     private final HomeMeters meters;
     private final CoherenceMessage.MessageCodec messageCodec;
@@ -54,12 +55,14 @@ final class HomeGate implements ProposalGate {
     HomeGate(
             DataGroup group,
             HomeSettings settings,
+            CopyPolicy copyPolicy,
             HomeOutput output,
             HomeMeters meters,
             CoherenceMessage.MessageCodec messageCodec,
             Duration timeout) {
         this.group = group;
         this.settings = settings;
+        this.copyPolicy = copyPolicy;
         this.output = output;
         this.meters = meters;
         this.messageCodec = messageCodec;
@@ -144,7 +147,8 @@ final class HomeGate implements ProposalGate {
 
     @Override
     public void leading(long term) {
-        var next = new Leadership(term, group, settings, output, meters, (node, grant) -> hinted(node, List.of(grant)));
+        var next = new Leadership(
+                term, group, settings, copyPolicy, output, meters, (node, grant) -> hinted(node, List.of(grant)));
         var known = group.askLocal(new CacheQuery.Nodes());
         if (known == null) {
             // Without the existing leases, this home would assume that no node has copies.
@@ -310,7 +314,7 @@ final class HomeGate implements ProposalGate {
         var grant = grant(read, term);
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
-            var entryLookup = group.askLocal(new CacheQuery.OfEntry(read.key()));
+            var entryLookup = group.askLocal(new CacheQuery.UseEntry(read.key()));
             if (entryLookup == null || System.nanoTime() - deadline > 0) {
                 throw new NoLeaderException("the Raft log is not making progress");
             }
@@ -324,15 +328,15 @@ final class HomeGate implements ProposalGate {
 
     /** Records the grant. Must happen before the entry is looked up. */
     private @Nullable CopyGrant grant(CoherenceMessage.Read read, long term) {
+        boolean keepsCopy =
+                read.incarnation() != 0 && copyPolicy.allows(read.key().cache(), read.node());
         lock.lock();
         try {
             var leadership = leadership();
             if (leadership.term != term) {
                 throw new NoLeaderException("another term of " + group.name() + " has begun");
             }
-            return read.incarnation() == 0
-                    ? null
-                    : leadership.agent.grantCopy(read.key(), read.node(), read.incarnation(), now());
+            return keepsCopy ? leadership.agent.grantCopy(read.key(), read.node(), read.incarnation(), now()) : null;
         } finally {
             lock.unlock();
         }

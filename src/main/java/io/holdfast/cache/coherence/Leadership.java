@@ -43,6 +43,7 @@ final class Leadership implements HomeEffects {
             long term,
             DataGroup group,
             HomeSettings settings,
+            CopyPolicy copyPolicy,
             HomeOutput output,
             HomeMeters meters,
             BiConsumer<String, MessageToHome.Evicted> withheld) {
@@ -51,7 +52,8 @@ final class Leadership implements HomeEffects {
         this.output = output;
         this.meters = meters;
         this.agent = new HomeAgent(term, settings, this);
-        this.copyRefresh = new CopyRefresh(group, (node, offer) -> output.offer(node, group.name(), offer), withheld);
+        this.copyRefresh =
+                new CopyRefresh(group, copyPolicy, (node, offer) -> output.offer(node, group.name(), offer), withheld);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.ClientIdentity;
+import io.holdfast.cache.CopyUse;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.coherence.RemoteRead.Outcome;
 import io.holdfast.cache.protocol.CacheAgent;
@@ -15,6 +16,7 @@ import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.core.Request;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -135,6 +137,15 @@ final class LocalCopies {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Reports those of the entries that were read here since their last report, or that a client holds. */
+    List<CopyUse> takeUses(CacheName cache, List<String> keys) {
+        return keys.stream()
+                .map(key -> new CacheKey(cache, key))
+                .map(key -> new CopyUse(key.key(), near.takeHits(key), clients.isHeld(key)))
+                .filter(use -> use.hits() > 0 || use.heldByClient())
+                .toList();
     }
 
     /** Whether no client relies on this node's last lease, so that it may be replaced or released. */

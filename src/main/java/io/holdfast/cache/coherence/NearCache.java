@@ -44,6 +44,12 @@ final class NearCache implements CopyStore<CachedValue> {
         return cachedCopies.getIfPresent(key);
     }
 
+    /** See {@link CachedCopy#takeHits}; does not count as an access of the copy. */
+    int takeHits(CacheKey key) {
+        var cachedCopy = cachedCopies.policy().getIfPresentQuietly(key);
+        return cachedCopy == null ? 0 : cachedCopy.takeHits();
+    }
+
     @Override
     public void put(CacheKey key, CachedCopy<CachedValue> cachedCopy) {
         cachedCopies.put(key, cachedCopy);

@@ -203,6 +203,8 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
         return switch ((CacheQuery<?>) remoteQuery) {
             case CacheQuery.OfEntry entry ->
                 PartitionQueries.entry(find(entry.key().cache()), entry.key().key(), entry.late(), nowMillis);
+            case CacheQuery.UseEntry(var key) -> PartitionQueries.use(find(key.cache()), key.key(), nowMillis);
+            case CacheQuery.SelectUnused select -> PartitionQueries.unused(find(select.cache()), select);
             case CacheQuery.OfPart of -> PartitionQueries.part(find(of.cache()), nowMillis);
             case CacheQuery.SelectVictims crowd -> PartitionQueries.crowd(find(crowd.cache()), crowd.limit());
             case CacheQuery.Dirty dirty -> PartitionQueries.dirty(find(dirty.cache()), dirty, nowMillis);

@@ -18,7 +18,7 @@ final class CachePartition {
      * Approximate heap size of a row in all indexes, excluding its strings. The next constant is that of a purge
      * record.
      */
-    private static final int ROW_HEAP_BYTES = 230;
+    private static final int ROW_HEAP_BYTES = 246;
 
     private static final int FLOOR_HEAP_BYTES = 300;
 
@@ -44,6 +44,7 @@ final class CachePartition {
     /** Clean tombstones, which need no write-back; oldest first. */
     final TreeSet<EntryRow> tombstones = new TreeSet<>(EntryRow.BY_VERSION);
 
+    final S3Fifo evictionOrder = new S3Fifo(this);
     final TagPurges tagPurges = new TagPurges();
     final RemovedEntrySweep sweep = new RemovedEntrySweep(this);
     final PartitionCounters counters = new PartitionCounters();

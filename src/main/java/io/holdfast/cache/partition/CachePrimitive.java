@@ -90,7 +90,9 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(4, 1, CacheQuery.Dirty.class),
                 new TypeTag<>(5, 1, CacheQuery.Keys.class),
                 new TypeTag<>(6, 1, CacheQuery.ListPartitions.class),
-                new TypeTag<>(7, 1, CacheQuery.Nodes.class));
+                new TypeTag<>(7, 1, CacheQuery.Nodes.class),
+                new TypeTag<>(8, 1, CacheQuery.UseEntry.class),
+                new TypeTag<>(9, 1, CacheQuery.SelectUnused.class));
     }
 
     @Override
@@ -102,7 +104,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(4, 1, CacheQueryResult.DirtyRows.class),
                 new TypeTag<>(5, 1, CacheQueryResult.KeyPage.class),
                 new TypeTag<>(6, 1, CacheQueryResult.PartitionPage.class),
-                new TypeTag<>(7, 1, CacheQueryResult.NodeLeases.class));
+                new TypeTag<>(7, 1, CacheQueryResult.NodeLeases.class),
+                new TypeTag<>(8, 1, CacheQueryResult.Selection.class));
     }
 
     @Override

@@ -90,6 +90,9 @@ final class EntryExpiry {
     /** @param dirty whether the deletion has to be written to the backing store */
     void end(EntryRow row, CacheStepContext step, long changed, long changedMillis, boolean dirty) {
         partition.removeFromIndexes(row);
+        if (!row.isGone()) {
+            partition.evictionOrder.remove(row);
+        }
         if (row.kind == Kind.PRESENT || row.kind == Kind.STALE_IF_ERROR) {
             partition.storage.removeContent(row.key);
         }

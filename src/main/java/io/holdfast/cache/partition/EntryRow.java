@@ -1,10 +1,12 @@
 package io.holdfast.cache.partition;
 
 import io.holdfast.cache.CacheLimits;
+import io.holdfast.cache.CopyUse;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.Text;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata of one key, kept in memory. The content is in the key-value store. */
 final class EntryRow {
@@ -49,8 +51,24 @@ final class EntryRow {
     /** The time of the row's next timed state change; derived from the other fields. */
     long due = NEVER;
 
+    // The remaining fields belong to S3Fifo, and are not replicated.
+    @Nullable
+    EntryRow older;
+
+    @Nullable
+    EntryRow newer;
+
+    boolean isInMain;
+    boolean isHeldByClient;
+    byte uses;
+
     EntryRow(String key) {
         this.key = key;
+    }
+
+    /** Concurrent readers may lose an update, which an estimate tolerates. */
+    void addUses(int count) {
+        uses = (byte) Math.clamp((long) uses + count, 0, CopyUse.HITS_MAX);
     }
 
     long shownUntil() {

@@ -15,18 +15,27 @@ import io.holdfast.cache.CacheQueryResult.PartView;
 import io.holdfast.cache.CacheQueryResult.Victims;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
+import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.Freshness;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers queries about one partition without changing it. If a row has been purged but not updated yet, the effect is
- * only computed.
+ * Answers queries about one partition without changing its replicated state. If a row has been purged but not updated
+ * yet, the effect is only computed.
  */
 final class PartitionQueries {
 
     private PartitionQueries() {}
+
+    static EntryLookup use(@Nullable CachePartition partition, String key, long now) {
+        var row = partition == null ? null : partition.rows.get(key);
+        if (row != null) {
+            row.addUses(1);
+        }
+        return entry(partition, key, false, now);
+    }
 
     static EntryLookup entry(@Nullable CachePartition partition, String key, boolean late, long now) {
         if (partition == null) {
@@ -151,6 +160,18 @@ final class PartitionQueries {
                 partition.sweep.isRunning(),
                 partition.counters.view(),
                 partition.isBacked() ? partition.store : null);
+    }
+
+    static CacheQueryResult.Selection unused(@Nullable CachePartition partition, CacheQuery.SelectUnused asked) {
+        if (partition != null && partition.settings.eviction() == CacheSettings.EvictionOrder.USE) {
+            var selection = partition.evictionOrder.select(asked.uses(), asked.lookahead());
+            // It is also empty if dirty rows fill the front of the queues.
+            if (!selection.victims().isEmpty()) {
+                return selection;
+            }
+        }
+        return new CacheQueryResult.Selection(
+                crowd(partition, CacheLimits.EVICTION_MAX).victims(), List.of());
     }
 
     static Victims crowd(@Nullable CachePartition partition, int limit) {

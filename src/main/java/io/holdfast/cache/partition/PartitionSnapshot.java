@@ -89,6 +89,7 @@ final class PartitionSnapshot {
             partition.tagPurges.load(rows.take(TagPurges.FloorRow.class));
         }
         partition.storage.scan(partition::addToIndexes);
+        partition.byVersion.forEach(partition.evictionOrder::add);
         return partition;
     }
 }

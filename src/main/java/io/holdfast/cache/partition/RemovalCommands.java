@@ -53,6 +53,7 @@ final class RemovalCommands {
                 continue;
             }
             evicted++;
+            partition.evictionOrder.rememberVictim(row);
             partition.counters.evictedBytes += row.bytes();
             entryExpiry.end(row, step, row.changed, EntryExpiry.changedMillis(row, step), false);
         }

@@ -123,12 +123,20 @@ final class WriteCommands {
         if (old != null) {
             partition.removeFromIndexes(old);
         }
+        int size = content == null ? 0 : content.size();
+        boolean isNew = row.isGone();
+        int growth = size - row.size;
         boolean had = row.kind == Kind.PRESENT || row.kind == Kind.STALE_IF_ERROR;
         row.kind = content == null ? Kind.NEGATIVE : Kind.PRESENT;
         row.version = step.sequence();
         row.changed = step.sequence();
         row.written = step.millis();
-        row.size = content == null ? 0 : content.size();
+        row.size = size;
+        if (isNew) {
+            partition.evictionOrder.add(row);
+        } else {
+            partition.evictionOrder.overwritten(row, growth);
+        }
         row.dirty = partition.isBacked();
         row.missing = false;
         if (content != null) {

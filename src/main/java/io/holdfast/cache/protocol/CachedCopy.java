@@ -1,5 +1,7 @@
 package io.holdfast.cache.protocol;
 
+import io.holdfast.cache.CopyUse;
+
 /**
  * A copy of an entry in a node's memory. It may be read while both the node's lease and the copy's own lifetime last.
  *
@@ -12,6 +14,9 @@ public final class CachedCopy<V> {
     private final long untilMillis;
     private volatile CopyState state;
     private volatile boolean used;
+
+    /** Not synchronized: eviction tolerates a lost update. */
+    private byte hits;
 
     CachedCopy(V value, CopyGrant grant, CopyState state, long untilMillis) {
         this.value = value;
@@ -46,6 +51,16 @@ public final class CachedCopy<V> {
         if (!used) {
             used = true;
         }
+        if (hits < CopyUse.HITS_MAX) {
+            hits++;
+        }
+    }
+
+    /** Returns the number of reads since the last call, up to {@link CopyUse#HITS_MAX}. */
+    public int takeHits() {
+        int taken = hits;
+        hits = 0;
+        return taken;
     }
 
     boolean isUsed() {

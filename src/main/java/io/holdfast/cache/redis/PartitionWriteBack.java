@@ -6,14 +6,13 @@ import io.holdfast.cache.CacheCommand.AttachStore;
 import io.holdfast.cache.CacheCommand.Clean;
 import io.holdfast.cache.CacheCommand.Evict;
 import io.holdfast.cache.CacheCommand.Victim;
-import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.Dirty;
 import io.holdfast.cache.CacheQuery.OfPart;
-import io.holdfast.cache.CacheQuery.SelectVictims;
 import io.holdfast.cache.CacheQueryResult.DirtyRow;
 import io.holdfast.cache.CacheQueryResult.DirtyRows;
 import io.holdfast.cache.CacheQueryResult.PartView;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
@@ -40,6 +39,7 @@ final class PartitionWriteBack {
     private final DataGroup group;
     private final CacheName cache;
     private final RedisStore store;
+    private final VictimSelection victimSelection;
     private long life;
     private long mark;
     private long lookedNanos = System.nanoTime() - CHECK_INTERVAL_NANOS;
@@ -49,10 +49,11 @@ final class PartitionWriteBack {
 
     private String clearedKey = "";
 
-    PartitionWriteBack(DataGroup group, CacheName cache, RedisStore store) {
+    PartitionWriteBack(DataGroup group, CacheName cache, RedisStore store, VictimSelection victimSelection) {
         this.group = group;
         this.cache = cache;
         this.store = store;
+        this.victimSelection = victimSelection;
     }
 
     /**
@@ -158,11 +159,15 @@ final class PartitionWriteBack {
 
     /** Evicts entries that had to stay until they were written back; returns whether there were any. */
     private boolean makeRoom() {
-        var crowd = group.askLocal(new SelectVictims(cache, CacheLimits.EVICTION_MAX));
-        if (crowd == null || crowd.victims().isEmpty()) {
+        var view = group.askLocal(new OfPart(cache));
+        if (view == null || view.bytes() <= view.bytesMax()) {
             return false;
         }
-        submit(new Evict(cache, crowd.victims()));
+        var victims = victimSelection.select(group, cache);
+        if (victims.isEmpty()) {
+            return false;
+        }
+        submit(new Evict(cache, victims));
         return true;
     }
 

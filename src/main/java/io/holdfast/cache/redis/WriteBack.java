@@ -4,6 +4,7 @@ import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.ListPartitions;
 import io.holdfast.cache.access.BackingStore.Unreachable;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.redis.FailureBackoff.Target;
 import io.holdfast.cache.redis.WriteBackFailure.Kind;
 import io.holdfast.cluster.ClusterException;
@@ -39,6 +40,7 @@ final class WriteBack {
     private final CoordinationGroup coordinationGroup;
     private final DataGroups groups;
     private final RedisStore store;
+    private final VictimSelection victimSelection;
     private final OrphanCleanup orphanCleanup;
     private final Duration interval;
     private final Timer succeeded;
@@ -54,11 +56,13 @@ final class WriteBack {
             CoordinationGroup coordinationGroup,
             DataGroups groups,
             RedisStore store,
+            VictimSelection victimSelection,
             WriteBackProperties properties,
             MeterRegistry meters) {
         this.coordinationGroup = coordinationGroup;
         this.groups = groups;
         this.store = store;
+        this.victimSelection = victimSelection;
         this.orphanCleanup = new OrphanCleanup(coordinationGroup, store);
         this.interval = properties.interval();
         this.succeeded = timer(meters, "ok");
@@ -133,7 +137,8 @@ final class WriteBack {
             for (var part : page.parts()) {
                 var target = new Target(group.name(), part.cache());
                 seen.add(target);
-                var writer = writers.computeIfAbsent(target, _ -> new PartitionWriteBack(group, part.cache(), store));
+                var writer = writers.computeIfAbsent(
+                        target, _ -> new PartitionWriteBack(group, part.cache(), store, victimSelection));
                 if (failureBackoff.holdUp(target) || !writer.isWanted()) {
                     continue;
                 }

@@ -3,6 +3,7 @@ package io.holdfast.cache.redis;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.core.IntervalFunction;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.PeriodicTask;
@@ -55,9 +56,10 @@ class WriteBackConfiguration {
             CoordinationGroup coordinationGroup,
             DataGroups groups,
             RedisStore store,
+            VictimSelection victimSelection,
             WriteBackProperties properties,
             MeterRegistry meters) {
-        return new WriteBack(coordinationGroup, groups, store, properties, meters);
+        return new WriteBack(coordinationGroup, groups, store, victimSelection, properties, meters);
     }
 
     @Bean

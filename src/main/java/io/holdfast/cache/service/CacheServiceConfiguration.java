@@ -7,6 +7,7 @@ import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.FillLeases;
 import io.holdfast.cache.access.LookupLeases;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cluster.CoordinationGroup;
@@ -36,6 +37,11 @@ class CacheServiceConfiguration {
     @Bean
     EntryAccess directEntryAccess(EntryRouter entryRouter) {
         return new DirectEntryAccess(entryRouter);
+    }
+
+    @Bean
+    VictimSelection selectionByWriteOrder() {
+        return VictimSelection.BY_WRITE_ORDER;
     }
 
     @Bean

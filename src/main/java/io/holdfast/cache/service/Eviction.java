@@ -1,10 +1,9 @@
 package io.holdfast.cache.service;
 
 import io.holdfast.cache.CacheCommand.Evict;
-import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheQuery.SelectVictims;
 import io.holdfast.cache.CacheResult;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cluster.ClusterException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Evicts entries from caches that exceed their size limit, the least recently written first. At most one eviction per
- * partition runs in the background on a node.
+ * Evicts entries from caches that exceed their size limit. At most one eviction per partition runs in the background
+ * on a node.
  */
 @Component
 public final class Eviction {
@@ -27,11 +26,13 @@ public final class Eviction {
     private record Place(CacheName cache, int group) {}
 
     private final CacheRouter cacheRouter;
+    private final VictimSelection victimSelection;
 
     /** For each running eviction, whether another one has been requested since it started. */
     private final Map<Place, Boolean> running = new ConcurrentHashMap<>();
 
-    Eviction(CacheRouter cacheRouter) {
+    Eviction(CacheRouter cacheRouter, VictimSelection victimSelection) {
+        this.victimSelection = victimSelection;
         this.cacheRouter = cacheRouter;
     }
 
@@ -63,11 +64,11 @@ public final class Eviction {
 
     private void evict(CacheName cache, int group, int rounds) {
         for (int round = 0; round < rounds; round++) {
-            var crowd = cacheRouter.group(group).ask(new SelectVictims(cache, CacheLimits.EVICTION_MAX));
-            if (crowd.victims().isEmpty()) {
+            var victims = victimSelection.select(cacheRouter.group(group), cache);
+            if (victims.isEmpty()) {
                 return;
             }
-            var reply = cacheRouter.propose(group, new Evict(cache, crowd.victims()));
+            var reply = cacheRouter.propose(group, new Evict(cache, victims));
             if (!(reply.result() instanceof CacheResult.Evicted(int entries)) || entries == 0) {
                 return;
             }

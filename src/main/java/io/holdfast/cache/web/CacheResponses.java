@@ -46,6 +46,12 @@ final class CacheResponses {
             @Schema(description = "Whether clients may keep copies")
             boolean clientCopies,
 
+            @Schema(description = "The order of eviction: use or written")
+            String eviction,
+
+            @Schema(description = "Which nodes keep copies: all or leader-region")
+            String copies,
+
             @Schema(
                     description =
                             "Data groups that could not be reached; they get the settings when they are available again")
@@ -73,6 +79,8 @@ final class CacheResponses {
                     settings.negativeMillis(),
                     RequestInput.word(settings.backing()),
                     settings.clientCopies(),
+                    RequestInput.word(settings.eviction()),
+                    RequestInput.word(settings.copies()),
                     pending,
                     stats);
         }

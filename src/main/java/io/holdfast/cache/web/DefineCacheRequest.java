@@ -44,7 +44,19 @@ record DefineCacheRequest(
                 description =
                         "Whether clients may keep copies: by default false. A client that fails then delays the next write of its keys by up to 1.5 s")
         @Nullable
-        Boolean clientCopies) {
+        Boolean clientCopies,
+
+        @Schema(
+                description =
+                        "What a full cache evicts first: with use, the default, unused entries; with written, the least recently written")
+        @Nullable
+        String eviction,
+
+        @Schema(
+                description =
+                        "Which nodes keep copies: all, the default, or leader-region, so that writes do not wait for other regions")
+        @Nullable
+        String copies) {
 
     CacheSettings parse() {
         var other = CacheSettings.DEFAULT;
@@ -61,6 +73,8 @@ record DefineCacheRequest(
                 jitter == null ? other.jitterPercent() : jitter,
                 Durations.millis("negativeTtl", negativeTtl, other.negativeMillis()),
                 RequestInput.choice("backing", backing, other.backing()),
-                Boolean.TRUE.equals(clientCopies)));
+                Boolean.TRUE.equals(clientCopies),
+                RequestInput.choice("eviction", eviction, other.eviction()),
+                RequestInput.choice("copies", copies, other.copies())));
     }
 }

@@ -11,6 +11,7 @@ import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.partition.CachePrimitive;
 import io.holdfast.cache.protocol.HomeCopyView;
 import io.holdfast.cluster.DataGroups;
@@ -18,6 +19,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.ProposalGates;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
@@ -57,10 +59,13 @@ final class CoherentCluster implements AutoCloseable {
 
     private final DataSize nearBytes;
     private final Duration lease;
+    private volatile CacheDefinition definition;
     private CacheName cache;
     private int caches;
     private long firstTerm;
     final LocalDataGroups ports;
+    final Map<String, String> regions = new ConcurrentHashMap<>();
+    volatile int featureLevel;
 
     CoherentCluster(Path root, DataSize nearBytes, Duration lease) throws IOException {
         this.nearBytes = nearBytes;
@@ -75,7 +80,18 @@ final class CoherentCluster implements AutoCloseable {
             firstTerm = term();
         }
         cache = new CacheName("things-" + ++caches);
-        change("n1", new CacheCommand.Configure(cache, 1, 1, CacheSettings.DEFAULT, 1 << 20));
+        featureLevel = FeatureBound.CURRENT;
+        regions.clear();
+        configure(CacheSettings.DEFAULT, 1 << 20);
+    }
+
+    void configure(CacheSettings settings, long bytesMax) {
+        definition = new CacheDefinition(cache, settings, 1, requests.incrementAndGet());
+        change("n1", new CacheCommand.Configure(cache, 1, definition.version(), settings, bytesMax));
+    }
+
+    CoherentGroups node(String node) {
+        return groups.get(node);
     }
 
     boolean hasItsFirstHome() {
@@ -121,6 +137,8 @@ final class CoherentCluster implements AutoCloseable {
                 new EntryRouter(data),
                 new LossyMessenger(nodeMessenger, unreachable),
                 gates,
+                () -> featureLevel,
+                CopyPolicy.byRegion(node, other -> regions.getOrDefault(other, ""), _ -> definition),
                 properties,
                 clock,
                 new HomeMeters(registry),

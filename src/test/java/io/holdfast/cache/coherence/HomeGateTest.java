@@ -111,7 +111,7 @@ class HomeGateTest {
         @Override
         @SuppressWarnings("unchecked") // the query determines the type of its result
         public <A extends RemoteQueryResult> A askLocal(RemoteQuery<A> remoteQuery) {
-            if (remoteQuery instanceof CacheQuery.OfEntry) {
+            if (remoteQuery instanceof CacheQuery.OfEntry || remoteQuery instanceof CacheQuery.UseEntry) {
                 looked++;
                 return (A) entryLookup;
             }
@@ -135,6 +135,7 @@ class HomeGateTest {
     private final HomeGate home = new HomeGate(
             group,
             new HomeSettings(3_000, 200, 100, 8, 1_000),
+            (_, _) -> true,
             new HomeOutput() {
                 @Override
                 public void order(String node, String group, MessageToNode order) {

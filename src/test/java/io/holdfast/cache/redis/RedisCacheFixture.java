@@ -29,6 +29,7 @@ import io.holdfast.cache.access.LookupLeases;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.access.ReadThrough;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.catalog.CacheCatalogCommand;
 import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
 import io.holdfast.cache.partition.CachePrimitive;
@@ -88,7 +89,8 @@ final class RedisCacheFixture implements AutoCloseable {
         var properties = new WriteBackProperties(true, "holdfast", Duration.ofMillis(10), Duration.ofHours(1));
         store = new RedisStore(factory, CircuitBreaker.of("cache", WriteBackConfiguration.breaker()), properties);
         keys = store.keys(cluster);
-        writeBack = new WriteBack(consensus, groups, store, properties, new SimpleMeterRegistry());
+        writeBack = new WriteBack(
+                consensus, groups, store, VictimSelection.BY_WRITE_ORDER, properties, new SimpleMeterRegistry());
         backing = new RedisBackingStore(consensus, store);
         var entryRouter = new EntryRouter(groups);
         entryAccess = new ReadThrough(new DirectEntryAccess(entryRouter), entryRouter, backing);

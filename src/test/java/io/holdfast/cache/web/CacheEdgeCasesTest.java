@@ -63,6 +63,19 @@ class CacheEdgeCasesTest {
     }
 
     @Test
+    void evictionAndCopiesAcceptOnlyTheirKeywords() {
+        var defaults = http.put(cache, "{}").json();
+        http.put(cache, "{\"eviction\":\"written\",\"copies\":\"leader-region\"}");
+
+        assertThat(http.put(cache, "{\"eviction\":\"lru\"}").detail()).contains("use, written");
+        assertThat(http.put(cache, "{\"copies\":\"eu\"}").detail()).contains("all, leader-region");
+        assertThat(List.of(defaults, http.get(cache).json()))
+                .map(json -> json.path("eviction").asString() + " "
+                        + json.path("copies").asString())
+                .containsExactly("use all", "written leader-region");
+    }
+
+    @Test
     void loweringTheSizeLimitTriggersEviction() {
         http.put(cache, "{}");
         IntStream.range(0, 60).forEach(i -> http.put(entry + i, "1"));
