@@ -80,7 +80,7 @@ final class OperationAccess {
             .kind("cluster")
             .row(READER, NONE, "getCluster", "getPlacement")
             .row(OPERATOR, ALL, "removeNode", "verifyCluster", "setPlacement")
-            .row(ADMIN, ALL, "getBackup")
+            .row(ADMIN, ALL, "getBackup", "getClusterLoad")
             .kind("key")
             .row(READER, NONE, "getCaller")
             .row(ADMIN, ALL, "createKey", "listKeys", "revokeKey")

@@ -61,6 +61,11 @@ public class EdgeApplication {
     }
 
     @Bean
+    LocalLoadSurvey loadSurvey() {
+        return new LocalLoadSurvey();
+    }
+
+    @Bean
     SettableVerification verification() {
         return new SettableVerification();
     }

@@ -73,7 +73,7 @@ public final class BatchReader {
             int read = results.size();
             var some = names.subList(read, Math.min(names.size(), read + together(read, bytes)));
             for (var readResult : readAll(some)) {
-                readCounters.count(cache.cache(), ReadCounters.Kind.of(readResult));
+                readCounters.count(names.get(results.size()), ReadCounters.Kind.of(readResult));
                 var key = names.get(results.size()).key();
                 long copyMillis = lifetimes.get(results.size());
                 var content = readResult.content();

@@ -1,8 +1,11 @@
 package io.holdfast.cache.service;
 
+import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CountersByCache;
 import io.holdfast.cache.access.ReadResult;
+import io.holdfast.cluster.LoadSurvey;
+import io.holdfast.core.ResourceCounter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
@@ -13,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.springframework.stereotype.Component;
 
-/** Counts the reads on this node by cache and result. */
+/** Counts the reads on this node by cache and result, and by key for the load report. */
 @Component
 public final class ReadCounters {
 
@@ -52,14 +55,17 @@ public final class ReadCounters {
     private record Row(List<LongAdder> counts, List<Counter> meters) {}
 
     private final MeterRegistry registry;
+    private final ResourceCounter keys;
     private final CountersByCache<Row> rows = new CountersByCache<>(this::begin);
 
-    ReadCounters(MeterRegistry registry) {
+    ReadCounters(MeterRegistry registry, LoadSurvey load) {
         this.registry = registry;
+        this.keys = load.counter();
     }
 
-    public void count(CacheName cache, Kind kind) {
-        var row = rows.row(cache);
+    public void count(CacheKey key, Kind kind) {
+        keys.count(ResourceCounter.Kind.READ_KEY, key.cache(), key.key());
+        var row = rows.row(key.cache());
         if (row != null) {
             row.counts().get(kind.ordinal()).increment();
             row.meters().get(kind.ordinal()).increment();

@@ -90,7 +90,7 @@ final class CacheHitFilter extends HttpFilter {
             return false;
         }
         request.setAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE, EntryController.PATH);
-        readCounters.count(key.cache(), ReadCounters.Kind.ofShown(readResult));
+        readCounters.count(key, ReadCounters.Kind.ofShown(readResult));
         EntryReply.show(
                 readResult, content, EntryHeaders.of(entryReader.node(), response::setHeader), request, response);
         return true;

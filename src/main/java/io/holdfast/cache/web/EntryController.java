@@ -4,7 +4,6 @@ import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.access.ReadResult;
-import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryReader;
@@ -100,7 +99,7 @@ class EntryController {
         var found = cacheRouter.cache(cache);
         var name = CacheRouter.key(found, key);
         var read = entryReader.read(found, name, ReadHeaders.parse(request));
-        count(found, read);
+        count(name, read);
         if (!read.shown()) {
             throw missed(name, read);
         }
@@ -147,9 +146,9 @@ class EntryController {
         return new ProblemException(problem);
     }
 
-    private void count(CacheDefinition cache, EntryReader.Read read) {
+    private void count(CacheKey key, EntryReader.Read read) {
         var kind = read.waited() ? ReadCounters.Kind.FILL_WAIT : ReadCounters.Kind.ofShown(read.found());
-        readCounters.count(cache.cache(), read.shown() ? kind : ReadCounters.Kind.MISS);
+        readCounters.count(key, read.shown() ? kind : ReadCounters.Kind.MISS);
     }
 
     @PutMapping

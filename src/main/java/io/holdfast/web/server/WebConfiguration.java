@@ -232,6 +232,7 @@ class WebConfiguration {
     ApiDocs clusterDocs() {
         return ApiDocs.of(
                 OperationDocs.of("getCluster", ClusterStatusView.class).needsNoMajority(),
+                OperationDocs.of("getClusterLoad", LoadResponses.LoadView.class).needsNoMajority(),
                 OperationDocs.of("verifyCluster", VerificationController.VerificationView.class)
                         .unfenced(),
                 OperationDocs.of("getBackup"));
