@@ -58,7 +58,7 @@ class SelfTuningIT {
                         api.put("n1", "/caches/busy/entries/written", Map.of());
                         api.post("n2", "/caches/busy/entries/batch-get", Map.of("keys", List.of("read")));
                         api.post("n3", "/queues/busy/messages", Map.of("body", "x"));
-                        api.post("n1", "/locks/busy/acquire", Map.of("owner", "tuning", "mode", "shared", "ttl", "5s"));
+                        api.post("n1", "/locks/busy/acquire", Map.of("owner", "tuning", "mode", "S", "ttl", "5s"));
                         return api.get("n3", "/cluster/load");
                     },
                     load -> values(load, "readKeys", "key").contains("read")

@@ -68,9 +68,10 @@ class CacheTuningTest {
     }
 
     /** The writer keeps a copy of each cold entry, which must not count as use. */
-    private void writeCold(int count) {
+    private void writeCold(int count, String... readMeanwhile) {
         var node = cluster.node(near);
         for (int i = 0; i < count; i++) {
+            List.of(readMeanwhile).forEach(key -> cluster.read(far, key));
             cluster.write(near, "cold" + i, "x");
             var victims = CoherentCluster.await(() -> node.selectVictims(node.group(0), cluster.cache()), _ -> true);
             if (!victims.isEmpty()) {
@@ -87,6 +88,8 @@ class CacheTuningTest {
     /** The only read is a hit in the writer's copy, which the home does not see. */
     private void writeHot(EvictionOrder eviction) {
         configure(eviction, CopyScope.ALL);
+        // After a change of home, the first change of a key invalidates even the copy of its writer.
+        cluster.change(home, new CacheCommand.Delete(cluster.key("hot"), CacheCommand.ANY_VERSION));
         cluster.write(far, "hot", "blue");
         assertThat(cluster.read(far, "hot").source()).isEqualTo(ReadResult.Source.LOCAL);
     }
@@ -95,7 +98,7 @@ class CacheTuningTest {
     void entryHitOnlyInANodeCopyOutlastsColdWrites() {
         writeHot(EvictionOrder.USE);
 
-        writeCold(10 * ROOM);
+        writeCold(10 * ROOM, "hot");
 
         assertThat(value(home, "hot")).isEqualTo("blue");
     }
@@ -129,7 +132,7 @@ class CacheTuningTest {
         writeHot(EvictionOrder.USE);
 
         cluster.ports.handOver(near);
-        writeCold(ROOM + 2);
+        writeCold(ROOM + 2, "hot");
 
         assertThat(value(home, "hot")).isEqualTo("blue");
     }
