@@ -14,10 +14,12 @@ import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Deadlines;
 import io.holdfast.core.Event;
 import io.holdfast.core.Machine;
+import io.holdfast.core.MetadataMachine;
 import io.holdfast.core.Ranges;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,10 +33,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariants: INV-1 a principal has at most {@link ApiKeyLimits#LIVE_MAX} keys; INV-2 the last unrestricted admin key
  * cannot be revoked.
  */
-public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
+public final class ApiKeyMachine implements Machine<ApiKeyCommand>, MetadataMachine {
 
     private final TreeMap<ApiKeyId, ApiKeyView> keys = new TreeMap<>();
     private final Deadlines<ApiKeyId> expiries = new Deadlines<>();
+    private long revision;
 
     @Override
     public CommandOutcome<?> apply(Stamp at, ApiKeyCommand command) {
@@ -86,6 +89,7 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
 
     private void put(ApiKeyView key) {
         keys.put(key.key(), key);
+        revision++;
         if (key.expiresMillis() != 0) {
             expiries.set(key.key(), key.expiresMillis());
         }
@@ -93,6 +97,7 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
 
     private void remove(ApiKeyView key) {
         keys.remove(key.key());
+        revision++;
         expiries.clear(key.key());
     }
 
@@ -136,6 +141,7 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
             if (key == null) {
                 throw new IllegalStateException("deadline for an unknown key: " + due);
             }
+            revision++;
             events.add(new ApiKeyEvent.Ended(due, key.principal(), ApiKeyEvent.Cause.EXPIRED));
         }
         return events;
@@ -144,6 +150,16 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand> {
     @Override
     public OptionalLong nextDeadline() {
         return expiries.next();
+    }
+
+    @Override
+    public long revision() {
+        return revision;
+    }
+
+    @Override
+    public Topic changes() {
+        return new ApiKeyEvent.KeyTopic();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.holdfast.cluster;
 
+import io.holdfast.core.Guard;
+import io.holdfast.core.GuardVerifier;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * threads.
  *
  * <p>Every method may throw a {@link ClusterException}; its type tells whether something may have changed.
+ *
+ * <p>A data or edge node without a vote has only a copy of each {@link io.holdfast.core.MetadataMachine}. Access to
+ * anything else throws {@link NotLeaderException} there, so that the request is forwarded.
  */
 public interface CoordinationGroup {
 
@@ -65,6 +70,11 @@ public interface CoordinationGroup {
             Topic topic,
             Duration timeout);
 
+    /** Checks linearizably whether the guard holds. Works on nodes without a vote, too. */
+    default <M extends Machine<?> & GuardVerifier> boolean holds(Primitive<?, M> primitive, Guard guard) {
+        return read(primitive, (machine, _) -> machine.refusal(guard) == null);
+    }
+
     /** The events of this node's copy, in the order in which it applies them. */
     EventFeed events();
 
@@ -113,6 +123,11 @@ public interface CoordinationGroup {
 
     /** Whether this node is a spare, and so has no replica of the cluster state; cheap. */
     default boolean isSpare() {
+        return false;
+    }
+
+    /** Whether this node has no vote and is stopping, and so must end the long polls and streams that it forwards. */
+    default boolean endsForwardedWaits() {
         return false;
     }
 

@@ -28,7 +28,17 @@ public final class TopicWaiters {
 
     /** Registers a waiter. Call this before reading the state, so that no later event is missed. */
     public Parked park(Topic topic) {
+        return park(topic, new Parked());
+    }
+
+    /** Registers one waiter for the next event on any of the topics. It must {@link #leave} each of them. */
+    public Parked parkAll(List<Topic> topics) {
         var waiter = new Parked();
+        topics.forEach(topic -> park(topic, waiter));
+        return waiter;
+    }
+
+    private Parked park(Topic topic, Parked waiter) {
         parked.compute(topic, (_, waiters) -> {
             var list = waiters == null ? new ArrayList<Parked>(1) : waiters;
             list.add(waiter);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class CatalogMachine<
                 C extends Command, K extends ResourceName<K>, D extends Record & CatalogMachine.Definition>
-        implements Machine<C> {
+        implements Machine<C>, MetadataMachine {
 
     /** A named entry of a catalog. */
     public interface Definition {
@@ -70,6 +70,11 @@ public abstract class CatalogMachine<
 
     /** The log sequence of the last command that changed the catalog; 0 if none did. */
     public final long changed() {
+        return changed;
+    }
+
+    @Override
+    public final long revision() {
         return changed;
     }
 

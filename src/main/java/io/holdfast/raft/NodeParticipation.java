@@ -1,6 +1,7 @@
 package io.holdfast.raft;
 
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroups;
@@ -77,6 +78,7 @@ final class NodeParticipation {
     /** Checks the data directory and prepares its groups; returns none unless the node belongs to a cluster. */
     List<Prepared> recover() {
         var known = identity;
+        RoleCheck.requireJoinAddresses(setup);
         if (known.removed() || known.clusterId().isEmpty()) {
             return List.of();
         }
@@ -89,6 +91,7 @@ final class NodeParticipation {
             identity = restore.identity(known.node());
             return recover();
         }
+        RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
         return prepared;
     }
 
@@ -173,15 +176,29 @@ final class NodeParticipation {
     private void enter(List<Prepared> prepared) {
         var running = runningEngine();
         var coordination = prepared.getFirst();
+        var role = setup.node().role();
+        if (role != NodeRole.AUTO && !identity.peer().equals(identity.node())) {
+            clusterMembership.metadataCopy().start(threads, coordination.group()::isMember);
+        }
+        if (role == NodeRole.EDGE) {
+            threads.execute(clusterMembership.registration()::beforeJoining);
+            return;
+        }
         var context = new DataGroupMembership.Dependencies(
                 groups,
                 setup.members(),
                 clusterMembership.nodeRegistry(),
                 clusterMembership.admissions(),
                 () -> leaving || identity.removed(),
-                coordination.group()::isMember);
+                clusterMembership::mayHoldData,
+                clusterMembership::isCoordinated);
         var join = new CoordinationGroupJoin(
-                coordination.group(), identity, setup.members(), clusterMembership.admissions(), context.leaving());
+                coordination.group(),
+                identity,
+                setup.members(),
+                clusterMembership.admissions(),
+                context.leaving(),
+                clusterMembership::hasNoVacancy);
         coordinationGroupJoin = join;
         threads.execute(() -> {
             clusterMembership.registration().beforeJoining();
@@ -236,7 +253,7 @@ final class NodeParticipation {
 
     boolean isSpare() {
         var join = coordinationGroupJoin;
-        return join != null && join.isSpare() && !identity.removed();
+        return setup.node().role() == NodeRole.AUTO && join != null && join.isSpare() && !identity.removed();
     }
 
     /** See {@link DataGroupMemberships#show}. */

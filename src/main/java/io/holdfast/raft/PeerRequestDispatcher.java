@@ -19,6 +19,7 @@ import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.membership.AcknowledgedPositions;
+import io.holdfast.raft.membership.MetadataSource;
 import io.holdfast.raft.membership.Registrar;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessenger;
@@ -53,6 +54,7 @@ final class PeerRequestDispatcher {
             Supplier<NodeFigures> figures,
             Supplier<NodeLoad> load,
             SnapshotCopies snapshotCopies,
+            MetadataSource metadata,
             AcknowledgedPositions acknowledgedPositions,
             LeaderLossDetector leaderLossDetector,
             ReplicaVerifier verifier) {}
@@ -106,6 +108,10 @@ final class PeerRequestDispatcher {
             case PeerRequest.Announce asked -> inGroup(LocalGroups.COORDINATION, _ -> announce(asked.member()));
             case PeerRequest.Register asked ->
                 inGroup(LocalGroups.COORDINATION, group -> self.registrar().register(group, asked));
+            case PeerRequest.FetchMetadata asked ->
+                inGroup(LocalGroups.COORDINATION, group -> self.metadata().fetch(group, asked));
+            case PeerRequest.CheckGuard asked ->
+                inGroup(LocalGroups.COORDINATION, group -> self.metadata().check(group, asked));
             case PeerRequest.ComponentMessage asked -> carry(asked);
             case PeerRequest.CopySnapshot asked ->
                 inGroup(asked.group(), group -> self.snapshotCopies().copy(group));

@@ -16,6 +16,7 @@ import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.membership.ClusterBootstrap;
 import io.holdfast.raft.membership.ClusterMembership;
 import io.holdfast.raft.membership.MembershipMaintenance;
+import io.holdfast.raft.membership.MetadataSource;
 import io.holdfast.raft.membership.OutdatedDisk;
 import io.holdfast.raft.peer.LeaderCalls;
 import io.holdfast.raft.peer.PeerClients;
@@ -88,6 +89,7 @@ final class RaftNode {
                 new ClusterBootstrap(setup.members(), setup.cluster().name(), dataGroups, peerClients);
         this.clusterMembership = new ClusterMembership(
                 setup,
+                codec,
                 peerClients,
                 clusterBootstrap,
                 new MembershipMaintenance.Node(this::identity, this::onRemoved),
@@ -120,6 +122,7 @@ final class RaftNode {
                 figures,
                 clusterMembership.load()::own,
                 new SnapshotCopies(data.backupDirectory(), groups::machine),
+                new MetadataSource(setup.primitives(), codec),
                 clusterMembership.acknowledgedPositions(),
                 clusterMembership.leaderLossDetector(),
                 verifier);
@@ -136,7 +139,13 @@ final class RaftNode {
         var hints = clusterMembership.leaderHints();
         this.ports = RoutedDataGroups.of(setup, groups, hints, leaderCalls, codec, verifier::divergences);
         this.backup = new SnapshotBackup(
-                setup.cluster().name(), this::clusterId, groups, ports, hints, peerClients, requestRouter::answer);
+                setup.cluster().name(),
+                this::clusterId,
+                groups,
+                ports,
+                name -> name.equals(LocalGroups.COORDINATION) ? leader() : hints.leader(name),
+                peerClients,
+                requestRouter::answer);
         this.groupTicker = new GroupTicker(groups::all);
         this.participation = new NodeParticipation(
                 setup,
@@ -238,6 +247,10 @@ final class RaftNode {
     /** The leader of the coordination group; if this node has no replica of it, according to other nodes. */
     @Nullable
     ClusterNode leader() {
+        var copy = clusterMembership.metadataCopy();
+        if (copy.isInUse()) {
+            return copy.leader();
+        }
         var group = group();
         return group == null || isSpare() ? clusterMembership.hintedLeader() : group.leader();
     }

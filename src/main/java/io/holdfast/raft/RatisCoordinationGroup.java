@@ -8,6 +8,8 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.RequestReply;
 import io.holdfast.cluster.SessionLeases;
 import io.holdfast.cluster.StateReader;
+import io.holdfast.core.Guard;
+import io.holdfast.core.GuardVerifier;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
@@ -15,6 +17,7 @@ import io.holdfast.core.SessionId;
 import io.holdfast.core.Topic;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.log.ProposalBatcher;
+import io.holdfast.raft.membership.MetadataCopy;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.replica.RequestOutcome;
 import java.time.Duration;
@@ -24,16 +27,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Provides access to the coordination group through the local replica. */
+/** Provides access to the coordination group through the local replica, or the copy of a node without a vote. */
 final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
 
     private final RaftNode raftNode;
+    private final MetadataCopy copy;
 
     RatisCoordinationGroup(RaftNode raftNode) {
         this.raftNode = raftNode;
+        this.copy = raftNode.clusterMembership().metadataCopy();
     }
 
     private LocalGroup coordination() {
+        if (copy.isInUse()) {
+            throw copy.redirection();
+        }
         var group = raftNode.group();
         if (group == null) {
             throw new NoLeaderException(raftNode.clusterMembership().absence());
@@ -60,6 +68,9 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
     @Override
     public <M extends Machine<?>, A extends @Nullable Object> A read(
             Primitive<?, M> primitive, StateReader<M, A> stateReader) {
+        if (copy.isInUse()) {
+            return copy.read(primitive, stateReader);
+        }
         var group = coordination();
         group.awaitFresh();
         return ask(group, primitive, stateReader);
@@ -68,7 +79,12 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
     @Override
     public <M extends Machine<?>, A extends @Nullable Object> A readLocal(
             Primitive<?, M> primitive, StateReader<M, A> stateReader) {
-        return ask(coordination(), primitive, stateReader);
+        return copy.isInUse() ? copy.readLocal(primitive, stateReader) : ask(coordination(), primitive, stateReader);
+    }
+
+    @Override
+    public <M extends Machine<?> & GuardVerifier> boolean holds(Primitive<?, M> primitive, Guard guard) {
+        return copy.isInUse() ? copy.holds(primitive, guard) : CoordinationGroup.super.holds(primitive, guard);
     }
 
     private static <M extends Machine<?>, A extends @Nullable Object> A ask(
@@ -84,6 +100,9 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
             Predicate<A> settled,
             Topic topic,
             Duration timeout) {
+        if (copy.isInUse()) {
+            return copy.await(primitive, stateReader, settled, timeout);
+        }
         var group = coordination();
         var pending = group.state().topicWaiters();
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -145,12 +164,17 @@ final class RatisCoordinationGroup implements CoordinationGroup, SessionLeases {
     @Override
     public boolean hearsLeader() {
         var group = raftNode.group();
-        return group == null || PeerContacts.hearsLeader(group.division());
+        return group == null || copy.isInUse() || PeerContacts.hearsLeader(group.division());
     }
 
     @Override
     public boolean isSpare() {
         return raftNode.isSpare();
+    }
+
+    @Override
+    public boolean endsForwardedWaits() {
+        return copy.isInUse() && raftNode.isLeaving();
     }
 
     @Override

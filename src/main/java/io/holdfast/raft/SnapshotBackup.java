@@ -10,7 +10,6 @@ import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.backup.CopyRenewal;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.LocalGroups;
-import io.holdfast.raft.membership.LeaderHints;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -57,23 +56,26 @@ final class SnapshotBackup implements ClusterBackup {
     private final Supplier<String> clusterId;
     private final LocalGroups localGroups;
     private final RoutedDataGroups dataGroups;
-    private final LeaderHints leaderHints;
+    private final Function<String, @Nullable ClusterNode> leaders;
     private final Nodes nodes;
 
-    /** @param own answers the requests to this node */
+    /**
+     * @param leaders returns the leader of a group that this node has no replica of
+     * @param own answers the requests to this node
+     */
     SnapshotBackup(
             String cluster,
             Supplier<String> clusterId,
             LocalGroups localGroups,
             RoutedDataGroups dataGroups,
-            LeaderHints leaderHints,
+            Function<String, @Nullable ClusterNode> leaders,
             PeerClients peerClients,
             Function<PeerRequest, PeerResponse> own) {
         this.cluster = cluster;
         this.clusterId = clusterId;
         this.localGroups = localGroups;
         this.dataGroups = dataGroups;
-        this.leaderHints = leaderHints;
+        this.leaders = leaders;
         this.nodes = (node, request, timeoutMillis) -> node == null
                 ? own.apply(request)
                 : peerClients
@@ -132,7 +134,7 @@ final class SnapshotBackup implements ClusterBackup {
         var local = localGroups.all().stream()
                 .filter(one -> one.name().equals(group) && one.isOpen() && one.isMember())
                 .findFirst();
-        var node = local.isPresent() ? null : leaderHints.leader(group);
+        var node = local.isPresent() ? null : leaders.apply(group);
         if (local.isEmpty() && node == null) {
             throw new NoLeaderException("no known node has a replica of " + group);
         }

@@ -12,6 +12,7 @@ import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.Topic;
 
 /**
  * The state machine of the cache catalog: the name and settings of every cache. The entries are in the data groups,
@@ -91,5 +92,10 @@ public final class CacheCatalogMachine extends CatalogMachine<CacheCatalogComman
     public void load(RowSource rows, int version) {
         var head = rows.take(Head.class);
         loadDefinitions(rows, head.changed(), head.caches());
+    }
+
+    @Override
+    public Topic changes() {
+        return new CacheCatalogEvent.CacheCatalogTopic();
     }
 }

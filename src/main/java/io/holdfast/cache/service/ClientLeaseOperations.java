@@ -6,7 +6,11 @@ import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.ClientView;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.catalog.CacheDefinition;
+import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.MembershipState;
+import io.holdfast.cluster.NodeStatus;
+import io.holdfast.cluster.PeerView;
 import io.holdfast.core.NameSyntax;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemException;
@@ -14,6 +18,7 @@ import io.holdfast.web.RequestInput;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Checks the requests of clients that keep copies, and converts refusals to problems. */
@@ -95,8 +100,12 @@ public final class ClientLeaseOperations {
     }
 
     public Listing list() {
-        var nodes = coordinationGroup.view().coordination().peers().stream()
-                .map(peer -> peer.member().node())
+        var cluster = coordinationGroup.view();
+        var nonVoters = cluster.nodes().stream()
+                .filter(node -> node.standing() == MembershipState.DATA || node.standing() == MembershipState.EDGE)
+                .map(NodeStatus::member);
+        var nodes = Stream.concat(cluster.coordination().peers().stream().map(PeerView::member), nonVoters)
+                .map(ClusterNode::node)
                 .distinct()
                 .sorted()
                 .toList();

@@ -43,7 +43,7 @@ class LockWebConfiguration {
 
     @Bean
     CurrentTokenCheck lockTokens(CoordinationGroup coordinationGroup) {
-        return guard -> coordinationGroup.read(LOCKS, (locks, _) -> locks.refusal(guard) == null);
+        return guard -> coordinationGroup.holds(LOCKS, guard);
     }
 
     @Bean

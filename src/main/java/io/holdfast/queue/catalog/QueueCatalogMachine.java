@@ -5,6 +5,7 @@ import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.Topic;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
@@ -93,5 +94,10 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     public void load(RowSource rows, int version) {
         var head = rows.take(Head.class);
         loadDefinitions(rows, head.changed(), head.queues());
+    }
+
+    @Override
+    public Topic changes() {
+        return new QueueCatalogEvent.QueueCatalogTopic();
     }
 }

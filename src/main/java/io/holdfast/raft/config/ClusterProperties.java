@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     alone
  * @param voters how many nodes have a vote in the coordination group, and may have data groups; any further ones are
  *     spare
- * @param replaceAfter how long a voter may be unreachable before a spare node replaces it; zero disables replacement
+ * @param replaceAfter how long a voter or data node may be unreachable before it is replaced; zero disables replacement
  */
 @ConfigurationProperties("holdfast.cluster")
 public record ClusterProperties(

@@ -20,6 +20,7 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.UpgradeAgreement;
 import io.holdfast.store.Identity;
+import io.holdfast.wire.Codec;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -57,6 +58,8 @@ public final class ClusterMembership {
     private final Registrar registrar;
     private final NodeRegistration registration;
     private final LeaderLoadMonitor leaderLoadMonitor;
+    private final MetadataCopy metadataCopy;
+    private final NodeReplacement nodeReplacement;
     private final int voters;
 
     /**
@@ -68,6 +71,7 @@ public final class ClusterMembership {
     /** @param groups this node's replicas, the coordination group's first; empty until the node knows its cluster */
     public ClusterMembership(
             NodeSetup setup,
+            Codec codec,
             PeerClients peerClients,
             ClusterBootstrap clusterBootstrap,
             MembershipMaintenance.Node node,
@@ -92,8 +96,12 @@ public final class ClusterMembership {
         this.admissions = new AdmissionRequests(peerDirectory, peerClients, nodeRegistry, failureDetector);
         this.registrar = new Registrar(nodeRegistry, failureDetector, features);
         this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
-        this.nodeRemoval = new NodeRemoval(peerDirectory, nodeRegistry, leaderBalancer, leaderHints, failureDetector);
-        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry);
+        this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
+        this.nodeReplacement = new NodeReplacement(setup, nodeRegistry, failureDetector, leaderHints);
+        var registryReader = new RegistryReader(metadataCopy, groups);
+        this.nodeRemoval = new NodeRemoval(
+                peerDirectory, nodeRegistry, registryReader, leaderBalancer, leaderHints, failureDetector);
+        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry, registryReader);
         this.replicaAssigner = new ReplicaAssigner(
                 peerDirectory,
                 nodeRegistry,
@@ -105,9 +113,8 @@ public final class ClusterMembership {
                 peerDirectory.self().node(), nodeRegistry, leaderHints, this::isAlive, features, load);
         this.maintenance = new MembershipMaintenance(
                 node,
-                setup.cluster(),
                 new MembershipMaintenance.Dependencies(
-                        peerDirectory, nodeRegistry, clusterBootstrap, peerClients, failureDetector),
+                        peerDirectory, nodeRegistry, clusterBootstrap, peerClients, failureDetector, metadataCopy),
                 groups);
     }
 
@@ -160,6 +167,32 @@ public final class ClusterMembership {
         return replicaAssigner.layout();
     }
 
+    public MetadataCopy metadataCopy() {
+        return metadataCopy;
+    }
+
+    /** Whether this node is a voter or a registered data node. */
+    public boolean mayHoldData() {
+        var group = coordination();
+        return metadataCopy.isInUse()
+                ? nodeRegistry.dataPeers().contains(node.identity().get().peer())
+                : group != null && group.isMember();
+    }
+
+    /** Whether this node's replica of the coordination group, or its copy of the metadata, is up to date. */
+    public boolean isCoordinated() {
+        var group = coordination();
+        return metadataCopy.isInUse()
+                ? metadataCopy.recent() != null
+                : group != null && RaftGroupStatuses.of(group, peerDirectory).ready();
+    }
+
+    /** Whether a recent copy of the metadata shows that the cluster has enough voters. */
+    public boolean hasNoVacancy() {
+        var recent = metadataCopy.recent();
+        return recent != null && recent.response().voters().size() >= voters;
+    }
+
     /** The data groups that this node leads, as it reports them to others. */
     public List<PeerResponse.Led> led() {
         return LeaderHints.own(groups.get());
@@ -171,6 +204,10 @@ public final class ClusterMembership {
      * accepted before.
      */
     public RaftGroupView placed(RaftGroupView seen) {
+        if (LocalGroups.numberOf(seen.group()) < 0 && metadataCopy.isInUse()) {
+            return RemoteGroupViews.coordination(metadataCopy, peerDirectory)
+                    .readyIf(features.agreed() >= FeatureBound.TOPOLOGY);
+        }
         return LocalGroups.numberOf(seen.group()) < 0
                 ? seen.readyIf(!features.isUndecided())
                 : RemoteGroupViews.of(seen, peerDirectory, nodeRegistry, leaderHints);
@@ -190,7 +227,12 @@ public final class ClusterMembership {
     public void tick() {
         acknowledgedPositions.observe();
         load.tick();
-        nodeRegistry.tick();
+        var metadata = metadataCopy.recent();
+        if (!metadataCopy.isInUse()) {
+            nodeRegistry.tick();
+        } else if (metadata != null) {
+            nodeRegistry.follow(metadata.machine(NODES), metadata.response().voters());
+        }
         features.tick(knowsAllNodes()
                 && (!nodeRegistry.hasRegistry() || !nodeRegistry.rows().isEmpty()));
     }
@@ -227,6 +269,7 @@ public final class ClusterMembership {
             }
         }
         maintenance.tick(nowMillis);
+        nodeReplacement.tick(all, nowMillis);
         acknowledgedPositions.tick(node.identity().get().peer(), nowMillis);
     }
 
@@ -248,7 +291,7 @@ public final class ClusterMembership {
 
     /** @param group the coordination group; null if this node has no replica of it */
     public List<NodeStatus> nodes(@Nullable LocalGroup group) {
-        return views.of(group);
+        return views.of(group, metadataCopy.isInUse());
     }
 
     /** Why this node has no replica of the coordination group. */

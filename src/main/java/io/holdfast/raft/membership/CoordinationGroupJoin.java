@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Joins the coordination group. A founder opens it together with the other founders. A node that joins later, or lost
  * its disk, opens it once its older peers are removed, and is then added. If the cluster has enough voters, it stays a
- * spare node and retries.
+ * spare or data node and retries.
  */
 public final class CoordinationGroupJoin {
 
@@ -31,21 +31,27 @@ public final class CoordinationGroupJoin {
     private final PeerDirectory peerDirectory;
     private final AdmissionRequests admissions;
     private final BooleanSupplier leaving;
+    private final BooleanSupplier hasNoVacancy;
     private volatile boolean spare;
     private String loggedReason = "";
 
-    /** @param leaving whether this node is shutting down, or was removed */
+    /**
+     * @param leaving whether this node is shutting down, or was removed
+     * @param hasNoVacancy whether the cluster is known to have enough voters, so that no request is needed
+     */
     public CoordinationGroupJoin(
             LocalGroup group,
             Identity identity,
             PeerDirectory peerDirectory,
             AdmissionRequests admissions,
-            BooleanSupplier leaving) {
+            BooleanSupplier leaving,
+            BooleanSupplier hasNoVacancy) {
         this.group = group;
         this.identity = identity;
         this.peerDirectory = peerDirectory;
         this.admissions = admissions;
         this.leaving = leaving;
+        this.hasNoVacancy = hasNoVacancy;
     }
 
     /** Whether the cluster already had enough voters at this node's last join request. */
@@ -114,10 +120,13 @@ public final class CoordinationGroupJoin {
     }
 
     private boolean reached(PeerResponse.Stage wanted, Part part) {
+        if (hasNoVacancy.getAsBoolean()) {
+            return false;
+        }
         var answer = admissions.ask(group.name(), identity, part, 0);
         if (answer instanceof PeerResponse.Admission full && full.stage() == PeerResponse.Stage.FULL) {
             spare = true;
-            logReason("the cluster has enough voters; this node is a spare");
+            logReason("the cluster has enough voters; this node is a spare, unless its role is data");
             pause(SPARE_RETRY_MILLIS);
             return false;
         }

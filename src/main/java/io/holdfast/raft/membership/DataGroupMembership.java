@@ -4,7 +4,6 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeRegistry;
-import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest.Part;
 import io.holdfast.raft.peer.PeerResponse;
@@ -61,7 +60,8 @@ public final class DataGroupMembership {
      * The parts of the node that this class uses.
      *
      * @param leaving whether this node is shutting down, or was removed
-     * @param isVoter whether this node is a member of the coordination group, without which no data group admits it
+     * @param mayHoldData whether this node is a voter or a registered data node; data groups admit no others
+     * @param isCoordinated whether this node is up to date with the coordination group
      */
     public record Dependencies(
             LocalGroups groups,
@@ -69,7 +69,8 @@ public final class DataGroupMembership {
             NodeRegistry nodeRegistry,
             AdmissionRequests admissions,
             BooleanSupplier leaving,
-            BooleanSupplier isVoter) {}
+            BooleanSupplier mayHoldData,
+            BooleanSupplier isCoordinated) {}
 
     DataGroupMembership(String name, Identity identity, Dependencies context) {
         this.name = name;
@@ -166,7 +167,7 @@ public final class DataGroupMembership {
     }
 
     private long enter(RatisServer ratisServer, LocalGroup group) {
-        if (!context.isVoter().getAsBoolean() || !context.nodeRegistry().isAssigned(name, identity.node())) {
+        if (!context.mayHoldData().getAsBoolean() || !context.nodeRegistry().isAssigned(name, identity.node())) {
             return POLL_MILLIS;
         }
         var answer = admission(Part.NOTHING, 0);
@@ -201,7 +202,7 @@ public final class DataGroupMembership {
      * have been away when the group was moved.
      */
     private long checkClosed(RatisServer ratisServer, LocalGroup group) {
-        if (!isCoordinated()) {
+        if (!context.isCoordinated().getAsBoolean()) {
             openMillis = now();
         }
         var answer = admission(Part.CLOSED, 0);
@@ -214,13 +215,6 @@ public final class DataGroupMembership {
             broken = true;
         }
         return RETRY_MILLIS;
-    }
-
-    /** Whether this node is up to date in the coordination group. */
-    private boolean isCoordinated() {
-        var coordination = context.groups().named(LocalGroups.COORDINATION);
-        return coordination != null
-                && RaftGroupStatuses.of(coordination, context.members()).ready();
     }
 
     /** @param confirmed the leader's answer, confirmed by a majority */

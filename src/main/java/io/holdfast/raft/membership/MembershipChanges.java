@@ -32,7 +32,9 @@ import org.slf4j.LoggerFactory;
  * a voter in common.
  *
  * <p>The coordination group decides which nodes are members, as the number of voters is limited; the data groups admit
- * any member of it that they are assigned to. A data group may be assigned to the same peer again: the peer has kept
+ * any voter or data node that they are assigned to.
+ *
+ * <p>A data group may be assigned to the same peer again: the peer has kept
  * its term and vote ({@code FormerMembership}), and receives the index of the committed configuration that excludes
  * it, so that it does not vote before it has everything that was acknowledged until then. See
  * docs/internals/membership.md.
@@ -97,6 +99,9 @@ public final class MembershipChanges implements Reconfiguration {
         if (!PeerDirectory.nodeOf(newcomer.peer()).equals(newcomer.node())) {
             return new PeerResponse.Declined(newcomer.peer() + " is not a peer of " + newcomer.node());
         }
+        if (!LocalGroups.isCoordination(group) && nodeRegistry.currentVoters().isEmpty()) {
+            return new PeerResponse.Declined("this node has not received the node registry yet");
+        }
         var current = List.copyOf(here.getRaftConf().getCurrentPeers());
         boolean isIn = current.stream().anyMatch(peer -> peer.getId().toString().equals(newcomer.peer()));
         if (!isIn && !features.mayJoin(newcomer.address())) {
@@ -145,8 +150,8 @@ public final class MembershipChanges implements Reconfiguration {
         if (nodeRegistry.isLeaving(newcomer.node())) {
             return new PeerResponse.Declined(newcomer.node() + " is being removed");
         }
-        if (!nodeRegistry.currentVoters().contains(newcomer.peer())) {
-            return new PeerResponse.Declined(newcomer.peer() + " is not a member of the coordination group yet");
+        if (!nodeRegistry.dataPeers().contains(newcomer.peer())) {
+            return new PeerResponse.Declined(newcomer.peer() + " is not a voter or a registered data node yet");
         }
         if (!nodeRegistry.isAssigned(group.name(), newcomer.node())) {
             return nodeRegistry.assignedNodes(group.name()) == null

@@ -1,19 +1,13 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterException;
-import io.holdfast.cluster.PeerState;
-import io.holdfast.nodes.NodeCommand.Cause;
-import io.holdfast.nodes.NodeCommand.Retire;
-import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRecord.Status;
-import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
-import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,8 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node's periodic work for its membership: registers its address in the node registry, asks other nodes when it has
- * no contact with a leader, finds out whether it was removed meanwhile, and, as the leader, replaces a failed voter
- * with a spare node.
+ * no contact with a leader, and finds out whether it was removed meanwhile.
  */
 public final class MembershipMaintenance {
 
@@ -41,7 +34,7 @@ public final class MembershipMaintenance {
     public record Node(Supplier<Identity> identity, Runnable onRemoved) {}
 
     private final Node node;
-    private final ClusterProperties cluster;
+    private final MetadataCopy metadataCopy;
     private final PeerDirectory peerDirectory;
     private final NodeRegistry nodeRegistry;
     private final ClusterBootstrap clusterBootstrap;
@@ -59,12 +52,12 @@ public final class MembershipMaintenance {
             NodeRegistry nodeRegistry,
             ClusterBootstrap clusterBootstrap,
             PeerClients peerClients,
-            FailureDetector failureDetector) {}
+            FailureDetector failureDetector,
+            MetadataCopy metadataCopy) {}
 
-    MembershipMaintenance(
-            Node node, ClusterProperties cluster, Dependencies context, Supplier<List<LocalGroup>> groups) {
+    MembershipMaintenance(Node node, Dependencies context, Supplier<List<LocalGroup>> groups) {
         this.node = node;
-        this.cluster = cluster;
+        this.metadataCopy = context.metadataCopy();
         this.peerDirectory = context.members();
         this.nodeRegistry = context.nodeRegistry();
         this.clusterBootstrap = context.clusterBootstrap();
@@ -81,11 +74,12 @@ public final class MembershipMaintenance {
             return;
         }
         var coordination = all.getFirst();
-        if (coordination.leader() != null || leaderSeenMillis == Long.MIN_VALUE) {
+        boolean hasMetadata = metadataCopy.isInUse() && metadataCopy.recent() != null;
+        if (coordination.leader() != null || hasMetadata || leaderSeenMillis == Long.MIN_VALUE) {
             leaderSeenMillis = nowMillis;
         }
         announce(coordination);
-        boolean isAlone = !coordination.isOpen()
+        boolean isAlone = (!coordination.isOpen() && !hasMetadata)
                 || nodeRegistry.isLeaving(peerDirectory.self().node())
                 || nowMillis - leaderSeenMillis >= LEADERLESS_MILLIS;
         if (isAlone && nowMillis - askedMillis >= RPC_TIMEOUT_MILLIS && asking.compareAndSet(false, true)) {
@@ -98,7 +92,6 @@ public final class MembershipMaintenance {
                 }
             });
         }
-        replaceFailedVoter(coordination);
     }
 
     /**
@@ -158,49 +151,13 @@ public final class MembershipMaintenance {
                     }
                 }
             }
-            if (!groups.get().getFirst().isOpen() && !introduction.knownNodes().isEmpty()) {
+            boolean lacksRegistry = metadataCopy.isInUse()
+                    ? metadataCopy.recent() == null
+                    : !groups.get().getFirst().isOpen();
+            if (lacksRegistry && !introduction.knownNodes().isEmpty()) {
                 nodeRegistry.heard(introduction.knownNodes());
             }
         }
         return isLeaving;
-    }
-
-    /** Replaces a voter that has been unreachable for {@code replaceAfter}, if a spare node is alive. */
-    private void replaceFailedVoter(LocalGroup coordination) {
-        var here = coordination.division();
-        long grace = cluster.replaceAfter().toMillis();
-        if (here == null || grace == 0 || !coordination.leads()) {
-            return;
-        }
-        var currentVoters = nodeRegistry.currentVoters();
-        boolean isSettled = nodeRegistry.rows().stream().noneMatch(row -> row.standing() == Status.RETIRING);
-        if (!isSettled
-                || currentVoters.size() < cluster.voters()
-                || nodeRegistry.rows().stream().noneMatch(this::isSpare)) {
-            return;
-        }
-        for (var contact : PeerContacts.of(here)) {
-            var row = nodeRegistry.row(PeerDirectory.nodeOf(contact.peer()));
-            boolean isGone = currentVoters.contains(contact.peer()) && contact.millis() >= grace;
-            if (isGone && row != null && !row.isLeaving() && NodeRemoval.hasMajorityWithout(row, here)) {
-                LOG.warn("node={} has been unreachable for {} ms and is being replaced", row.node(), contact.millis());
-                Thread.ofVirtual().name("relief").start(() -> retire(row.node()));
-                return;
-            }
-        }
-    }
-
-    private boolean isSpare(NodeRecord row) {
-        return !row.isLeaving()
-                && !nodeRegistry.currentVoters().contains(row.peer())
-                && failureDetector.state(row.node()) == PeerState.ALIVE;
-    }
-
-    private void retire(String gone) {
-        try {
-            nodeRegistry.submit(new Retire(gone, Cause.FAILED));
-        } catch (ClusterException e) {
-            LOG.debug("cannot replace node {}; will retry", gone, e);
-        }
     }
 }

@@ -1,11 +1,10 @@
 package io.holdfast.raft.membership;
 
-import static io.holdfast.nodes.NodePrimitive.NODES;
-
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeCommand.Remove;
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRecord.Status;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
@@ -13,6 +12,7 @@ import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -33,6 +33,7 @@ final class NodeRemoval {
 
     private final PeerDirectory peerDirectory;
     private final NodeRegistry nodeRegistry;
+    private final RegistryReader registryReader;
     private final LeaderBalancer leaderBalancer;
     private final LeaderHints leaderHints;
     private final FailureDetector failureDetector;
@@ -41,6 +42,7 @@ final class NodeRemoval {
     NodeRemoval(
             PeerDirectory peerDirectory,
             NodeRegistry nodeRegistry,
+            RegistryReader registryReader,
             LeaderBalancer leaderBalancer,
             LeaderHints leaderHints,
             FailureDetector failureDetector) {
@@ -48,6 +50,7 @@ final class NodeRemoval {
         this.failureDetector = failureDetector;
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
+        this.registryReader = registryReader;
         this.leaderBalancer = leaderBalancer;
     }
 
@@ -57,9 +60,7 @@ final class NodeRemoval {
             if (row.isLeaving()) {
                 groups.stream()
                         .filter(group -> group.leads() && isDue(row, group, groups) && busy.add(group.name()))
-                        .forEach(group -> Thread.ofVirtual()
-                                .name("retirement")
-                                .start(() -> act(row.node(), group, groups.getFirst())));
+                        .forEach(group -> Thread.ofVirtual().name("retirement").start(() -> act(row.node(), group)));
             }
         }
     }
@@ -70,7 +71,8 @@ final class NodeRemoval {
             return isIn && !isReplaced(row, group);
         }
         boolean isElsewhere = groups.stream().anyMatch(other -> other != group && hasPlace(row, other));
-        return isIn ? !isElsewhere : row.standing() == Status.RETIRING;
+        boolean hasData = isElsewhere && nodeRegistry.roleOf(row.node()) == NodeRole.DATA;
+        return isIn ? !isElsewhere : row.standing() == Status.RETIRING && !hasData;
     }
 
     /**
@@ -115,7 +117,7 @@ final class NodeRemoval {
                 : row.peer()::equals;
     }
 
-    private void act(String node, LocalGroup group, LocalGroup coordination) {
+    private void act(String node, LocalGroup group) {
         try {
             if (node.equals(peerDirectory.self().node())) {
                 handOver(group);
@@ -123,9 +125,9 @@ final class NodeRemoval {
             }
             // This node's copy of the node registry may be stale, and the node may have rejoined under another peer
             // id.
-            coordination.awaitFresh();
-            var row =
-                    coordination.state().read(replica -> replica.machine(NODES).find(node));
+            var row = registryReader
+                    .read(registry -> Optional.ofNullable(registry.find(node)))
+                    .orElse(null);
             if (row != null && row.isLeaving()) {
                 removePeers(row, group);
             }

@@ -5,6 +5,7 @@ import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeRecord;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -31,8 +32,11 @@ final class NodeStatuses {
         this.voters = voters;
     }
 
-    /** @param group the coordination group; null if this node has no replica of it */
-    List<NodeStatus> of(@Nullable LocalGroup group) {
+    /**
+     * @param group the coordination group; null if this node has no replica of it
+     * @param hasMetadata whether this node has a copy of the metadata instead
+     */
+    List<NodeStatus> of(@Nullable LocalGroup group, boolean hasMetadata) {
         Map<String, PeerContacts.Contact> contacts = new TreeMap<>();
         var here = group == null ? null : group.division();
         if (here != null) {
@@ -44,7 +48,7 @@ final class NodeStatuses {
             long own = isSelf(clusterNode) && here != null ? here.getRaftLog().getFlushIndex() : -1;
             found.add(new NodeStatus(
                     clusterNode,
-                    membershipState(clusterNode, contact != null, here != null),
+                    membershipState(clusterNode, contact != null, here != null || hasMetadata),
                     isSelf(clusterNode) ? PeerState.ALIVE : failureDetector.state(clusterNode.node()),
                     contact == null ? own : contact.matchIndex(),
                     isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node())));
@@ -97,8 +101,12 @@ final class NodeStatuses {
         if (currentVoters.contains(clusterNode.peer())) {
             return MembershipState.VOTER;
         }
+        var role = nodeRegistry.roleOf(clusterNode.node());
+        if (role == NodeRole.EDGE) {
+            return MembershipState.EDGE;
+        }
         if (currentVoters.size() >= voters) {
-            return MembershipState.SPARE;
+            return role == NodeRole.DATA ? MembershipState.DATA : MembershipState.SPARE;
         }
         return isInContact ? MembershipState.CATCHING_UP : MembershipState.JOINING;
     }

@@ -4,7 +4,10 @@ import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.PeerView;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
+import io.holdfast.nodes.NodeRole;
+import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import java.util.List;
@@ -12,7 +15,7 @@ import java.util.Objects;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a data group as reported by its leader, for nodes without a local replica. */
+/** The status of a group as reported by other nodes, for nodes without a local replica. */
 final class RemoteGroupViews {
 
     private RemoteGroupViews() {}
@@ -28,7 +31,8 @@ final class RemoteGroupViews {
         boolean isMember =
                 seen.peers().stream().anyMatch(peer -> peer.member().node().equals(self));
         boolean isServing = seen.role() != RaftRole.STARTING && seen.role() != RaftRole.CLOSED && isMember;
-        boolean isUndecided = seen.role() == RaftRole.STARTING && !nodeRegistry.isAssigned(seen.group(), self);
+        boolean isAssigned = nodeRegistry.roleOf(self) != NodeRole.EDGE && nodeRegistry.isAssigned(seen.group(), self);
+        boolean isUndecided = seen.role() == RaftRole.STARTING && !isAssigned;
         // The leader is being asked why the group has closed: it may have moved away without this node knowing.
         boolean hasClosed = seen.role() == RaftRole.CLOSED;
         if (isServing || (assignedNodes == null && !isUndecided && !hasClosed)) {
@@ -40,7 +44,7 @@ final class RemoteGroupViews {
         return new RaftGroupView(
                 seen.group(),
                 seen.peer(),
-                isKnownElsewhere && !nodeRegistry.isAssigned(seen.group(), self) ? RaftRole.ABSENT : RaftRole.STARTING,
+                isKnownElsewhere && !isAssigned ? RaftRole.ABSENT : RaftRole.STARTING,
                 known != null && isKnownElsewhere,
                 Math.max(seen.term(), term(leaderHints.of(seen.group()))),
                 known,
@@ -51,6 +55,33 @@ final class RemoteGroupViews {
                 seen.stateDigest(),
                 seen.digestIndex(),
                 peers(peerDirectory, leaderHints.of(seen.group())));
+    }
+
+    /** The coordination group on a node without a vote, which is ready while its copy of the metadata is recent. */
+    static RaftGroupView coordination(MetadataCopy copy, PeerDirectory peerDirectory) {
+        var last = copy.last();
+        if (last == null) {
+            return RaftGroupStatuses.starting(LocalGroups.COORDINATION);
+        }
+        var group = new PeerResponse.Led(
+                LocalGroups.COORDINATION,
+                last.response().term(),
+                last.response().voters());
+        var leader = copy.leader();
+        return new RaftGroupView(
+                group.group(),
+                "",
+                RaftRole.ABSENT,
+                leader != null,
+                group.term(),
+                leader,
+                -1,
+                -1,
+                -1,
+                0,
+                "",
+                -1,
+                peers(peerDirectory, group));
     }
 
     private static long term(PeerResponse.@Nullable Led led) {

@@ -1,7 +1,6 @@
 package io.holdfast.raft.membership;
 
-import static io.holdfast.nodes.NodePrimitive.NODES;
-
+import io.holdfast.nodes.NodeMachine;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
@@ -32,9 +31,11 @@ final class ReplicaMigration {
 
     private final PeerDirectory peerDirectory;
     private final NodeRegistry nodeRegistry;
+    private final RegistryReader registryReader;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    ReplicaMigration(PeerDirectory peerDirectory, NodeRegistry nodeRegistry) {
+    ReplicaMigration(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, RegistryReader registryReader) {
+        this.registryReader = registryReader;
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
     }
@@ -43,7 +44,7 @@ final class ReplicaMigration {
     void tick(List<LocalGroup> groups) {
         groups.stream()
                 .filter(group -> group.leads() && isDue(group) && busy.add(group.name()))
-                .forEach(group -> Thread.ofVirtual().name("relocation").start(() -> act(group, groups.getFirst())));
+                .forEach(group -> Thread.ofVirtual().name("relocation").start(() -> act(group)));
     }
 
     private boolean isDue(LocalGroup group) {
@@ -63,15 +64,11 @@ final class ReplicaMigration {
                 .toList();
     }
 
-    private void act(LocalGroup group, LocalGroup coordination) {
+    private void act(LocalGroup group) {
         try {
-            // This node's copy of the node registry may be stale.
-            coordination.awaitFresh();
             var number = LocalGroups.numberOf(group.name());
-            var assignedNodes = coordination
-                    .state()
-                    .read(replica -> replica.machine(NODES).allotments())
-                    .stream()
+            // This node's copy of the node registry may be stale.
+            var assignedNodes = registryReader.read(NodeMachine::allotments).stream()
                     .filter(replicaAssignment -> replicaAssignment.group() == number)
                     .findFirst();
             var here = group.division();

@@ -59,7 +59,11 @@ public final class PeerMessages {
             PeerRequest.AskLoad.class,
             PeerResponse.Load.class,
             PeerRequest.ConfirmIndexWithTerm.class,
-            PeerRequest.Register.class);
+            PeerRequest.Register.class,
+            PeerRequest.FetchMetadata.class,
+            PeerResponse.Metadata.class,
+            PeerRequest.CheckGuard.class,
+            PeerResponse.GuardChecked.class);
 
     private final Codec codec;
 

@@ -2,6 +2,7 @@ package io.holdfast.raft.peer;
 
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.core.Guard;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.nodes.NodeCommand.Enlist;
@@ -163,4 +164,19 @@ public sealed interface PeerRequest {
 
     /** Asks the leader of the coordination group to register a node with its labels and role; requires feature level 5. */
     record Register(Enlist member, Locate location) implements PeerRequest {}
+
+    /**
+     * Asks a voter for the metadata that has changed, including everything acknowledged before this request. This
+     * request and the next require feature level 5.
+     *
+     * @param peer the requesting peer, which must be registered
+     * @param waitMillis how long to wait for a change if there is none
+     */
+    record FetchMetadata(String peer, List<HeldSection> held, long waitMillis) implements PeerRequest {}
+
+    /** The first {@code length} bytes of a primitive's snapshot section, which the requesting node already has. */
+    record HeldSection(int primitive, String digest, int length) {}
+
+    /** Asks a voter whether a guard holds, according to the machine of the primitive with this number. */
+    record CheckGuard(int primitive, Guard guard) implements PeerRequest {}
 }

@@ -200,4 +200,27 @@ public sealed interface PeerResponse {
 
     /** A refusal and its reason: the node does not lead, does not have the group, or refuses the change for now. */
     record Declined(String reason) implements PeerResponse {}
+
+    /**
+     * The metadata that the requesting node lacks.
+     *
+     * @param index the log index of the coordination group at which it was read
+     * @param nowMillis cluster time
+     * @param leader the node that leads the coordination group; empty if none is known
+     * @param voters the peers of the coordination group
+     */
+    record Metadata(
+            long index, long nowMillis, long term, String leader, List<String> voters, List<SectionChunk> chunks)
+            implements PeerResponse {}
+
+    /**
+     * A part of a primitive's snapshot section.
+     *
+     * @param version the snapshot version of the primitive
+     * @param digest identifies the content of the whole section
+     * @param offset the position of the bytes in the section
+     */
+    record SectionChunk(int primitive, int version, String digest, int offset, Payload bytes, boolean isLast) {}
+
+    record GuardChecked(boolean holds) implements PeerResponse {}
 }

@@ -4,6 +4,7 @@ import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
@@ -153,9 +154,14 @@ final class RebuildDecision {
         return recentRebuild();
     }
 
-    /** Whether this node is joining the group, and so cannot replace another replica yet. */
+    /**
+     * Whether this node is joining the group, and so cannot replace another replica yet. A node that applied for a
+     * vote which another node received keeps an empty replica of the coordination group, and is not joining.
+     */
     private boolean lacksReplica(String name) {
         return groups.get().stream()
+                .filter(group ->
+                        !LocalGroups.isCoordination(group) || group.state().index() >= 0)
                 .anyMatch(group -> group.name().equals(name) && group.isOpen() && !group.isMember());
     }
 

@@ -8,6 +8,7 @@ import io.holdfast.web.ProblemType;
 import io.holdfast.web.event.EventReader.EventView;
 import io.holdfast.web.event.EventReader.EventsView;
 import io.holdfast.web.routing.PollTimeout;
+import io.holdfast.web.routing.StreamRelay;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -73,7 +74,7 @@ public final class EventStreams {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        if (wantsStream(request.getHeader(HttpHeaders.ACCEPT))) {
+        if (StreamRelay.wantsStream(request)) {
             var seen = request.getHeader(LAST_EVENT_ID);
             if (seen == null) {
                 serve(cursors.after(since), response);
@@ -88,13 +89,6 @@ public final class EventStreams {
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(new EventsView(events, cursor.last(), cursor.nowMillis()));
-    }
-
-    /** Clients generated from the OpenAPI document accept all declared types, with JSON first. */
-    private static boolean wantsStream(@Nullable String accept) {
-        int stream = accept == null ? -1 : accept.indexOf(MediaType.TEXT_EVENT_STREAM_VALUE);
-        int json = accept == null ? -1 : accept.indexOf(MediaType.APPLICATION_JSON_VALUE);
-        return stream >= 0 && (json < 0 || stream < json);
     }
 
     /**

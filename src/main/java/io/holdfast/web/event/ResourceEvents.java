@@ -43,6 +43,8 @@ public final class ResourceEvents {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
+        // On a node without a vote, this forwards the request to the leader.
+        var unused = coordination.feed();
         var feeds = new ArrayList<GroupFeed>();
         feeds.add(new GroupFeed(CoordinationGroup.GROUP, coordination));
         for (int number = 0; number < groups.count(); number++) {

@@ -10,9 +10,11 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerNames;
 import io.holdfast.web.Api;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
@@ -74,7 +76,8 @@ public final class Forwarder implements AutoCloseable {
          */
         record Failed(boolean uncertain, boolean again, String why) implements Attempt {}
 
-        record ClientGone() implements Attempt {}
+        /** The client has disconnected, or this node is stopping. */
+        record Abandoned() implements Attempt {}
     }
 
     private final EdgeProperties properties;
@@ -148,8 +151,10 @@ public final class Forwarder implements AutoCloseable {
                 case Attempt.Answered(var response) -> {
                     return new ForwardOutcome.Answered(leader, response);
                 }
-                case Attempt.ClientGone _ -> {
-                    return new ForwardOutcome.ClientGone();
+                case Attempt.Abandoned _ -> {
+                    return mustEnd(bufferedRequest)
+                            ? new ForwardOutcome.Unanswered(false, "this node is stopping")
+                            : new ForwardOutcome.ClientGone();
                 }
                 case Attempt.Failed(boolean unknown, boolean again, String why) -> {
                     uncertain |= unknown;
@@ -201,7 +206,7 @@ public final class Forwarder implements AutoCloseable {
             var response = send(bufferedRequest, maxWait, leader);
             if (response == null) {
                 release(breaker);
-                return new Attempt.ClientGone();
+                return new Attempt.Abandoned();
             }
             if (breaker != null) {
                 breaker.onSuccess(System.nanoTime() - start, TimeUnit.NANOSECONDS);
@@ -241,7 +246,7 @@ public final class Forwarder implements AutoCloseable {
         };
     }
 
-    /** Returns null if the client has disconnected; the leader notices because the connection to it is closed. */
+    /** Returns null if the request is abandoned; the leader notices because the connection to it is closed. */
     private @Nullable HttpResponse<byte[]> send(BufferedRequest bufferedRequest, Duration maxWait, ClusterNode leader)
             throws IOException, InterruptedException, TimeoutException {
         renewAddress(leader);
@@ -272,7 +277,11 @@ public final class Forwarder implements AutoCloseable {
         }
     }
 
-    private static @Nullable HttpResponse<byte[]> await(
+    private boolean mustEnd(BufferedRequest bufferedRequest) {
+        return bufferedRequest.getMethod().equals("GET") && watch.endsForwardedWaits();
+    }
+
+    private @Nullable HttpResponse<byte[]> await(
             BufferedRequest bufferedRequest, CompletableFuture<HttpResponse<byte[]>> exchange, long end)
             throws IOException, InterruptedException, TimeoutException {
         while (true) {
@@ -281,13 +290,32 @@ public final class Forwarder implements AutoCloseable {
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
             } catch (TimeoutException e) {
-                if (!DisconnectDetection.isClientThere(bufferedRequest)) {
+                if (!DisconnectDetection.isClientThere(bufferedRequest) || mustEnd(bufferedRequest)) {
                     return null;
                 }
                 if (end - System.nanoTime() <= 0) {
                     throw e;
                 }
             }
+        }
+    }
+
+    /** Requests an event stream from the leader; returns null if the leader does not respond. */
+    @Nullable
+    HttpResponse<InputStream> openStream(BufferedRequest bufferedRequest, ClusterNode leader) {
+        var request = HttpRequest.newBuilder(
+                        ForwardedMessage.request(bufferedRequest, leader.forward(), node, forwardSignature),
+                        (_, _) -> true)
+                .timeout(properties.requestTimeout())
+                .build();
+        try {
+            renewAddress(leader);
+            return client.send(request, BodyHandlers.ofInputStream());
+        } catch (IOException _) {
+            return null;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return null;
         }
     }
 

@@ -27,6 +27,7 @@ public final class LeaderRouting {
     private final LeaderWatch watch;
     private final Forwarder forwarder;
     private final ForwardedClaims claims;
+    private final StreamRelay streams;
     private final ProblemWriter problems;
 
     public LeaderRouting(EdgeProperties properties, LeaderWatch watch, Forwarder forwarder, ProblemWriter problems) {
@@ -34,6 +35,7 @@ public final class LeaderRouting {
         this.watch = watch;
         this.forwarder = forwarder;
         this.claims = new ForwardedClaims(forwarder);
+        this.streams = new StreamRelay(forwarder, watch);
         this.problems = problems;
     }
 
@@ -106,13 +108,15 @@ public final class LeaderRouting {
 
     /**
      * Forwards a read that only the leader can answer, because a grant has to be claimed before it is reported to the
-     * client. Reads are never redirected, whatever the routing of mutations.
+     * client, or this node has no replica. Reads are never redirected, whatever the routing of mutations.
      */
     public void ask(HttpServletRequest request, HttpServletResponse response) throws IOException {
         var bufferedRequest = new BufferedRequest(request, new byte[0], READ_KEY, null);
         boolean answered = bufferedRequest.forwardedBy() == null
                 && watch.await(properties.leaderWait()) instanceof LeaderLocation.There(var leader)
-                && !(forward(bufferedRequest, response, leader, false) instanceof ForwardOutcome.LocalLeader);
+                && (StreamRelay.wantsStream(request)
+                        ? streams.relay(bufferedRequest, response, leader)
+                        : !(forward(bufferedRequest, response, leader, false) instanceof ForwardOutcome.LocalLeader));
         if (!answered) {
             problems.write(bufferedRequest, response, noLeader("leadership has just changed"));
         }

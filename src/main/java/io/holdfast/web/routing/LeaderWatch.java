@@ -51,6 +51,11 @@ public final class LeaderWatch {
                 : new LeaderLocation.There(leader);
     }
 
+    /** See {@link CoordinationGroup#endsForwardedWaits}. */
+    boolean endsForwardedWaits() {
+        return coordinationGroup.endsForwardedWaits();
+    }
+
     /** Waits until there is a leader; after the timeout returns the current state. */
     LeaderLocation await(Duration timeout) {
         var now = now();

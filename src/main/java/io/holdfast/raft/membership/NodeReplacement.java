@@ -1,0 +1,117 @@
+package io.holdfast.raft.membership;
+
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.nodes.NodeCommand.Cause;
+import io.holdfast.nodes.NodeCommand.Retire;
+import io.holdfast.nodes.NodeRecord.Status;
+import io.holdfast.nodes.NodeRole;
+import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.group.NodeRegistry;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.ratis.PeerContacts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts the removal of a voter or data node that has been unreachable for {@code replace-after}, provided that another
+ * node can take its place. Runs on the leader of the coordination group.
+ */
+final class NodeReplacement {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeReplacement.class);
+
+    private final NodeSetup setup;
+    private final long graceMillis;
+    private final NodeRegistry nodeRegistry;
+    private final FailureDetector failureDetector;
+    private final LeaderHints leaderHints;
+
+    /** When this leader first found each data node without a vote unreachable, by peer. */
+    private final Map<String, Long> failedSince = new HashMap<>();
+
+    NodeReplacement(
+            NodeSetup setup, NodeRegistry nodeRegistry, FailureDetector failureDetector, LeaderHints leaderHints) {
+        this.setup = setup;
+        this.graceMillis = setup.cluster().replaceAfter().toMillis();
+        this.nodeRegistry = nodeRegistry;
+        this.failureDetector = failureDetector;
+        this.leaderHints = leaderHints;
+    }
+
+    /** Called about every second with a monotonic time. */
+    void tick(List<LocalGroup> groups, long nowMillis) {
+        var here = groups.isEmpty() ? null : groups.getFirst().division();
+        if (here == null || graceMillis == 0 || !groups.getFirst().leads()) {
+            failedSince.clear();
+            return;
+        }
+        var voters = nodeRegistry.currentVoters();
+        var failed = nodeRegistry.dataPeers().stream()
+                .filter(peer ->
+                        !voters.contains(peer) && failureDetector.state(PeerDirectory.nodeOf(peer)) == PeerState.FAILED)
+                .toList();
+        failedSince.keySet().retainAll(failed);
+        failed.forEach(peer -> failedSince.putIfAbsent(peer, nowMillis));
+        boolean isSettled = nodeRegistry.rows().stream().noneMatch(row -> row.standing() == Status.RETIRING);
+        if (isSettled && !replaceVoter(here, voters)) {
+            replaceDataNode(groups, nowMillis);
+        }
+    }
+
+    private boolean replaceVoter(RaftServer.Division here, List<String> voters) {
+        boolean hasCandidate = nodeRegistry.rows().stream()
+                .anyMatch(row -> !row.isLeaving()
+                        && !voters.contains(row.peer())
+                        && nodeRegistry.roleOf(row.node()) != NodeRole.EDGE
+                        && isAlive(row.peer()));
+        if (voters.size() < setup.cluster().voters() || !hasCandidate) {
+            return false;
+        }
+        for (var contact : PeerContacts.of(here)) {
+            var row = nodeRegistry.row(PeerDirectory.nodeOf(contact.peer()));
+            boolean isGone = voters.contains(contact.peer()) && contact.millis() >= graceMillis;
+            if (isGone && row != null && !row.isLeaving() && NodeRemoval.hasMajorityWithout(row, here)) {
+                retire(row.node(), contact.millis());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A group without a leader may need the failed node's replica to recover, so no node is removed meanwhile. */
+    private void replaceDataNode(List<LocalGroup> groups, long nowMillis) {
+        var longest = failedSince.entrySet().stream()
+                .min(Map.Entry.comparingByValue())
+                .orElse(null);
+        if (longest == null || nowMillis - longest.getValue() < graceMillis) {
+            return;
+        }
+        long alive = nodeRegistry.dataPeers().stream().filter(this::isAlive).count();
+        boolean haveLeaders = groups.stream().allMatch(group -> group.leads() || leaderHints.of(group.name()) != null);
+        if (haveLeaders && alive >= setup.groups().dataReplicas()) {
+            retire(PeerDirectory.nodeOf(longest.getKey()), nowMillis - longest.getValue());
+        }
+    }
+
+    private boolean isAlive(String peer) {
+        var node = PeerDirectory.nodeOf(peer);
+        return node.equals(setup.node().id()) || failureDetector.state(node) == PeerState.ALIVE;
+    }
+
+    private void retire(String node, long silentMillis) {
+        LOG.warn("node={} has been unreachable for {} ms and is being replaced", node, silentMillis);
+        Thread.ofVirtual().name("node-replacement").start(() -> {
+            try {
+                nodeRegistry.submit(new Retire(node, Cause.FAILED));
+            } catch (ClusterException e) {
+                LOG.debug("cannot replace node {}; will retry", node, e);
+            }
+        });
+    }
+}
