@@ -19,7 +19,7 @@ import io.holdfast.raft.config.GroupProperties;
 import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.config.VerifyProperties;
-import io.holdfast.raft.group.ElectionTuning;
+import io.holdfast.raft.group.ElectionTuner;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.MemoryLimit;
 import io.holdfast.raft.group.NodeSetup;
@@ -148,12 +148,12 @@ class RaftBeans {
 
     @Bean
     LinkMonitor linkMonitor(RaftNode raftNode) {
-        return raftNode.electionTuning();
+        return raftNode.electionTuner();
     }
 
     @Bean
     PeriodicTask roundTripRecording(RaftNode raftNode) {
-        return new PeriodicTask("round-trips", ElectionTuning.TICK, raftNode.electionTuning()::tick);
+        return new PeriodicTask("round-trips", ElectionTuner.TICK, raftNode.electionTuner()::tick);
     }
 
     @Bean

@@ -5,7 +5,7 @@ import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.DiskLimit;
-import io.holdfast.raft.group.ElectionTuning;
+import io.holdfast.raft.group.ElectionTuner;
 import io.holdfast.raft.group.GroupGates;
 import io.holdfast.raft.group.GroupTicker;
 import io.holdfast.raft.group.LocalGroup;
@@ -188,8 +188,8 @@ final class RaftNode {
         return stateChangeLogs;
     }
 
-    ElectionTuning electionTuning() {
-        return groups.electionTuning();
+    ElectionTuner electionTuner() {
+        return groups.electionTuner();
     }
 
     GroupGates gates() {

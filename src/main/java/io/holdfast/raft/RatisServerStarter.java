@@ -50,12 +50,12 @@ final class RatisServerStarter {
 
     /** Adapts the election timeout to the links of a node that is about to open its first groups. */
     void measureLinks(Identity identity) {
-        groups.electionTuning().measure(identity.founders().keySet());
+        groups.electionTuner().measure(identity.founders().keySet());
         applyElectionTimeout();
     }
 
     private void applyElectionTimeout() {
-        RatisSettings.timing(settings, groups.electionTuning().timeout(), isAlone());
+        RatisSettings.timing(settings, groups.electionTuner().timeout(), isAlone());
     }
 
     /** @param prepared the groups that may be on disk */

@@ -56,7 +56,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     private final LogBudget budget;
     private final LocalGroup.Dependencies groupDependencies;
     private final Runnable onChange;
-    private final ElectionTuning electionTuning;
+    private final ElectionTuner electionTuner;
     private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
     private final Map<String, DurableIndex> durableIndexes = new ConcurrentHashMap<>();
     private final Map<ByteString, BooleanSupplier> returning = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         this.budget = budget;
         this.groupDependencies = groupDependencies;
         this.onChange = onChange;
-        this.electionTuning = new ElectionTuning(
+        this.electionTuner = new ElectionTuner(
                 setup.tuning(),
                 Objects.requireNonNull(setup.node().dataDir()),
                 groupDependencies.peerClients(),
@@ -90,8 +90,8 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
                 .toList();
     }
 
-    public ElectionTuning electionTuning() {
-        return electionTuning;
+    public ElectionTuner electionTuner() {
+        return electionTuner;
     }
 
     public RoundTrips roundTrips() {

@@ -8,7 +8,6 @@ import io.holdfast.core.RemoteQuery;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeCommand.Locate;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A request between nodes, sent beside Ratis' own traffic over the same port. */
 public sealed interface PeerRequest {
@@ -28,12 +27,7 @@ public sealed interface PeerRequest {
      * Asks the leader for the ReadIndex: the index that the requesting member must have applied to serve a read that
      * started before this request.
      */
-    record ConfirmIndex(String group) implements PeerRequest {
-
-        public ConfirmIndex(String group, @Nullable TermConfirmation unused) {
-            this(group);
-        }
-    }
+    record ConfirmIndex(String group) implements PeerRequest {}
 
     /**
      * Like {@link ConfirmIndex}, but saves the leader a request for the member's term; requires feature level 5.

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * after an outage no node responds before its groups are open. So a node measures before it first joins, and afterwards
  * keeps a long round trip in a file for its next start.
  */
-public final class ElectionTuning implements LinkMonitor {
+public final class ElectionTuner implements LinkMonitor {
 
     public static final Duration TICK = Duration.ofSeconds(1);
 
@@ -39,7 +39,7 @@ public final class ElectionTuning implements LinkMonitor {
     /** A greater value in the file is considered damage. */
     private static final long ROUND_TRIP_MILLIS_MAX = 10_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ElectionTuning.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ElectionTuner.class);
 
     private final ConsensusProperties properties;
     private final Path file;
@@ -53,7 +53,7 @@ public final class ElectionTuning implements LinkMonitor {
      * @param nodes all other nodes
      * @param members the addresses of the nodes with which this one shares a group
      */
-    ElectionTuning(
+    ElectionTuner(
             ConsensusProperties properties,
             Path dataDirectory,
             PeerClients peerClients,

@@ -37,7 +37,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 @Timeout(60)
-class ElectionTuningTest {
+class ElectionTunerTest {
 
     @TempDir
     private Path directory;
@@ -52,14 +52,14 @@ class ElectionTuningTest {
         peerClients.close();
     }
 
-    private ElectionTuning start(Map<String, String> configured) {
+    private ElectionTuner start(Map<String, String> configured) {
         var properties = new Binder(new MapConfigurationPropertySource(configured))
                 .bindOrCreate("raft", ConsensusProperties.class);
-        return new ElectionTuning(
+        return new ElectionTuner(
                 properties, directory, peerClients, () -> List.of(other), () -> List.of(other.address()));
     }
 
-    private void observe(ElectionTuning tuning, long millis) {
+    private void observe(ElectionTuner tuning, long millis) {
         for (int ping = 0; ping < RoundTrips.SAMPLES_MIN; ping++) {
             peerClients.roundTrips().record(other.address(), Duration.ofMillis(millis));
         }
@@ -120,7 +120,7 @@ class ElectionTuningTest {
 
     @Test
     void aMemberThatIsDownDoesNotShortenTheTimeout() throws IOException {
-        Files.writeString(directory.resolve(ElectionTuning.FILE), "250");
+        Files.writeString(directory.resolve(ElectionTuner.FILE), "250");
         start(Map.of()).tick();
 
         assertThat(start(Map.of()).status()).isEqualTo(new LinkMonitor.Status(Map.of(), 1_500, null));
@@ -139,7 +139,7 @@ class ElectionTuningTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "far", "-1", "99999999999"})
     void aDamagedFileYieldsTheDefault(String content) throws IOException {
-        Files.writeString(directory.resolve(ElectionTuning.FILE), content);
+        Files.writeString(directory.resolve(ElectionTuner.FILE), content);
 
         assertThat(start(Map.of()).timeout()).isEqualTo(ElectionTimeout.LOCAL);
     }
