@@ -1,0 +1,111 @@
+# Backups.
+
+backup() {
+  case "$#/${1:-}" in
+    2/save | 2/verify | 2/inspect | 2/restore)
+      [ "$2" != --from-disk ] || misused "backup save --from-disk needs a data directory and a file"
+      "backup_$1" "$2"
+      ;;
+    4/save)
+      [ "$2" = --from-disk ] || misused "usage: backup save FILE, or backup save --from-disk DIR FILE"
+      run_server backup "$@"
+      ;;
+    *) misused "usage: backup save|verify|inspect|restore FILE, or backup save --from-disk DIR FILE" ;;
+  esac
+}
+
+run_server() { # arguments for the server's jar; the launcher overrides this function
+  local home java=${JAVA_HOME:+$JAVA_HOME/bin/}java jar=${HOLDFAST_JAR:-}
+  if [ -z "$jar" ]; then
+    # In a package this file is in bin/, beside the jar and its runtime.
+    home=$(dirname "$(readlink -f "${BASH_SOURCE[0]}" 2>/dev/null || say "${BASH_SOURCE[0]}")")/..
+    jar=$home/holdfast.jar
+    [ -f "$jar" ] || fail "this command needs the server's jar: set HOLDFAST_JAR to its path"
+    [ ! -x "$home/runtime/bin/java" ] || java=$home/runtime/bin/java
+  fi
+  command -v "$java" >/dev/null || fail "this command needs Java 25: set JAVA_HOME to it"
+  run_jar "$java" "$jar" "$@"
+}
+
+run_jar() { # java, jar, arguments
+  [ -f "$2" ] || fail "$2 does not exist: set HOLDFAST_JAR to the server's jar"
+  "$1" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -jar "${@:2}"
+}
+
+# Downloads to a temporary file, and renames it when it is complete.
+backup_save() { # file
+  local part=$1.part node
+  [ ! -e "$1" ] || fail "$1 already exists: choose another file name"
+  (umask 077 && : >"$part") 2>/dev/null || fail "cannot write $part"
+  ASKED=$(nodes_to_ask)
+  for node in $ASKED; do
+    # No overall timeout, because the duration depends on the amount of data; aborts after five minutes without progress.
+    STATUS=$(http -sL --location-trusted --connect-timeout 2 --speed-limit 1 --speed-time 300 -o "$part" -w '%{http_code}' \
+      "${node%/}/api/v1/backup") || STATUS=000
+    if [ "$STATUS" = 200 ]; then
+      mv -- "$part" "$1"
+      say "Saved the cluster in $1, $(($(wc -c <"$1") / 1024)) KB."
+      return
+    fi
+    # Do not mistake a partial download for an error response.
+    ANSWER=$(head -c 4096 -- "$part" | tr -d '\000')
+    case $ANSWER in '{'*) ;; *) ANSWER="" ;; esac
+    is_ambiguous || break
+  done
+  rm -f -- "$part"
+  fail_request "nothing was saved"
+}
+
+backup_verify() { # file; temporarily needs as much disk space as the file
+  local file sums="shasum -a 256" wrong
+  require_readable "$1"
+  file=$(cd "$(dirname -- "$1")" && pwd)/$(basename -- "$1")
+  ! command -v sha256sum >/dev/null || sums=sha256sum
+  make_work_dir
+  cd "$WORK"
+  # tar would accept a compressed archive, but a node does not.
+  [ "$(head -c 11 "$file" | tr -d '\000')" = backup.json ] ||
+    fail "$1 is not a backup: use another file, or decompress it first if it is compressed"
+  if ! wrong=$(LC_ALL=C tar -xf "$file" 2>&1); then
+    case $wrong in
+      *"No space"*) fail "not enough space in ${TMPDIR:-/tmp} to extract $1: set TMPDIR to a directory with more space" ;;
+    esac
+    fail "$1 is truncated: use another backup"
+  fi
+  [ -r SHA256SUMS ] || fail "$1 is truncated (its checksums are missing): use another backup"
+  if ! LC_ALL=C $sums -c SHA256SUMS >checked 2>/dev/null; then
+    wrong=$(sed -n 's/: FAILED.*//p' checked | sed 1q)
+    fail "$1 is damaged: ${wrong:-its list of checksums} failed verification; use another backup"
+  fi
+  ANSWER=$(cat backup.json)
+  say "$1 is whole: $(member cluster), saved at $(member taken), with holdfast.data-groups=$(member dataGroups)."
+}
+
+backup_inspect() { # file
+  backup_verify "$1"
+  local group size
+  for group in coordination data-*; do
+    [ -d "$group" ] || continue
+    read -r size _ < <(du -sk "$group")
+    printf '%s\n' "$group$PART$size KB"
+  done | columns GROUP SIZE
+}
+
+# Only the launcher defines "up" and can start a local cluster; otherwise this prints instructions.
+backup_restore() { # file
+  local file start=up
+  require_readable "$1"
+  file=$(cd "$(dirname -- "$1")" && pwd)/$(basename -- "$1")
+  (backup_verify "$1") || exit
+  if ! declare -F "$start" >/dev/null; then
+    say "To begin a new cluster with it, copy it to each node that forms the cluster, and start them with empty data directories and"
+    say "  holdfast.restore=/path/to/$(basename -- "$1")"
+    return
+  fi
+  [ "${FOUNDERS:-0}" -eq 0 ] || fail "a local cluster exists, but a restore creates a new one: '$SELF down' and '$SELF clean' \
+delete the old one with its data"
+  ANSWER=$(tar -xOf "$file" backup.json)
+  HOLDFAST_DATA_GROUPS=${HOLDFAST_DATA_GROUPS:-$(member dataGroups)}
+  export HOLDFAST_RESTORE=$file HOLDFAST_DATA_GROUPS
+  "$start"
+}

@@ -1,0 +1,128 @@
+# Caches and their entries.
+
+cache() {
+  local what=${1:-}
+  [ $# -eq 0 ] || shift
+  case $what in
+    create | set | keys | get | put | delete | purge | line | stats)
+      [ "${1:-}" != -- ] || shift
+      [ -n "${1:-}" ] || misused "cache $what: specify a cache"
+      require_path_safe "$1"
+      ASKED=$(nodes_to_ask)
+      "cache_$what" "$@"
+      ;;
+    '') misused "cache: specify an action: create, set, keys, get, put, delete, purge, line or stats" ;;
+    *) misused "cache: unknown action '$what'" ;;
+  esac
+}
+
+entry_path() { # cache, key; sets ENTRY
+  require_path_safe "$2"
+  ENTRY=/caches/$(encoded "$1")/entries/$(encoded "$2")
+}
+
+cache_create() { define cache "$@"; }
+
+cache_set() { change_settings cache "$@"; }
+
+cache_keys() {
+  [ $# -le 2 ] || misused "cache keys: expected a cache, and at most one prefix"
+  pages "/caches/$(encoded "$1")/entries?limit=500${2:+&prefix=$(encoded "$2")}" keys key
+}
+
+cache_get() {
+  [ $# -eq 2 ] || misused "cache get: expected a cache and a key"
+  entry_path "$@"
+  make_work_dir
+  : >"$WORK/body"
+  exchange GET "$ENTRY" "$WORK/body" 15 -H 'Content-Type:'
+  case $STATUS in
+    200) cat "$WORK/answer" ;;
+    404)
+      case $(member code) in entry-*) exit "$NOTHING" ;; esac
+      fail_request "$2 was not read"
+      ;;
+    *) fail_request "$2 was not read" ;;
+  esac
+}
+
+cache_put() {
+  [ $# -ge 2 ] || misused "cache put: expected a cache and a key"
+  local key=$2 type=application/octet-stream tags="" ttl=""
+  local -a more
+  more=()
+  entry_path "$1" "$2"
+  shift 2
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --ttl | --tag | --type)
+        [ $# -ge 2 ] || misused "cache put: $1 needs a value"
+        case $1 in
+          --ttl)
+            case $2 in [0-9Pp]*) ;; *) misused "cache put: --ttl must be a duration such as 500ms, 30s, 5m or 1h, not '$2'" ;; esac
+            ttl="?ttl=$(encoded "$2")"
+            ;;
+          --tag)
+            require_header_safe --tag "$2"
+            tags="$tags $2"
+            ;;
+          --type) require_header_safe --type "$2"; type=$2 ;;
+        esac
+        shift 2
+        ;;
+      --) shift; break ;;
+      -?*) misused "cache put: unknown option '$1'; put a value that begins with a dash after --" ;;
+      *) break ;;
+    esac
+  done
+  [ $# -le 1 ] || misused "cache put: expected one value, after the options"
+  make_work_dir
+  if [ $# -eq 1 ]; then printf '%s' "$1" >"$WORK/body"; else cat >"$WORK/body"; fi
+  [ -z "$tags" ] || more+=(-H "Cache-Tag:$tags")
+  exchange PUT "$ENTRY$ttl" "$WORK/body" 15 -H "Content-Type: $type" ${more[@]+"${more[@]}"}
+  case $STATUS in
+    2??) ;;
+    *) fail_request "$key was not written" ;;
+  esac
+}
+
+cache_delete() {
+  [ $# -eq 2 ] || misused "cache delete: expected a cache and a key"
+  entry_path "$@"
+  call DELETE "$ENTRY" "" 15
+  [ "$STATUS" = 204 ] || fail_request "$2 was not deleted"
+}
+
+cache_purge() {
+  local name=$1 tag tags=""
+  shift
+  if [ $# -eq 0 ]; then
+    call POST "/caches/$(encoded "$name")/clear" "" 30
+  else
+    for tag in "$@"; do tags="$tags,$(quote "$tag")"; done
+    call POST "/caches/$(encoded "$name")/purge" "{\"tags\":[${tags#,}]}" 30
+  fi
+  [ "$STATUS" = 200 ] || fail_request "$name was not purged"
+  print_if_json || true
+}
+
+cache_line() {
+  [ $# -eq 2 ] || misused "cache line: expected a cache and a key"
+  entry_path "$@"
+  call GET "$ENTRY/line" "" 15
+  [ "$STATUS" = 200 ] || fail_request
+  if print_if_json; then return; fi
+  printf '%s\n' "$ANSWER"
+}
+
+cache_stats() {
+  [ $# -eq 1 ] || misused "cache stats: expected one cache"
+  call GET "/caches/$(encoded "$1")/stats" "" 15
+  [ "$STATUS" = 200 ] || fail_request
+  if print_if_json; then return; fi
+  printf '%-10s %s\n' entries "$(member entries)" absent "$(member absent)" bytes "$(member bytes)"
+  printf '%-10s %s\n' written "$(member counts.written)" deleted "$(member counts.deleted)" evicted "$(member counts.evicted)"
+  printf '%-10s %s\n' dirty "$(member dirty)" reloaded "$(member counts.reloaded)"
+  printf '%-10s %s\n' hits "$(($(member gets.hit_local) + $(member gets.hit_leader) + $(member gets.negative) + $(member gets.stale)))"
+  printf '%-10s %s\n' misses "$(($(member gets.miss) + $(member gets.fill_wait)))"
+}

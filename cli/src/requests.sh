@@ -1,0 +1,149 @@
+# HTTP requests, with retries and error reports.
+
+UNPROXIED=127.0.0.1,localhost${no_proxy:+,$no_proxy}${NO_PROXY:+,$NO_PROXY}
+
+# Runs curl with the API key, passed through a file descriptor, because command lines are visible to other users. Nodes on this
+# machine are never reached through a proxy, and URLs are sent unchanged: curl would expand {a,b} and resolve "..".
+http() {
+  local key=${HOLDFAST_KEY:-}
+  local -a more=(--globoff --path-as-is)
+  [ -z "${HOLDFAST_CA:-}" ] || more+=(--cacert "$HOLDFAST_CA")
+  if [ -n "$key" ]; then
+    key=${key//[[:cntrl:]]/}
+    key=${key//\\/\\\\}
+    no_proxy=$UNPROXIED curl -K <(printf 'header = "Authorization: Bearer %s"\n' "${key//\"/\\\"}") "${more[@]}" "$@"
+  else
+    no_proxy=$UNPROXIED curl "${more[@]}" "$@"
+  fi
+}
+
+now() { # prints seconds of a monotonic clock, if the system has one
+  if [ -r /proc/uptime ]; then
+    local up rest
+    read -r up rest < /proc/uptime
+    say "${up%.*}"
+  else
+    say "$SECONDS"
+  fi
+}
+
+# Sends a request to each node in turn until one gives a definite response or the timeout expires; the idempotency key makes
+# retries safe. Sets STATUS (000 if there was no definite response) and ANSWER, the response body.
+call() { # method, path, body (may be empty), timeout in seconds, optional header
+  local end=$(($(now) + $4)) key="cli-$$-$RANDOM$RANDOM$RANDOM" node left output why="" code final
+  STATUS=000
+  ANSWER=""
+  while :; do
+    final=yes
+    for node in $ASKED; do
+      left=$((end - $(now)))
+      [ "$left" -gt 0 ] || return 0
+      code=0
+      output=$(http -s -m "$left" --connect-timeout 2 -X "$1" -H 'Content-Type: application/json' ${5:+-H "$5"} \
+        -H 'Holdfast-Routing: forward' -H "Idempotency-Key: $key" ${3:+--data-raw "$3"} -w '\n%{http_code}' \
+        "${node%/}/api/v1$2" 2>/dev/null) || code=$?
+      STATUS=${output##*$'\n'}
+      ANSWER=${output%$'\n'*}
+      is_tls_failure "$node" "$code" || final=""
+      is_ambiguous || return 0
+      why=${ANSWER:-$why} ANSWER=$why
+    done
+    [ -z "$final" ] && [ $(($(now) + 1)) -lt "$end" ] || return 0
+    sleep 1
+  done
+}
+
+# Whether the last request failed with a TLS error, which a retry cannot fix; if so, sets STATUS, and ANSWER to the reason.
+is_tls_failure() { # node, exit code of curl
+  local why
+  case $2/$STATUS/$ANSWER in
+    51/* | 60/*) why="has an untrusted or expired certificate: specify its CA with --ca or HOLDFAST_CA" ;;
+    77/*) why="cannot be verified: curl finds no certificate in ${HOLDFAST_CA:-its default file}; correct --ca or HOLDFAST_CA" ;;
+    */400/*'requires TLS'*) why="requires TLS: use https:// in its URL" ;;
+    *) return 1 ;;
+  esac
+  STATUS=000
+  ANSWER="{\"detail\":$(quote "$1 $why")}"
+}
+
+# Whether there was no answer, no leader, or an unknown outcome, so that the request must be retried at the next node.
+is_ambiguous() {
+  case $STATUS in
+    000 | '' | 500 | 502 | 503 | 504) STATUS=000 ;;
+    *) return 1 ;;
+  esac
+}
+
+reason() { # prints why the last call failed
+  local detail
+  detail=$(member detail)
+  if [ -n "$detail" ]; then
+    say "$detail"
+  elif [ "$STATUS" = 000 ]; then
+    say "no node responds"
+  else
+    say "the response was HTTP $STATUS"
+  fi
+}
+
+fail_request() { # optional description of the failure; prints the reason and exits with the code for the last response
+  note "holdfast: ${1:+$1: }$(reason)"
+  print_if_json || true
+  case $STATUS in
+    000) exit "$UNREACHABLE" ;;
+    401 | 403) exit "$DENIED" ;;
+  esac
+  exit 1
+}
+
+# Like call, for binary content: the body is read from a file, and the response is written to $WORK/answer. Sets STATUS, and
+# after a failure also ANSWER.
+exchange() { # method, path, body file, timeout in seconds, curl options...
+  local method=$1 path=$2 file=$3 end key node left why="" code final
+  end=$(($(now) + $4))
+  key="cli-$$-$RANDOM$RANDOM$RANDOM"
+  shift 4
+  STATUS=000
+  ANSWER=""
+  while :; do
+    final=yes
+    for node in $ASKED; do
+      left=$((end - $(now)))
+      [ "$left" -gt 0 ] || return 0
+      : >"$WORK/answer"
+      code=0
+      STATUS=$(http -s -m "$left" --connect-timeout 2 -X "$method" -H "Idempotency-Key: $key" "$@" \
+        --data-binary "@$file" -D "$WORK/headers" -o "$WORK/answer" -w '%{http_code}' \
+        "${node%/}/api/v1$path" 2>/dev/null) || code=$?
+      case $STATUS in 2??) return 0 ;; esac
+      ANSWER=$(tr -d '\000' <"$WORK/answer")
+      is_tls_failure "$node" "$code" || final=""
+      is_ambiguous || return 0
+      why=${ANSWER:-$why} ANSWER=$why
+    done
+    [ -z "$final" ] && [ $(($(now) + 1)) -lt "$end" ] || return 0
+    sleep 1
+  done
+}
+
+header() { # name in lower case; prints that response header of the last exchange
+  tr -d '\r' <"$WORK/headers" | awk -v name="$1:" 'tolower($1) == name { sub(/^[^ ]* /, ""); print; exit }'
+}
+
+make_work_dir() { # creates a temporary directory, which is deleted on exit
+  WORK=$(mktemp -d "${TMPDIR:-/tmp}/holdfast-queue.XXXXXX")
+  trap 'rm -rf "$WORK"' EXIT
+}
+
+# Fetches all pages of a list; prints one line per item, or the raw pages with -o json.
+pages() { # path with a query, list, fields...
+  local path=$1 cursor=""
+  shift
+  while :; do
+    call GET "$path&cursor=$(encoded "$cursor")" "" 15
+    [ "$STATUS" = 200 ] || fail_request
+    if ! print_if_json; then rows "$@"; fi
+    cursor=$(member cursor)
+    [ -n "$cursor" ] || return 0
+  done
+}

@@ -1,0 +1,141 @@
+# API keys, certificates and the audit trail.
+
+keys() {
+  local action=${1:-}
+  [ $# -eq 0 ] || shift
+  case $action in
+    mint) [ $# -eq 0 ] || misused "keys mint takes no arguments"; keys_mint; return ;;
+    list | create | revoke) ;;
+    *) misused "keys: expected list, create, revoke or mint" ;;
+  esac
+  ASKED=$(nodes_to_ask)
+  "keys_$action" "$@"
+}
+
+random() { head -c "$1" /dev/urandom; }
+
+keys_mint() {
+  printf 'hf_%s_%s\n' "$(random 8 | od -An -tx1 | tr -d ' \n')" \
+    "$(random 32 | base64 | tr '+/' '-_' | tr -d '=\n')"
+}
+
+keys_list() {
+  [ $# -eq 0 ] || misused "keys list takes no arguments"
+  call GET '/keys?limit=500' "" 15
+  [ "$STATUS" = 200 ] || fail_request
+  if print_if_json; then return; fi
+  local key principal role rules
+  while IFS=$PART read -r key principal role rules; do
+    say "$key  $principal  $role  $rules"
+  done < <(rows keys key principal role 'rules.*')
+}
+
+keys_create() {
+  local principal="" role="" rules="" ttl="" ended=""
+  while [ $# -gt 0 ]; do
+    case $ended$1 in
+      --ttl) [ $# -gt 1 ] || misused "--ttl needs a duration, such as 90d"; ttl=$2; shift ;;
+      --) ended='=' ;;
+      -*) misused "keys create: unknown option $1" ;;
+      *)
+        if [ -z "$principal" ]; then principal=$1
+        elif [ -z "$role" ]; then role=$1
+        else rules="$rules,$(quote "$1")"
+        fi
+        ;;
+    esac
+    shift
+  done
+  [ -n "$role" ] || misused "keys create: specify a principal and a role"
+  call POST /keys "{\"principal\":$(quote "$principal"),\"role\":$(quote "$role"),\"rules\":[${rules#,}]\
+${ttl:+,\"ttl\":$(quote "$ttl")}}" 15
+  [ "$STATUS" = 201 ] || fail_request
+  if print_if_json; then return; fi
+  local token
+  token=$(member token)
+  [ -n "$token" ] || fail "the key $(member key) was created, but the response containing it was lost: revoke it and create another"
+  say "$token"
+}
+
+keys_revoke() {
+  [ $# -eq 1 ] || misused "keys revoke: expected the id of one key"
+  require_path_safe "$1"
+  call DELETE "/keys/$(encoded "$1")" "" 15
+  [ "$STATUS" = 200 ] || fail_request
+  if print_if_json; then return; fi
+  say "The key $1 is good for nothing."
+}
+
+certs() {
+  [ $# -ge 2 ] || misused "certs: expected a directory, and one or more nodes, each with its host names: n1,n1.example.org,10.0.0.1"
+  command -v openssl >/dev/null 2>&1 || fail "openssl is required: install it, e.g. apt install openssl"
+  local dir=$1 node
+  shift
+  mkdir -p "$dir"
+  if [ ! -s "$dir/ca-key.pem" ]; then
+    (umask 077; openssl ecparam -genkey -name prime256v1 -noout 2>/dev/null |
+      openssl pkcs8 -topk8 -nocrypt -out "$dir/ca-key.pem")
+    openssl req -x509 -new -sha256 -days 3650 -key "$dir/ca-key.pem" -subj "/CN=Holdfast authority" \
+      -addext "basicConstraints=critical,CA:TRUE,pathlen:0" -addext "keyUsage=critical,keyCertSign,cRLSign" \
+      -out "$dir/ca.pem" || fail "openssl could not create the certificate authority"
+    say "$dir/ca.pem is the certificate authority, and $dir/ca-key.pem its private key: do not copy the key to any node"
+  fi
+  for node in "$@"; do certificate "$dir" "$node"; done
+}
+
+certificate() { # directory, node and its host names
+  local dir=$1 node=${2%%,*} host names="DNS:localhost,IP:127.0.0.1" hosts
+  IFS=, read -r -a hosts <<<"$2"
+  for host in "${hosts[@]}"; do
+    case $host in
+      *[!A-Za-z0-9.:-]* | '') misused "certs: '$host' is not a valid host name" ;;
+      *:*) names="$names,IP:$host" ;;
+      *[!0-9.]*) names="$names,DNS:$host" ;;
+      *) names="$names,IP:$host" ;;
+    esac
+  done
+  (umask 077; openssl ecparam -genkey -name prime256v1 -noout 2>/dev/null |
+    openssl pkcs8 -topk8 -nocrypt -out "$dir/$node-key.pem")
+  openssl req -new -sha256 -key "$dir/$node-key.pem" -subj "/CN=$node" -out "$dir/$node.csr"
+  openssl x509 -req -sha256 -days 825 -in "$dir/$node.csr" -CA "$dir/ca.pem" -CAkey "$dir/ca-key.pem" \
+    -set_serial "0x$(random 16 | od -An -tx1 | tr -d ' \n' | sed 's/^./4/')" -out "$dir/$node.pem" -extfile <(
+      printf 'subjectAltName=%s\nbasicConstraints=critical,CA:FALSE\n' "$names"
+      printf 'keyUsage=critical,digitalSignature\nextendedKeyUsage=serverAuth,clientAuth\n'
+    ) 2>/dev/null || fail "openssl could not create a certificate for $node"
+  rm -f "$dir/$node.csr"
+  say "$dir/$node.pem and $dir/$node-key.pem are for $node: $names"
+}
+
+audit() {
+  if [ "${1:-}" != verify ] || [ $# -lt 2 ]; then misused "audit verify: expected one or more files, the oldest first"; fi
+  shift
+  local sum="sha256sum" file before="" line=0 parts
+  command -v sha256sum >/dev/null 2>&1 || sum="shasum -a 256"
+  parts=$(mktemp -d)
+  # shellcheck disable=SC2064
+  trap "rm -rf '$parts'" EXIT
+  for file in "$@"; do
+    [ -r "$file" ] || fail "cannot read $file"
+    [ -z "$(tail -c 1 "$file" | tr -d '\n')" ] || fail "$file: the last line is incomplete"
+    while [ "$line" -ge 0 ]; do
+      rm -f "$parts"/*
+      # Writes a few thousand lines at a time to one file each, so that a single process can hash them all.
+      sed -n "$((line + 1)),$((line + 5000))p;$((line + 5000))q" "$file" | (cd "$parts" && split -a 4 -l 1 - l.)
+      [ -e "$parts/l.aaaa" ] || break
+      (cd "$parts" && $sum l.*) | sed 's/ .*//' >"$parts/hashes"
+      sed -n "$((line + 1)),$((line + 5000))p;$((line + 5000))q" "$file" |
+        sed 's/^{"previous":"\([0-9a-f]*\)".*/\1/' >"$parts/claims"
+      before=$(awk -v before="$before" -v line="$line" '
+        NR == FNR { hash[FNR] = $0; next }
+        before != "" && $0 != before { print "broken " line + FNR; exit }
+        { before = hash[FNR] }
+        END { print before }' "$parts/hashes" "$parts/claims" | head -n 1)
+      case $before in broken*) fail "$file: line ${before#broken } breaks the hash chain: the previous line \
+was modified, or lines were removed" ;; esac
+      line=$((line + $(wc -l <"$parts/hashes")))
+    done
+    say "$file: $line lines follow one another."
+    line=0
+  done
+  say "The last one hashes to $before: where that was written down elsewhere, nothing was cut off the end."
+}
