@@ -4,6 +4,7 @@ import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
+import io.holdfast.web.DefinitionKind;
 import io.holdfast.web.HeaderText;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -59,7 +60,8 @@ public final class BufferedRequestReader {
                         true);
             }
         }
-        return new BufferedRequest(request, verified(request, body(request, bodyMax, share)), key, guard);
+        int limit = path.equals(DefinitionKind.PLAN_PATH) ? DefinitionKind.FILE_BYTES_MAX : bodyMax;
+        return new BufferedRequest(request, verified(request, body(request, limit, share)), key, guard);
     }
 
     /** Rejects content codings and ranges: they are not stored with the body, so readers would misinterpret it. */

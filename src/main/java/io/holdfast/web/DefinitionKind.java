@@ -1,0 +1,43 @@
+package io.holdfast.web;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A kind of resource whose settings are part of a definitions file.
+ *
+ * @param <S> the body of the request that creates or updates such a resource
+ */
+public interface DefinitionKind<S> {
+
+    /** The path that receives a whole definitions file. */
+    String PLAN_PATH = Api.V1 + "/definitions/plan";
+
+    /** The size limit of a definitions file. */
+    int FILE_BYTES_MAX = 3 << 20;
+
+    /** An existing resource with all its settings; {@code version} is null if the kind has no versions. */
+    record Stored<S>(String name, S settings, @Nullable String version) {}
+
+    /** The name of the kind, as in access rules. */
+    String kind();
+
+    Class<S> settingsType();
+
+    /** The settings that an export omits. */
+    S defaults();
+
+    /** The maximum number of resources of this kind. */
+    int countMax();
+
+    /** Reads one page of the resources linearizably, ordered by name. */
+    List<Stored<S>> list(String prefix, @Nullable String after, int limit);
+
+    /**
+     * Returns all settings that the resource would have after the request, in canonical form.
+     *
+     * @param current its settings, or null if it does not exist
+     * @throws ProblemException if the request would be rejected
+     */
+    S resolve(String name, S requested, @Nullable S current);
+}
