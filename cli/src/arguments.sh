@@ -1,14 +1,15 @@
 # Parsing and validation of options and arguments.
 
-# Parses the options before the command; sets REST to the remaining arguments, and GIVEN to the last option, if any.
+# Parses the options that all commands share; sets REST to the remaining arguments, and GIVEN to the last option, if any.
 options() {
-  local url="" key="" ca="" context=""
+  local url="" key="" ca="" context="" reordered=""
   # Read by the launcher.
   # shellcheck disable=SC2034
   GIVEN=""
   while [ $# -gt 0 ]; do
     case $1 in
       -h | --help | --version) break ;;
+      --output=* | --context=* | --url=* | --key-file=* | --ca=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" ;;
       -o | --output | --context | --url | --key-file | --ca)
         [ -n "${2:-}" ] || misused "$1 needs a value"
         # shellcheck disable=SC2034
@@ -18,12 +19,17 @@ options() {
           --url) url=$2 ;;
           --key-file) read_key "$2"; key=$KEY ;;
           --ca) require_readable "$2"; ca=$2 ;;
-          *) [ "$2" = json ] || misused "the output format must be json, not '$2'"; OUTPUT=json ;;
+          *) set_output "$2" ;;
         esac
         shift 2
         ;;
       -*) misused "unknown option '$1'" ;;
-      *) break ;;
+      *)
+        [ -z "$reordered" ] || break
+        reorder_options "$@"
+        set -- "${REST[@]}"
+        reordered=yes
+        ;;
     esac
   done
   REST=("$@")
@@ -37,20 +43,58 @@ options() {
   if [ -n "$ca" ]; then HOLDFAST_CA=$ca; fi
 }
 
+set_output() {
+  case $1 in
+    json | table) OUTPUT=$1 ;;
+    *) misused "the output format must be json or table, not '$1'" ;;
+  esac
+}
+
+read_synopsis() { SYNOPSIS=$(client_help | help_entries "$1" "${2:-}"); }
+
+takes_value() { # option; whether SYNOPSIS shows it with a value
+  case $SYNOPSIS in *"[$1 "[!\|]* | *" $1 "[[:upper:]]*) ;; *) return 1 ;; esac
+}
+
+# Moves the shared options in front of the command, and splits --name=value into two words. Sets REST.
+reorder_options() { # command and its arguments
+  local name
+  local -a shared=() own=("$1")
+  REST=("$@")
+  case " $*" in *' --'[a-z]*) ;; *) return 0 ;; esac
+  read_synopsis "$@"
+  [ -n "$SYNOPSIS" ] || return 0
+  shift
+  while [ $# -gt 0 ] && [ "$1" != -- ]; do
+    name=${1%%=*}
+    if [[ $name = --[a-z]* ]] && takes_value "$name"; then
+      if [ "$name" != "$1" ]; then own+=("$name" "${1#*=}"); elif [ $# -gt 1 ]; then own+=("$1" "$2"); shift; else own+=("$1"); fi
+    else
+      case $name in
+        --output | --context | --url | --key-file | --ca)
+          if [ "$name" != "$1" ]; then shared+=("$1"); elif [ $# -gt 1 ]; then shared+=("$1" "$2"); shift; else misused "$1 needs a value"; fi
+          ;;
+        *) own+=("$1") ;;
+      esac
+    fi
+    shift
+  done
+  REST=(${shared[@]+"${shared[@]}"} "${own[@]}" "$@")
+}
+
 # Validates a command's options against its help text, so that an unknown option is never mistaken for a name.
 check_options() { # command and its arguments
-  local text word name=$1 is_value=""
-  text=$(client_help | help_entries "$1" "${2:-}")
-  [ -n "$text" ] || return 0
+  local word name=$1 is_value=""
+  read_synopsis "$@"
+  [ -n "$SYNOPSIS" ] || return 0
   shift
   for word in "$@"; do
     case $is_value$word in
       --) return 0 ;;
       --[A-Za-z]*)
-        case ${text//[][|]/ } in
-          *" $word "[A-Z0-9]*) is_value='=' ;;
-          *" $word "* | *" $word") ;;
-          *) note "holdfast: $name: unknown option '$word'; put a name that begins with a dash after --"; note "$text"; exit 2 ;;
+        case $SYNOPSIS in
+          *[\ \[]"$word"[\]\ ]*) if takes_value "$word"; then is_value='='; fi ;;
+          *) note "holdfast: $name: unknown option '$word'; put a name that begins with a dash after --"; note "$SYNOPSIS"; exit 2 ;;
         esac
         ;;
       *) is_value="" ;;
@@ -58,18 +102,82 @@ check_options() { # command and its arguments
   done
 }
 
+# Separates the options that check_options has accepted from the one operand, if the command has one. Sets OPTIONS and NAME.
+parse_arguments() { # command, description of the operand or nothing, arguments...
+  local command=$1 operand=$2 ended="" count=0
+  OPTIONS=() NAME=""
+  shift 2
+  while [ $# -gt 0 ]; do
+    case $ended$1 in
+      --) ended='=' ;;
+      --[A-Za-z]*)
+        [ -z "$(option "$1")" ] || misused "$command: $1 can be given only once"
+        if takes_value "$1"; then
+          [ -n "${2:-}" ] || misused "$command: $1 needs a value"
+          OPTIONS+=("$1=$2")
+          shift
+        else
+          OPTIONS+=("$1=yes")
+        fi
+        ;;
+      *) NAME=$1 count=$((count + 1)) ;;
+    esac
+    shift
+  done
+  if [ -z "$operand" ]; then
+    [ "$count" -eq 0 ] || misused "$command: unexpected argument '$NAME'"
+  elif [ "$count" -ne 1 ] || [ -z "$NAME" ]; then
+    misused "$command: specify one $operand"
+  fi
+  require_path_safe "$NAME"
+}
+
+option() { # name; prints its value in OPTIONS, "yes" if it takes none, or nothing
+  local given
+  for given in ${OPTIONS[@]+"${OPTIONS[@]}"}; do
+    case $given in "$1="*) say "${given#*=}" ;; esac
+  done
+}
+
+# Runs the function COMMAND_ACTION, if the help lists that action.
+dispatch() { # command, action, arguments...
+  local action actions=""
+  for action in $(actions_of "$1"); do
+    if [ "$action" = "${2:-}" ]; then
+      ASKED=$(nodes_to_ask)
+      "$1_$2" "${@:3}"
+      return
+    fi
+    actions="$actions, $action"
+  done
+  misused "$1: ${2:+unknown action $2; }specify an action:${actions#,}"
+}
+
+# Like dispatch, for an action whose first argument is the name of a resource.
+dispatch_named() { # queue or cache, action, arguments...
+  local kind=$1 action=$2
+  shift 2
+  [ "${1:-}" != -- ] || shift
+  [ -n "${1:-}" ] || misused "$kind $action: specify a $kind"
+  require_path_safe "$1"
+  ASKED=$(nodes_to_ask)
+  "${kind}_$action" "$@"
+}
+
 # Strips a trailing "-o json" from commands that display data. In other commands, these words could be names.
 parse_output_option() { # command and its arguments; sets REST, and OUTPUT
   REST=("$@")
   case "$1 ${2:-}" in
     status\ * | locks\ * | who\ * | why\ * | unlock\ * | semaphores\ * | elections\ *) ;;
-    'queue list' | 'queue stats' | 'cache stats' | 'keys list') ;;
+    deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ *) ;;
+    'queue list' | 'queue stats' | 'queue describe' | 'cache list' | 'cache stats' | 'cache describe' | 'keys list') ;;
+    'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume') ;;
+    'cache line') [ $# -gt 5 ] || return 0 ;;
     *) return 0 ;;
   esac
   [ $# -gt 2 ] || return 0
   case "${*:$#-1:1}" in -o | --output) ;; *) return 0 ;; esac
-  [ "${!#}" = json ] || misused "the output format must be json, not '${!#}'"
-  OUTPUT=json
+  set_output "${!#}"
   REST=("${@:1:$#-2}")
 }
 

@@ -2,12 +2,14 @@
 
 backup() {
   case "$#/${1:-}" in
-    2/save | 2/verify | 2/inspect | 2/restore)
+    */restore) parse_arguments "backup restore" file "${@:2}"; backup_restore "$NAME" "$(option --nodes)" ;;
+    2/save | 2/verify | 2/inspect)
       [ "$2" != --from-disk ] || misused "backup save --from-disk needs a data directory and a file"
       "backup_$1" "$2"
       ;;
     4/save)
       [ "$2" = --from-disk ] || misused "usage: backup save FILE, or backup save --from-disk DIR FILE"
+      [ "$4" != - ] || misused "backup save --from-disk cannot write to standard output: specify a file"
       run_server backup "$@"
       ;;
     *) misused "usage: backup save|verify|inspect|restore FILE, or backup save --from-disk DIR FILE" ;;
@@ -32,19 +34,58 @@ run_jar() { # java, jar, arguments
   "$1" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -jar "${@:2}"
 }
 
+format_backup_size() { # kibibytes; sets SIZE
+  if is_for_reading; then format_size "$(($1 * 1024))"; else SIZE="$1 KB"; fi
+}
+
+# Has no overall timeout, because the duration depends on the amount of data; aborts after five minutes without progress.
+download_backup() { # node, curl options...
+  http -sL --location-trusted --connect-timeout 2 --speed-limit 1 --speed-time 300 "${@:2}" "${1%/}/api/v1/backup"
+}
+
+# Copies an archive to standard output, and any other response to $WORK/answer.
+pass_archive() {
+  local start=""
+  IFS= read -r -n 11 start || true
+  if [ "$start" = backup.json ]; then printf '%s' "$start" && cat; else { printf '%s' "$start"; cat; } >"$WORK/answer"; fi
+}
+
+# Tries another node only while nothing has been written.
+stream_backup() {
+  local node code
+  [ ! -t 1 ] || misused "backup save - writes an archive to standard output: redirect it, or pipe it to a program"
+  [ "$OUTPUT" != json ] || misused "backup save - writes an archive, not JSON: omit -o json"
+  ASKED=$(nodes_to_ask)
+  make_work_dir
+  for node in $ASKED; do
+    code=0
+    rm -f "$WORK/answer"
+    : >"$WORK/headers"
+    download_backup "$node" -D "$WORK/headers" | pass_archive || code=$?
+    if [ ! -e "$WORK/answer" ]; then
+      [ "$code" -eq 0 ] || fail "the backup was interrupted: discard the output, which is incomplete"
+      return
+    fi
+    STATUS=$(awk '/^HTTP\// { status = $2 } END { printf "%03d", status }' "$WORK/headers")
+    ANSWER=$(head -c 4096 "$WORK/answer" | tr -d '\000')
+    is_tls_failure "$node" "$code" || is_ambiguous || break
+  done
+  fail_request "nothing was saved"
+}
+
 # Downloads to a temporary file, and renames it when it is complete.
 backup_save() { # file
   local part=$1.part node
+  if [ "$1" = - ]; then stream_backup; return; fi
   [ ! -e "$1" ] || fail "$1 already exists: choose another file name"
   (umask 077 && : >"$part") 2>/dev/null || fail "cannot write $part"
   ASKED=$(nodes_to_ask)
   for node in $ASKED; do
-    # No overall timeout, because the duration depends on the amount of data; aborts after five minutes without progress.
-    STATUS=$(http -sL --location-trusted --connect-timeout 2 --speed-limit 1 --speed-time 300 -o "$part" -w '%{http_code}' \
-      "${node%/}/api/v1/backup") || STATUS=000
+    STATUS=$(download_backup "$node" -o "$part" -w '%{http_code}') || STATUS=000
     if [ "$STATUS" = 200 ]; then
       mv -- "$part" "$1"
-      say "Saved the cluster in $1, $(($(wc -c <"$1") / 1024)) KB."
+      format_backup_size "$(($(wc -c <"$1") / 1024))"
+      say "Saved the cluster in $1, $SIZE."
       return
     fi
     # Do not mistake a partial download for an error response.
@@ -58,10 +99,16 @@ backup_save() { # file
 
 backup_verify() { # file; temporarily needs as much disk space as the file
   local file sums="shasum -a 256" wrong
-  require_readable "$1"
-  file=$(cd "$(dirname -- "$1")" && pwd)/$(basename -- "$1")
-  ! command -v sha256sum >/dev/null || sums=sha256sum
   make_work_dir
+  if [ "$1" = - ]; then
+    cat >"$WORK/input"
+    file=input
+    set -- "standard input"
+  else
+    require_readable "$1"
+    file=$(cd "$(dirname -- "$1")" && pwd)/$(basename -- "$1")
+  fi
+  ! command -v sha256sum >/dev/null || sums=sha256sum
   cd "$WORK"
   # tar would accept a compressed archive, but a node does not.
   [ "$(head -c 11 "$file" | tr -d '\000')" = backup.json ] ||
@@ -83,17 +130,20 @@ backup_verify() { # file; temporarily needs as much disk space as the file
 
 backup_inspect() { # file
   backup_verify "$1"
-  local group size
+  local group size lines=""
   for group in coordination data-*; do
     [ -d "$group" ] || continue
     read -r size _ < <(du -sk "$group")
-    printf '%s\n' "$group$PART$size KB"
-  done | columns GROUP SIZE
+    format_backup_size "$size"
+    lines="$lines$group$PART$SIZE"$'\n'
+  done
+  printf '%s' "$lines" | columns GROUP SIZE
 }
 
 # Only the launcher defines "up" and can start a local cluster; otherwise this prints instructions.
-backup_restore() { # file
+backup_restore() { # file, number of nodes or nothing
   local file start=up
+  [ -z "$2" ] || declare -F "$start" >/dev/null || misused "backup restore: --nodes needs ./holdfast of a checkout, which starts local nodes"
   require_readable "$1"
   file=$(cd "$(dirname -- "$1")" && pwd)/$(basename -- "$1")
   (backup_verify "$1") || exit
@@ -107,5 +157,5 @@ delete the old one with its data"
   ANSWER=$(tar -xOf "$file" backup.json)
   HOLDFAST_DATA_GROUPS=${HOLDFAST_DATA_GROUPS:-$(member dataGroups)}
   export HOLDFAST_RESTORE=$file HOLDFAST_DATA_GROUPS
-  "$start"
+  "$start" ${2:+--nodes "$2"}
 }

@@ -1,18 +1,9 @@
 # Caches and their entries.
 
 cache() {
-  local what=${1:-}
-  [ $# -eq 0 ] || shift
-  case $what in
-    create | set | keys | get | put | delete | purge | line | stats)
-      [ "${1:-}" != -- ] || shift
-      [ -n "${1:-}" ] || misused "cache $what: specify a cache"
-      require_path_safe "$1"
-      ASKED=$(nodes_to_ask)
-      "cache_$what" "$@"
-      ;;
-    '') misused "cache: specify an action: create, set, keys, get, put, delete, purge, line or stats" ;;
-    *) misused "cache: unknown action '$what'" ;;
+  case ${1:-} in
+    create | set | keys | get | put | purge | line | stats) dispatch_named cache "$@" ;;
+    *) dispatch cache "$@" ;;
   esac
 }
 
@@ -24,6 +15,15 @@ entry_path() { # cache, key; sets ENTRY
 cache_create() { define cache "$@"; }
 
 cache_set() { change_settings cache "$@"; }
+
+cache_describe() { describe cache "$@"; }
+
+cache_list() {
+  parse_prefix "cache list" "$@"
+  if ! is_for_reading; then pages "/caches?limit=500&prefix=$PREFIX" caches cache; return; fi
+  print_list "CACHE ENTRIES SIZE:size LIMIT:size BACKING NOT-COUNTED" "/caches?stats=true&limit=50&prefix=$PREFIX" \
+    caches cache stats.entries stats.bytes maxBytes backing 'stats.unavailableGroups.*'
+}
 
 cache_keys() {
   [ $# -le 2 ] || misused "cache keys: expected a cache, and at most one prefix"
@@ -87,7 +87,14 @@ cache_put() {
 }
 
 cache_delete() {
-  [ $# -eq 2 ] || misused "cache delete: expected a cache and a key"
+  if [ "${1:-}" = -- ] && [ $# -gt 2 ]; then
+    shift
+  elif [ $# -lt 2 ] || [[ $1 = -- || $1 = --yes || $2 = --yes ]]; then
+    delete_definition cache "$@"
+    return
+  fi
+  if [ $# -ne 2 ] || [ -z "$1" ] || [ -z "$2" ]; then misused "cache delete: expected a cache, and either a key or --yes"; fi
+  require_path_safe "$1"
   entry_path "$@"
   call DELETE "$ENTRY" "" 15
   [ "$STATUS" = 204 ] || fail_request "$2 was not deleted"
@@ -109,18 +116,21 @@ cache_purge() {
 cache_line() {
   [ $# -eq 2 ] || misused "cache line: expected a cache and a key"
   entry_path "$@"
-  call GET "$ENTRY/line" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch "$ENTRY/line"
   if print_if_json; then return; fi
-  printf '%s\n' "$ANSWER"
+  if ! is_for_reading; then say "$ANSWER"; return; fi
+  fields Key=key State=state Version=version Group=group Home=home Age:time=ageMillis "Fresh for:time=freshMillis" \
+    Dirty:flag=dirty | columns
+  print_section Copies "NODE STATE VERSION READABLE:flag CLIENTS" nodes node state version readable 'clients.*'
 }
 
 cache_stats() {
   [ $# -eq 1 ] || misused "cache stats: expected one cache"
-  call GET "/caches/$(encoded "$1")/stats" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch "/caches/$(encoded "$1")/stats"
   if print_if_json; then return; fi
-  printf '%-10s %s\n' entries "$(member entries)" absent "$(member absent)" bytes "$(member bytes)"
+  SIZE=$(member bytes)
+  if is_for_reading; then format_size "$SIZE"; fi
+  printf '%-10s %s\n' entries "$(member entries)" absent "$(member absent)" bytes "$SIZE"
   printf '%-10s %s\n' written "$(member counts.written)" deleted "$(member counts.deleted)" evicted "$(member counts.evicted)"
   printf '%-10s %s\n' dirty "$(member dirty)" reloaded "$(member counts.reloaded)"
   printf '%-10s %s\n' hits "$(($(member gets.hit_local) + $(member gets.hit_leader) + $(member gets.negative) + $(member gets.stale)))"

@@ -3,27 +3,124 @@
 status() {
   [ $# -eq 0 ] || misused "status takes no arguments"
   ASKED=$(nodes_to_ask)
-  call GET /cluster "" 15
-  [ "$STATUS" = 200 ] || fail_request
-  local leader node state standing role url group leads leaders up=0 all=0 lines=""
-  leader=$(member leader)
+  fetch /cluster
+  print_if_json || print_status
+  [ -n "$(member leader)" ] || exit "$UNREACHABLE"
+}
+
+print_status() { # of the cluster in ANSWER
+  local leader node state standing role url region zone configured group leads leaders up=0 all=0 lines="" regions zones roles=""
   leaders=$(rows groups leader group)
-  while IFS=$PART read -r node state standing role url; do
+  regions=$(rows nodes region)
+  zones=$(rows nodes zone)
+  case $(rows nodes configuredRole) in *data* | *edge*) roles=yes ;; esac
+  while IFS=$PART read -r node state standing role url region zone configured; do
     leads=""
     if [ "$standing" != REMOVED ]; then
       all=$((all + 1))
       [ "$state" != ALIVE ] || up=$((up + 1))
     fi
-    while IFS=$PART read -r first group; do
-      [ "$first" != "$node" ] || leads="$leads $group"
+    case $state/$standing in FAILED/* | */DATA | */EDGE) role=- ;; esac
+    while IFS=$PART read -r leader group; do
+      [ "$leader" != "$node" ] || leads="$leads $group"
     done <<<"$leaders"
-    lines="$lines$node$PART$state$PART$standing$PART$role$PART$url$PART${leads# }"$'\n'
-  done < <(rows nodes node state standing role client)
-  if ! print_if_json; then
-    printf '%s' "$lines" | columns NODE STATE STANDING ROLE URL LEADS
-    if [ -n "$leader" ]; then say "$leader leads; $up of $all nodes are alive."; else say "There is no leader; $up of $all nodes are alive."; fi
+    lines="$lines$node$PART$state$PART$standing$PART$role$PART$url${regions:+$PART${region:--}}${zones:+$PART${zone:--}}"
+    lines="$lines${roles:+$PART${configured:--}}$PART${leads# }"$'\n'
+  done < <(rows nodes node state standing role client region zone configuredRole)
+  printf '%s' "$lines" | columns NODE STATE STANDING ROLE URL ${regions:+REGION} ${zones:+ZONE} ${roles:+CONFIGURED} LEADS
+  print_topology
+  leader=$(member leader)
+  if [ -n "$leader" ]; then say "$leader leads; $up of $all nodes are alive."; else say "There is no leader; $up of $all nodes are alive."; fi
+}
+
+print_topology() { # of the cluster in ANSWER; the launcher calls it, too
+  local summary regions
+  summary=$(member survives.summary)
+  if [ "$(member survives.nodes)" = 0 ]; then
+    say "Cannot survive the loss of a node: $(member survives.reason)."
+  elif [ -n "$summary" ]; then
+    say "Survives the loss of $summary."
   fi
-  [ -n "$leader" ]
+  regions=$(member 'leaderRegions.*')
+  [ -z "$regions" ] || say "Preferred leader regions: ${regions//,/, }."
+  print_rebalancing
+}
+
+print_rebalancing() { # of the cluster in ANSWER; prints nothing if all groups are in place
+  local remaining total group adding removing
+  remaining=$(member rebalancing.remaining)
+  [ "${remaining:-0}" -gt 0 ] || return 0
+  total=$(member rebalancing.groups)
+  say "Rebalancing: $((total - remaining)) of $total groups are in place."
+  rows rebalancing.moves group 'adding.*' 'removing.*' | while IFS=$PART read -r group adding removing; do
+    say "  $group:${adding:+ adding $adding}${adding:+${removing:+;}}${removing:+ removing $removing}"
+  done
+}
+
+# The launcher replaces these two functions with its own, which also stop the node's process.
+node() { dispatch node "$@"; }
+
+node_remove() {
+  local force
+  parse_arguments "node remove" node "$@"
+  force=$(option --force)
+  confirm "remove the node $NAME from the cluster"
+  call DELETE "/cluster/nodes/$(encoded "$NAME")${force:+?force=true}" "" 15
+  [ "$STATUS" = 202 ] || fail_request "$NAME was not removed"
+  print_if_json || say "Removing $NAME. Stop its process when $SELF status shows it as REMOVED."
+}
+
+load() {
+  local missing
+  parse_arguments load "" "$@"
+  ASKED=$(nodes_to_ask)
+  call GET /cluster/load "" 15
+  require_supported "the load report"
+  if print_if_json; then return; fi
+  format_duration "$(member windowMillis)"
+  say "Averages over the last $TIME:"
+  # Converts the bytes, which may have a fraction or an exponent, to an integer.
+  rows groups group leader writesPerSecond readsPerSecond bytesPerSecond waitMillis saturatedMillis |
+    LC_ALL=C awk -F "$PART" -v OFS="$PART" '{ $5 = sprintf("%.0f", $5); $6 = $6 "ms"; if ($7 == 0) $7 = ""; print }' |
+    print_table "GROUP LEADER WRITES/S READS/S BYTES/S:size WAIT SATURATED:time"
+  print_section "Most read keys" "REQUESTS/S CACHE KEY" readKeys requestsPerSecond cache key
+  print_section "Most written keys" "REQUESTS/S CACHE KEY" writtenKeys requestsPerSecond cache key
+  print_section "Busiest queues" "REQUESTS/S QUEUE" queues requestsPerSecond queue
+  print_section "Busiest locks" "REQUESTS/S LOCK" locks requestsPerSecond lock
+  missing=$(member 'missing.*.node')
+  [ -z "$missing" ] || note "holdfast: the report lacks the requests of nodes that are down or run an earlier version: $missing"
+}
+
+regions() { dispatch regions "$@"; }
+
+regions_list() {
+  parse_arguments "regions list" "" "$@"
+  call GET /cluster/placement "" 15
+  print_regions
+}
+
+regions_prefer() {
+  local region list=""
+  [ $# -gt 0 ] || misused "regions prefer: specify one or more regions"
+  for region in "$@"; do list="$list,$(quote "$region")"; done
+  call PUT /cluster/placement "{\"leaderRegions\":[${list#,}]}" 15
+  print_regions
+}
+
+regions_clear() {
+  parse_arguments "regions clear" "" "$@"
+  call PUT /cluster/placement '{"leaderRegions":[]}' 15
+  print_regions
+}
+
+print_regions() { # of the last response
+  local all preferred
+  require_supported "leader regions"
+  if print_if_json; then return; fi
+  all=$(member 'regions.*') all=${all//,/, }
+  preferred=$(member 'leaderRegions.*') preferred=${preferred//,/, }
+  say "Regions: ${all:-none; set holdfast.node.region on the nodes}."
+  say "Preferred leader regions: ${preferred:-none}."
 }
 
 events() {
@@ -32,8 +129,7 @@ events() {
   local node path
   path="/events?prefix=$(encoded "${1:-}")"
   ASKED=$(nodes_to_ask)
-  call GET "$path&limit=1" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch "$path&limit=1"
   for node in $ASKED; do
     if http -s -m 2 -o /dev/null "${node%/}/api/v1/cluster"; then
       http -sN -H 'Accept: text/event-stream' "${node%/}/api/v1$path" | sed -un 's/^data: //p'

@@ -50,20 +50,17 @@ complete() { # words of a command line, the last one perhaps unfinished
   [ $# -eq 0 ] || part=${!#}
   {
     case $#/${1:-} in
-      0/ | 1/*) say "$COMMANDS" | tr ' ' '\n' ;;
-      2/queue) printf '%s\n' create set list send receive peek stats redrive purge ;;
-      2/cache) printf '%s\n' create set keys get put delete purge line stats ;;
-      2/keys) printf '%s\n' list create revoke mint ;;
-      2/backup) printf '%s\n' save verify inspect restore ;;
-      2/context) printf '%s\n' add use list remove ;;
+      0/ | 1/* | 2/help) say "$COMMANDS" | tr ' ' '\n' | sort -u ;;
+      2/queue | 2/cache | 2/session | 2/group | 2/definitions | 2/regions | 2/node | 2/keys | 2/backup | 2/context | 2/audit)
+        actions_of "$1" ;;
       2/completion) printf '%s\n' bash zsh fish ;;
-      2/audit) say verify ;;
-      2/mirror) say discard ;;
+      2/mirror) printf '%s\n' restore discard ;;
       3/context) context_list | sed 's/^..\([^ ]*\).*/\1/' ;;
       2/lock | 2/unlock | 2/locks | 2/who | 2/why) names locks lock "$part" ;;
       2/semaphores) names semaphores semaphore "$part" ;;
       2/elections) names elections election "$part" ;;
       3/queue) names queues queue "$part" ;;
+      3/group) names groups group "$part" ;;
       3/cache) names caches cache "$part" ;;
     esac
   } | while IFS= read -r word; do

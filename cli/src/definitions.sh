@@ -7,8 +7,7 @@ define() { # queue or cache, name, settings as JSON
   else
     call PUT "/$1s/$(encoded "$2")" '{}' 15 'If-None-Match: *'
     if [ "$STATUS" = 412 ]; then
-      call GET "/$1s/$(encoded "$2")" "" 15
-      [ "$STATUS" = 200 ] || fail_request
+      fetch "/$1s/$(encoded "$2")"
       print_if_json || say "$2 exists already, and keeps its settings."
       return
     fi
@@ -21,20 +20,51 @@ define() { # queue or cache, name, settings as JSON
   if [ "$STATUS" = 201 ]; then say "Created $2."; else say "Changed $2."; fi
 }
 
-settings_of() { # queue or cache; prints the settings in ANSWER in request format, one per line: name, JSON value
-  local name value names="maxBytes jitter backing" durations="ttl staleWhileRevalidate staleIfError negativeTtl"
-  if [ "$1" = queue ]; then
-    names="shards failuresMax attemptsMax onExpiry messagesMax bytesMax inFlightMax onFailure deduplicationMode"
-    durations="visibility backoff backoffMax ttl deduplication keepDead"
+current_settings() { # prints the settings of the queue or cache in ANSWER in request format, one per line: name, JSON value
+  local name value
+  printf '%s' "$ANSWER" | json members | while IFS=$PART read -r name value; do
+    case $name=$value in
+      queue=* | cache=* | version=* | birth=* | *=) ;;
+      *Millis=*) say "${name%Millis} \"$(exact_duration "$value")\"" ;;
+      *=true | *=false | *=[0-9]*) say "${name%Percent} $value" ;;
+      *) say "$name \"$value\"" ;;
+    esac
+  done
+}
+
+describe() { # queue or cache, arguments...
+  local settings name value
+  parse_arguments "$1 describe" "$@"
+  fetch "/$1s/$(encoded "$NAME")"
+  if print_if_json; then return; fi
+  settings=$(current_settings)
+  OUTPUT=table
+  "$1_stats" "$NAME"
+  printf '\nSettings:\n'
+  while read -r name value; do
+    case $name in bytesMax | maxBytes) format_size "$value"; value="$value ($SIZE)" ;; esac
+    say "  $name$PART${value//\"/}"
+  done <<<"$settings" | columns
+}
+
+delete_definition() { # queue or cache, arguments...
+  local path version contents="all its data"
+  parse_arguments "$1 delete" "$@"
+  path=/$1s/$(encoded "$NAME")
+  fetch "$path"
+  version=$(member version)
+  if [ -z "$(option --yes)" ]; then
+    call GET "$path/stats" "" 15
+    # Counts are too low while a data group is unavailable.
+    case $STATUS/$1/$(member unavailable.0)$(member unavailableGroups.0) in
+      200/queue/) contents="$(($(member ready) + $(member inFlight) + $(member delayed) + $(member dead))) message(s)" ;;
+      200/cache/) contents="$(member entries) key(s)" ;;
+    esac
   fi
-  for name in $names; do
-    value=$(member "${name/jitter/jitterPercent}")
-    if is_number "$value"; then say "$name $value"; elif [ -n "$value" ]; then say "$name \"$value\""; fi
-  done
-  for name in $durations; do
-    value=$(member "${name}Millis")
-    if [ $((value % 1000)) -eq 0 ]; then say "$name \"$((value / 1000))s\""; else say "$name \"${value}ms\""; fi
-  done
+  confirm "delete the $1 $NAME with $contents"
+  call DELETE "$path" "" 30 "If-Match: \"$version\""
+  [ "$STATUS" = 200 ] || fail_request "$NAME was not deleted"
+  print_if_json || say "Deleted $NAME."
 }
 
 change_settings() { # queue or cache, name, settings as JSON
@@ -42,9 +72,8 @@ change_settings() { # queue or cache, name, settings as JSON
   local path before name value old kept="" given=${3#"${3%%[![:space:]]*}"} changed="" mode
   case $given in '{'*'"'*) ;; *) misused "$1 set: settings must be a JSON object, such as '{\"ttl\":\"1h\"}'" ;; esac
   path=/$1s/$(encoded "$2")
-  call GET "$path" "" 15
-  [ "$STATUS" = 200 ] || fail_request
-  before=$(settings_of "$1")
+  fetch "$path"
+  before=$(current_settings)
   mode=$(say "$given" | json values deduplicationMode)
   while read -r name value; do
     # A change of the deduplication mode does not carry over the old window.
@@ -57,6 +86,62 @@ change_settings() { # queue or cache, name, settings as JSON
   while read -r name value; do
     old=$(say "$before" | sed -n "s/^$name //p")
     [ "$old" = "$value" ] || { say "$name: ${old//\"/} -> ${value//\"/}"; changed=yes; }
-  done < <(settings_of "$1")
+  done < <(current_settings)
   [ -n "$changed" ] || say "$2 has these settings already."
+}
+
+definitions() { dispatch definitions "$@"; }
+
+definitions_export() {
+  parse_arguments "definitions export" "" "$@"
+  call GET "/definitions?prefix=$(encoded "$(option --prefix)")" "" 60
+  require_supported "definitions files"
+  print_if_json || say "$ANSWER" | indent_json
+}
+
+# The server validates the whole file and computes the changes; each is then made with an ordinary, conditional PUT.
+definitions_apply() {
+  local creates updates unchanged summary
+  parse_arguments "definitions apply" file "$@"
+  [ "$NAME" = - ] || require_readable "$NAME"
+  make_work_dir
+  cat -- "$NAME" >"$WORK/body"
+  exchange POST /definitions/plan "$WORK/body" 60 -H 'Content-Type: application/json' -H 'Holdfast-Routing: forward'
+  case $STATUS in 400 | 413) fail_request "nothing was applied" ;; esac
+  require_supported "definitions files"
+  ANSWER=$(cat "$WORK/answer")
+  rows changes action kind name version settings >"$WORK/changes"
+  creates=$(grep -c ^CREATE "$WORK/changes") || true
+  updates=$(grep -c ^UPDATE "$WORK/changes") || true
+  unchanged=$(member unchanged)
+  print_if_json || print_plan
+  if [ -n "$(option --dry-run)" ]; then
+    summary="Dry run: $creates to create, $updates to update, $unchanged unchanged."
+  else
+    [ "$updates" -eq 0 ] || confirm "change the settings of $updates existing resource(s)"
+    apply_changes "$((creates + updates))" <"$WORK/changes"
+    summary="Applied: $creates created, $updates updated, $unchanged unchanged."
+  fi
+  [ "$OUTPUT" = json ] || say "$summary"
+}
+
+print_plan() { # of ANSWER; the values of settings never contain commas
+  rows changes action kind name 'differences.*.setting' 'differences.*.before' 'differences.*.after' | awk -F "$PART" '{
+    print tolower($1), $2, $3
+    count = split($4, setting, ","); split($5, before, ","); split($6, after, ",")
+    for (i = 1; i <= count; i++) print "  " setting[i] ": " ($1 == "UPDATE" ? before[i] " -> " : "") after[i]
+  }'
+}
+
+apply_changes() { # their number; reads them from standard input
+  local action kind name version settings condition applied=0
+  while IFS=$PART read -r action kind name version settings; do
+    condition=""
+    if [ "$action" = CREATE ]; then condition='If-None-Match: *'; elif [ -n "$version" ]; then condition="If-Match: \"$version\""; fi
+    call PUT "/${kind}s/$(encoded "$name")" "$settings" 30 "$condition"
+    case $STATUS in
+      200 | 201) applied=$((applied + 1)) ;;
+      *) fail_request "stopped at the $kind $name, after $applied of $1 changes" ;;
+    esac
+  done
 }

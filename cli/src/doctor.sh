@@ -2,8 +2,10 @@
 
 RENEW="create a new one (holdfast certs) and replace the node's files, which it reloads automatically"
 RENEW_DAYS=14 # a certificate that is renewed automatically never gets this close to expiry
+SATURATED_MILLIS=600000 # shorter bursts need no action
 
 check_ok() { say "ok    $*"; }
+check_warning() { say "warn  $*"; }
 check_failed() { say "WRONG $*"; WRONG=1; }
 
 # Checks connectivity to a node. Omits the API key, which must only go to nodes that the user specified.
@@ -128,6 +130,64 @@ check_cluster() {
   done < <(rows groups group leader 'nodes.*')
   check_replicas
   check_settings
+  check_topology
+  check_links
+  check_load
+}
+
+check_topology() { # of the cluster in ANSWER
+  local node standing region zone warning item=0
+  while IFS=$PART read -r node standing region zone; do
+    case $standing/$region$zone in
+      REMOVED/*) ;;
+      DATA/* | EDGE/* | */?*) say "note  $node: $standing${region:+, region $region}${zone:+, zone $zone}" ;;
+    esac
+  done < <(rows nodes node standing region zone)
+  case $(member survives.nodes) in
+    '') ;;
+    0) check_warning "the cluster cannot survive the loss of a node: $(member survives.reason); start or add nodes" ;;
+    *) check_ok "the cluster survives the loss of $(member survives.summary)" ;;
+  esac
+  while warning=$(member "survives.warnings.$item") && [ -n "$warning" ]; do
+    check_warning "$warning"
+    item=$((item + 1))
+  done
+  print_rebalancing | sed 's/^/note  /'
+}
+
+# Each node reports its own links. With an API key, only the nodes that the user specified are asked.
+check_links() { # of the cluster in ANSWER
+  local alive urls=$ASKED url node advice checked=" " unchecked=""
+  [ -n "$(member links)" ] || return 0
+  alive=$(rows nodes state standing node client | awk -F "$PART" '$1 == "ALIVE" && $2 != "REMOVED" { print $3, $4 }')
+  [ -n "${HOLDFAST_KEY:-}" ] || urls="$urls $(say "$alive" | cut -d ' ' -f 2)"
+  for url in $(say "$urls" | tr ' ' '\n' | sort -u); do
+    ANSWER=$(http -sf -m 5 --connect-timeout 2 --url "${url%/}/api/v1/cluster") || continue
+    node=$(member node)
+    case $checked in *" $node "*) continue ;; esac
+    checked="$checked$node "
+    advice=$(member links.advice)
+    [ -z "$advice" ] || check_warning "$node: $advice"
+  done
+  while read -r node url; do
+    case $checked in *" $node "*) ;; *) unchecked="$unchecked $node" ;; esac
+  done <<<"$alive"
+  [ -z "$unchecked" ] || say "note  the links of these nodes were not checked; add them to --url:$unchecked"
+}
+
+check_load() {
+  local group leader saturated
+  call GET /cluster/load "" 10
+  case $STATUS in
+    200) ;;
+    404) return 0 ;; # an earlier version
+    *) say "note  the load was not checked: $(reason)"; return ;;
+  esac
+  while IFS=$PART read -r group leader saturated; do
+    [ "${saturated:-0}" -ge "$SATURATED_MILLIS" ] || continue
+    format_duration "$saturated"
+    check_warning "$group has been saturated for $TIME: see $SELF load for the busiest resources, and check the disk and CPU of $leader"
+  done < <(rows groups group leader saturatedMillis)
 }
 
 check_settings() { # of the nodes in ANSWER

@@ -7,6 +7,7 @@ PART=$'\037'
 #
 #   json values PATH...        prints a line for each path; it is empty if there is nothing, or null
 #   json rows LIST FIELD...    prints a line for each item of a list, with $PART between the fields
+#   json members               prints a line for each member of the outermost object that is not an object or list: name, value
 #
 # Numbers keep their digits, and objects and lists are printed as JSON. Control characters become spaces, so that a value never
 # spans lines and never moves the cursor of a terminal.
@@ -66,6 +67,7 @@ json() {
       at = place[depth] name()
       if (star in value) value[star] = value[star] "," text; else value[star] = text
       value[at] = text
+      if (mode == "members" && depth == 1) print at "\037" text
     }
     function between(s,    i, c) { # the text between two strings
       for (i = 1; i <= length(s); i++) {
@@ -93,14 +95,14 @@ json() {
         between(part[p])
         if (p == parts) break
         s = part[++p]
-        while (p < parts && match(s, /\\+$/) && RLENGTH % 2) s = s "\"" part[++p]
+        while (p < parts && match(part[p], /\\+$/) && RLENGTH % 2) s = s "\"" part[++p]
         position += length(s) + 2
         gsub(/[\001-\037\177]|\302[\200-\237]/, " ", s)
         s = unescaped(s)
         if (named) found(s); else key[depth] = s
       }
       if (mode == "values") for (i = 2; i <= last; i++) print value[wanted[i]]
-      else for (item = 0; item < items[wanted[2]]; item++) {
+      else if (mode == "rows") for (item = 0; item < items[wanted[2]]; item++) {
         line = ""
         for (i = 3; i <= last; i++) line = line (i > 3 ? "\037" : "") value[wanted[2] SUBSEP item SUBSEP wanted[i]]
         print line
@@ -114,6 +116,25 @@ member() { # path; prints its value in ANSWER
 
 rows() { # list, fields...; prints a line for each item of the list in ANSWER
   printf '%s' "$ANSWER" | json rows "$@"
+}
+
+# Indents compact JSON that consists of objects. Strings are copied unchanged.
+indent_json() {
+  LC_ALL=C awk -v RS='"' '
+    function newline(    i) { printf "\n"; for (i = 0; i < depth; i++) printf "  " }
+    NR > 1 { printf "\"" }
+    quoted { printf "%s", $0; quoted = match($0, /\\+$/) && RLENGTH % 2; next }
+    {
+      for (at = 1; at <= length($0); at++) {
+        c = substr($0, at, 1)
+        if (substr($0, at, 2) == "{}") { printf "{}"; at++; continue }
+        if (c == "}") { depth--; newline() }
+        printf "%s", (c == ":" ? ": " : c)
+        if (c == "{") depth++
+        if (c == "{" || c == ",") newline()
+      }
+      quoted = 1
+    }'
 }
 
 quote() { # text; prints it as a JSON string

@@ -2,13 +2,25 @@
 
 locks() {
   parse_prefix locks "$@"
-  set -- "/locks?limit=500&prefix=$PREFIX" locks lock mode token holders.0.heldMillis waiterCount 'holders.*.owner'
-  if [ "$OUTPUT" = json ]; then pages "$@"; return; fi
-  local lock mode token held waiters owners
-  pages "$@" | while IFS=$PART read -r lock mode token held waiters owners; do
-    format_duration "$held"
-    printf '%s\n' "$lock$PART$mode$PART$token$PART$TIME$PART$waiters$PART$owners"
-  done | columns LOCK MODE TOKEN HELD WAITERS OWNERS
+  print_list "LOCK MODE TOKEN HELD:time WAITERS OWNERS" "/locks?limit=500&prefix=$PREFIX" \
+    locks lock mode token holders.0.heldMillis waiterCount 'holders.*.owner'
+}
+
+deadlocks() {
+  local ago victim owner lock mode next index=0
+  parse_arguments deadlocks "" "$@"
+  ASKED=$(nodes_to_ask)
+  fetch /deadlocks
+  if print_if_json; then return; fi
+  while IFS=$PART read -r ago victim; do
+    format_duration "$ago"
+    say "$TIME ago, with the victim $victim:"
+    rows "deadlocks.$index.cycle" owner waitsFor mode next.owner | while IFS=$PART read -r owner lock mode next; do
+      say "  $owner waited for $lock in mode $mode, blocked by $next"
+    done
+    index=$((index + 1))
+  done < <(rows deadlocks agoMillis victim.owner)
+  [ "$index" -gt 0 ] || say "No deadlocks were found."
 }
 
 get_lock() { # command, its arguments; sets NAME, and ANSWER to the state of the lock
@@ -19,8 +31,7 @@ get_lock() { # command, its arguments; sets NAME, and ANSWER to the state of the
   require_path_safe "$1"
   NAME=$1
   ASKED=$(nodes_to_ask)
-  call GET "/locks/$(encoded "$1")" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch "/locks/$(encoded "$1")"
 }
 
 who() {
@@ -49,8 +60,7 @@ why() {
     if ! print_if_json; then say "Nobody waits for $NAME."; fi
     return
   fi
-  call GET "/wait-graph?ticket=$ticket" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch "/wait-graph?ticket=$ticket"
   if print_if_json; then return; fi
   while IFS=$PART read -r owner lock blocker mode held left; do
     format_duration "$held"
@@ -151,6 +161,21 @@ keep_alive() { # process group of the command
   done
 }
 
+# Requests the lock, and renews the session while it waits. Sets STATUS and ANSWER to the outcome.
+await_lock() { # path of the lock, start of the request body, how long to wait
+  call POST "$1/acquire?poll=1s" "$2,\"wait\":\"$3\"}" 15
+  local end=$(($(now) + $(seconds_of "$3") + 5)) ticket sent
+  while [ "$STATUS" = 202 ] || { [ "$STATUS" = 000 ] && [ -n "${ticket:-}" ] && [ "$(now)" -lt "$end" ]; }; do
+    [ "$STATUS" = 000 ] || ticket=$(member ticket)
+    sent=$(now)
+    if [ "$sent" -ge $((SENT + TTL / 3)) ]; then
+      call POST "/sessions/$SESSION/keepalive" "" "$((TTL / 3))"
+      [ "$STATUS" != 200 ] || SENT=$sent
+    fi
+    call GET "/tickets/$ticket?wait=$((TTL / 6 > 1 ? TTL / 6 : 1))s" "" "$((TTL / 6 + 10))"
+  done
+}
+
 lock() {
   local name="" mode=X ttl=30s wait=0s owner="" body comment path
   while [ $# -gt 0 ]; do
@@ -186,21 +211,17 @@ lock() {
   SESSION=$(member session)
   trap 'end_session' EXIT
 
-  body="{\"session\":\"$SESSION\",\"owner\":$(quote "$owner"),\"mode\":$(quote "$mode"),\"wait\":\"$wait\""
+  body="{\"session\":\"$SESSION\",\"owner\":$(quote "$owner"),\"mode\":$(quote "$mode")"
   # Shows the start of the command to others who inspect the lock; iconv drops an incomplete character at the end.
   comment=$(printf '%s' "$*" | tr '\000-\037\177' ' ' | head -c 200 | iconv -f UTF-8 -t UTF-8 -c 2>/dev/null) || true
-  body="$body,\"comment\":$(quote "$comment")}"
+  body="$body,\"comment\":$(quote "$comment")"
   path=/locks/$(encoded "$name")
-  call POST "$path/acquire?poll=1s" "$body" 15
-  local end=$(($(now) + timeout + 5)) ticket sent
-  while [ "$STATUS" = 202 ] || { [ "$STATUS" = 000 ] && [ -n "${ticket:-}" ] && [ "$(now)" -lt "$end" ]; }; do
-    [ "$STATUS" = 000 ] || ticket=$(member ticket)
-    sent=$(now)
-    if [ "$sent" -ge $((SENT + TTL / 3)) ]; then
-      call POST "/sessions/$SESSION/keepalive" "" "$((TTL / 3))"
-      [ "$STATUS" != 200 ] || SENT=$sent
-    fi
-    call GET "/tickets/$ticket?wait=$((TTL / 6 > 1 ? TTL / 6 : 1))s" "" "$((TTL / 6 + 10))"
+  # The server limits a wait to ten minutes, so a longer one takes several requests.
+  while :; do
+    [ "$timeout" -lt 600 ] || wait=600s
+    await_lock "$path" "$body" "$wait"
+    if [ "$timeout" -le 600 ] || [ "$(member code)" != wait-timeout ]; then break; fi
+    timeout=$((timeout - 600)) wait=${timeout}s
   done
   case $STATUS/$(member code) in
     200/*) ;;

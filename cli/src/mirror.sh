@@ -4,6 +4,7 @@ mirror() {
   ASKED=$(nodes_to_ask)
   case ${1:-status} in
     status) [ $# -le 1 ] || misused "mirror status takes no arguments" ;;
+    restore) restore "${@:2}"; return ;;
     discard)
       [ $# -eq 1 ] || misused "mirror discard takes no arguments"
       call DELETE /mirror "" 30
@@ -14,8 +15,7 @@ mirror() {
       ;;
     *) misused "unknown command 'mirror $1'" ;;
   esac
-  call GET /mirror "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch /mirror
   if print_if_json; then return; fi
   say "$(member node) says: $(member state)"
 }

@@ -1,6 +1,8 @@
 # Shell options, constants and messages.
 
-set -euo pipefail
+# "sh holdfast" starts another shell, or bash in POSIX mode.
+[ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"
+set -euo pipefail +o posix
 
 VERSION=0.1.0-SNAPSHOT
 SELF=holdfast
@@ -13,8 +15,8 @@ NOTHING=75
 LOST=76
 DENIED=77
 
-COMMANDS="status locks who why lock unlock semaphores elections queue cache events backup mirror restore keys certs audit doctor \
-verify context completion version help"
+COMMANDS="status node locks who why deadlocks lock unlock session semaphores elections group queue cache definitions events backup \
+mirror restore keys certs audit doctor load regions verify context completion version help"
 
 say() { printf '%s\n' "$*"; }
 note() { printf '%s\n' "$*" >&2; }

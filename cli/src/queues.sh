@@ -1,24 +1,9 @@
 # Queues and messages.
 
 queue() {
-  local what=${1:-}
-  [ $# -eq 0 ] || shift
-  case $what in
-    create | set | send | receive | peek | stats | redrive | purge)
-      [ "${1:-}" != -- ] || shift
-      [ -n "${1:-}" ] || misused "queue $what: specify a queue"
-      require_path_safe "$1"
-      ASKED=$(nodes_to_ask)
-      "queue_$what" "$@"
-      ;;
-    list)
-      [ "${1:-}" != -- ] || shift
-      [ $# -le 1 ] || misused "queue list: expected at most one prefix"
-      ASKED=$(nodes_to_ask)
-      queue_list "${1:-}"
-      ;;
-    '') misused "queue: specify an action: create, set, list, send, receive, peek, stats, redrive or purge" ;;
-    *) misused "queue: unknown action '$what'" ;;
+  case ${1:-} in
+    create | set | send | receive | peek | message | stats | redrive | purge) dispatch_named queue "$@" ;;
+    *) dispatch queue "$@" ;;
   esac
 }
 
@@ -26,7 +11,51 @@ queue_create() { define queue "$@"; }
 
 queue_set() { change_settings queue "$@"; }
 
-queue_list() { pages "/queues?limit=500&prefix=$(encoded "$1")" queues queue; }
+queue_describe() { describe queue "$@"; }
+
+queue_delete() { delete_definition queue "$@"; }
+
+queue_list() {
+  local lines
+  parse_prefix "queue list" "$@"
+  if ! is_for_reading; then pages "/queues?limit=500&prefix=$PREFIX" queues queue; return; fi
+  lines=$(pages "/queues?stats=true&limit=50&prefix=$PREFIX" queues queue \
+    stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused} 'stats.unavailableGroups.*') || exit
+  printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '{
+    $8 = $8 == "true" ? ($9 == "true" ? "paused" : "sending paused") : ($9 == "true" ? "receiving paused" : "active")
+    if ($10 != "") $8 = $8 "; not counted: " $10
+    print
+  }' | print_table "QUEUE READY IN-FLIGHT DELAYED DEAD SIZE:size OLDEST:time STATE"
+}
+
+queue_groups() {
+  parse_arguments "queue groups" queue "$@"
+  print_list "GROUP READY IN-FLIGHT DELAYED BLOCKED:flag" "/queues/$(encoded "$NAME")/groups?limit=100" \
+    groups group ready inFlight delayed blocked
+}
+
+queue_pause() {
+  local body what time
+  parse_arguments "queue pause" queue "$@"
+  case $(option --only) in
+    '') body='"send":true,"receive":true' what="sending to and receiving from" ;;
+    send) body='"send":true' what="sending to" ;;
+    receive) body='"receive":true' what="receiving from" ;;
+    *) misused "queue pause: --only must be send or receive, not '$(option --only)'" ;;
+  esac
+  time=$(option --for)
+  [ -z "$time" ] || body="$body,\"for\":$(quote "$time")"
+  call POST "/queues/$(encoded "$NAME")/pause" "{$body}" 15
+  [ "$STATUS" = 200 ] || fail_request
+  print_if_json || say "Paused $what $NAME${time:+ for $time}."
+}
+
+queue_resume() {
+  parse_arguments "queue resume" queue "$@"
+  call POST "/queues/$(encoded "$NAME")/resume" "" 15
+  [ "$STATUS" = 200 ] || fail_request
+  print_if_json || say "Resumed $NAME."
+}
 
 queue_send() {
   local name=$1 body="" given="" type=text/plain path ended=""
@@ -134,8 +163,8 @@ queue_receive() {
 
 queue_peek() {
   [ $# -le 2 ] || misused "queue peek: expected a name and an optional state"
-  call GET "/queues/$(encoded "$1")/messages?limit=100&state=$(encoded "${2:-all}")" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  if is_for_reading; then print_messages "$1" "${2:-all}"; return; fi
+  fetch "/queues/$(encoded "$1")/messages?limit=100&state=$(encoded "${2:-all}")"
   if print_if_json; then return; fi
   local id state attempts failures age group why
   printf '%-14s  %-9s  %8s  %8s  %12s  %s\n' ID STATE ATTEMPTS FAILURES "AGE (ms)" GROUP
@@ -144,11 +173,42 @@ queue_peek() {
   done < <(rows messages id state attempts failures ageMillis group reason)
 }
 
+print_messages() { # queue, state
+  local path
+  path="/queues/$(encoded "$1")/messages?limit=10&state=$(encoded "$2")"
+  fetch "$path&bodies=true"
+  if [ "${#ANSWER}" -gt 200000 ]; then # awk would take many seconds to parse it
+    note "holdfast: the bodies are too large to list; show one with $SELF queue message"
+    fetch "$path"
+  fi
+  rows messages id state attempts ageMillis bytes group failure body reason bodyEncoding | awk -F "$PART" -v OFS="$PART" '{
+    if ($7 == "") $7 = $9
+    if ($10 == "base64") $8 = "(binary)"
+    print
+  }' | print_table "ID STATE ATTEMPTS AGE:time SIZE:size GROUP FAILURE:short BODY:short"
+  [ -z "$(member cursor)" ] || say "More may follow; in a pipe, this command lists up to 100 messages, without bodies."
+}
+
+queue_message() {
+  if [ $# -ne 2 ] || [ -z "$2" ]; then misused "queue message: expected a queue and a message id"; fi
+  require_path_safe "$2"
+  fetch "/queues/$(encoded "$1")/messages/$(encoded "$2")"
+  print_if_json || fields Id=id State=state Group=group Priority=priority Age:time=ageMillis Attempts=attempts Failures=failures \
+    Consumer=consumer Reason=reason "Last failure=failure" Attributes=attributes "Content type=contentType" Size:size=bytes \
+    Encoding=bodyEncoding Body=body | columns
+}
+
 queue_stats() {
   [ $# -eq 1 ] || misused "queue stats: expected one queue"
-  call GET "/queues/$(encoded "$1")/stats" "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  fetch "/queues/$(encoded "$1")/stats"
   if print_if_json; then return; fi
+  if is_for_reading; then
+    fields Ready=ready "In flight=inFlight" Delayed=delayed Dead=dead Size:size=bytes "Oldest ready:time=oldestReadyMillis" \
+      "Oldest in flight:time=oldestInFlightMillis" "Message groups=groups" "Blocked groups=blockedGroups" \
+      "Waiting consumers=waiters" "Sending paused:flag=sendingPaused" "Receiving paused:flag=receivingPaused" \
+      "Resumes in:time=pauseRemainingMillis" "Unavailable shards=unavailable.*" | columns
+    return
+  fi
   local what
   for what in ready inFlight delayed dead bytes oldestReadyMillis oldestInFlightMillis groups blockedGroups waiters; do
     printf '%-20s  %12s\n' "$what" "$(member "$what")"

@@ -74,11 +74,23 @@ is_ambiguous() {
   esac
 }
 
+with_command_hints() { # detail of a problem; prints it with command-line advice in place of advice for HTTP clients
+  local wait='send "wait": "30s"'
+  case $1 in
+    'there is no queue '*'; create it with PUT'*) say "${1%;*}; see $SELF queue list, or $SELF queue create" ;;
+    'there is no cache '*'; create it with PUT'*) say "${1%;*}; see $SELF cache list, or $SELF cache create" ;;
+    *' does not have the required version;'*) say "${1% does not have*} was changed by another client; run the command again" ;;
+    *"$wait"*) say "${1%"$wait"*}add --wait 30s${1##*"$wait"}" ;;
+    *'send force=true') say "${1%send *}add --force" ;;
+    *) say "$1" ;;
+  esac
+}
+
 reason() { # prints why the last call failed
   local detail
   detail=$(member detail)
   if [ -n "$detail" ]; then
-    say "$detail"
+    with_command_hints "$detail"
   elif [ "$STATUS" = 000 ]; then
     say "no node responds"
   else
@@ -94,6 +106,16 @@ fail_request() { # optional description of the failure; prints the reason and ex
     401 | 403) exit "$DENIED" ;;
   esac
   exit 1
+}
+
+fetch() { # path; sets ANSWER, or exits
+  call GET "$1" "" 15
+  [ "$STATUS" = 200 ] || fail_request
+}
+
+require_supported() { # feature; exits unless the last request succeeded
+  [ "$STATUS" != 404 ] || fail "the server does not support $1: upgrade it to version $VERSION"
+  [ "$STATUS" = 200 ] || fail_request
 }
 
 # Like call, for binary content: the body is read from a file, and the response is written to $WORK/answer. Sets STATUS, and
@@ -140,8 +162,7 @@ pages() { # path with a query, list, fields...
   local path=$1 cursor=""
   shift
   while :; do
-    call GET "$path&cursor=$(encoded "$cursor")" "" 15
-    [ "$STATUS" = 200 ] || fail_request
+    fetch "$path&cursor=$(encoded "$cursor")"
     if ! print_if_json; then rows "$@"; fi
     cursor=$(member cursor)
     [ -n "$cursor" ] || return 0

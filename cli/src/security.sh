@@ -21,8 +21,12 @@ keys_mint() {
 
 keys_list() {
   [ $# -eq 0 ] || misused "keys list takes no arguments"
-  call GET '/keys?limit=500' "" 15
-  [ "$STATUS" = 200 ] || fail_request
+  if is_for_reading; then
+    print_list "KEY PRINCIPAL ROLE AGE:time EXPIRES-IN:time RULES" '/keys?limit=500' \
+      keys key principal role ageMillis remainingMillis 'rules.*'
+    return
+  fi
+  fetch '/keys?limit=500'
   if print_if_json; then return; fi
   local key principal role rules
   while IFS=$PART read -r key principal role rules; do
