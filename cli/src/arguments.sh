@@ -172,6 +172,7 @@ parse_output_option() { # command and its arguments; sets REST, and OUTPUT
     deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ *) ;;
     'queue list' | 'queue stats' | 'queue describe' | 'cache list' | 'cache stats' | 'cache describe' | 'keys list') ;;
     'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume') ;;
+    'backup inspect') [ $# -gt 4 ] || return 0 ;;
     'cache line') [ $# -gt 5 ] || return 0 ;;
     *) return 0 ;;
   esac

@@ -138,6 +138,21 @@ backup_inspect() { # file
     lines="$lines$group$PART$SIZE"$'\n'
   done
   printf '%s' "$lines" | columns GROUP SIZE
+  if is_for_reading; then
+    print_inventory queues messages "QUEUE MESSAGES"
+    print_inventory caches entries "CACHE ENTRIES"
+  fi
+}
+
+print_inventory() { # section of the description in ANSWER, what it counts, headings
+  local count qualifier=about
+  count=$(member "inventory.$1.count")
+  if [ -z "$count" ]; then say "This backup has no summary of its $1."; return; fi
+  if [ "$count" = 0 ]; then printf '\nNo %s.\n' "$1"; return; fi
+  [ "$(member "inventory.$1.complete")" = true ] || qualifier="at least"
+  format_size "$(member "inventory.$1.bytes")"
+  print_section "$count ${1%s}(s) with $qualifier $(member "inventory.$1.items") $2, $SIZE; the largest" "$3 SIZE:size" \
+    "inventory.$1.largest" name items bytes
 }
 
 # Only the launcher defines "up" and can start a local cluster; otherwise this prints instructions.

@@ -70,7 +70,7 @@ Definitions and backups:
                              back up the data directory of a stopped node, after a majority is permanently lost; set
                              HOLDFAST_JAR to the server's jar
   holdfast backup verify FILE              verify a backup, and show its cluster and creation time; - reads standard input
-  holdfast backup inspect FILE             verify a backup, and also show the size of each group
+  holdfast backup inspect FILE             verify a backup, and show the sizes of its groups, queues and caches
   holdfast backup restore FILE [--nodes N]
                              start a new local cluster from a backup, or print the steps for remote nodes
 

@@ -126,8 +126,8 @@ class CommandLineIT {
     void backupPassesThroughAPipe() {
         run(0, "holdfast queue create cli.saved; head -c 204800 /dev/zero | holdfast queue send cli.saved");
 
-        assertThat(run(0, "holdfast backup save - | gzip -1 | gunzip | holdfast backup inspect -"))
-                .contains("standard input is whole");
+        assertThat(run(0, "holdfast backup save - | gzip -1 | gunzip | holdfast backup inspect - --output table"))
+                .contains("standard input is whole", "cli.saved 1 200 KiB");
     }
 
     private static void acquire(String lock, String session, String owner) {

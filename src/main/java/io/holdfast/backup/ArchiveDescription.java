@@ -1,10 +1,12 @@
 package io.holdfast.backup;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The first file of an archive, in JSON.
@@ -37,6 +39,13 @@ public record ArchiveDescription(int format, String cluster, String clusterId, S
 
     byte[] encode() {
         return (JSON.writeValueAsString(this) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Adds the inventory, unless that would make the description too large to be read. */
+    byte[] encode(Map<String, ?> inventory) {
+        var tree = JSON.<ObjectNode>valueToTree(this).putPOJO("inventory", inventory);
+        var json = (JSON.writeValueAsString(tree) + "\n").getBytes(StandardCharsets.UTF_8);
+        return inventory.isEmpty() || json.length >= BYTES_MAX ? encode() : json;
     }
 
     static ArchiveDescription decode(byte[] json) throws DamagedArchiveException {

@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Map;
 
 /**
  * Writes an archive file by file, in constant memory. The last file has the SHA-256 checksums of all others, and two
@@ -28,9 +29,15 @@ public final class ArchiveWriter {
 
     /** Begins an archive with its description. */
     public ArchiveWriter(OutputStream out, ArchiveDescription description) throws IOException {
+        this(out, description, Map.of());
+    }
+
+    /** Begins an archive with its description, which includes a summary of its contents. */
+    public ArchiveWriter(OutputStream out, ArchiveDescription description, Map<String, ?> inventory)
+            throws IOException {
         this.out = out;
         this.seconds = Instant.parse(description.taken()).getEpochSecond();
-        add(ArchiveDescription.FILE, description.encode());
+        add(ArchiveDescription.FILE, description.encode(inventory));
     }
 
     private void add(String name, byte[] content) throws IOException {

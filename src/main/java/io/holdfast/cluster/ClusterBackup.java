@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Map;
 
 /** Takes backups of the whole cluster. */
 public interface ClusterBackup {
@@ -9,8 +10,16 @@ public interface ClusterBackup {
     /** A captured backup that has not been written yet. */
     interface Archive extends AutoCloseable {
 
-        /** Writes the archive, in constant memory. */
-        void writeTo(OutputStream out) throws IOException;
+        /**
+         * Writes the archive, in constant memory.
+         *
+         * @param inventory a summary of its contents for operators, which a restore does not read
+         */
+        void writeTo(OutputStream out, Map<String, ?> inventory) throws IOException;
+
+        default void writeTo(OutputStream out) throws IOException {
+            writeTo(out, Map.of());
+        }
 
         /** Deletes the backup's temporary files. */
         @Override

@@ -27,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -105,8 +106,8 @@ final class SnapshotBackup implements ClusterBackup {
                 ArchiveDescription.FORMAT, cluster, clusterId.get(), taken.toString(), names.size() - 1);
         return new Archive() {
             @Override
-            public void writeTo(OutputStream out) throws IOException {
-                var archive = new ArchiveWriter(out, description);
+            public void writeTo(OutputStream out, Map<String, ?> inventory) throws IOException {
+                var archive = new ArchiveWriter(out, description, inventory);
                 var renewal = new CopyRenewal(() -> copies.forEach(SnapshotBackup.this::renew));
                 var pace = new BackupPace();
                 for (var copy : copies.reversed()) {

@@ -4,6 +4,7 @@ import io.holdfast.cluster.ClusterBackup;
 import io.holdfast.cluster.NoLeaderException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A fake backup of configurable size that can fail midway. */
@@ -37,7 +38,7 @@ public final class ScriptedBackup implements ClusterBackup {
         open.incrementAndGet();
         return new Archive() {
             @Override
-            public void writeTo(OutputStream out) throws IOException {
+            public void writeTo(OutputStream out, Map<String, ?> inventory) throws IOException {
                 out.write(new byte[bytes]);
                 if (breaksOff) {
                     throw new NoLeaderException("the other node has gone");

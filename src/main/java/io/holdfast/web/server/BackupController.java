@@ -27,8 +27,10 @@ class BackupController {
     private static final String TAR = "application/x-tar";
 
     private final ClusterBackup clusterBackup;
+    private final BackupInventory inventory;
 
-    BackupController(ClusterBackup clusterBackup) {
+    BackupController(ClusterBackup clusterBackup, BackupInventory inventory) {
+        this.inventory = inventory;
         this.clusterBackup = clusterBackup;
     }
 
@@ -48,10 +50,10 @@ class BackupController {
         }
     }
 
-    private static void write(ClusterBackup.Archive archive, HttpServletRequest request, HttpServletResponse response)
+    private void write(ClusterBackup.Archive archive, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         try {
-            archive.writeTo(response.getOutputStream());
+            archive.writeTo(response.getOutputStream(), inventory.take());
         } catch (IOException | RuntimeException e) {
             if (!response.isCommitted()) {
                 response.resetBuffer();
