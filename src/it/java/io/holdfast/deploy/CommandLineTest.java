@@ -337,7 +337,7 @@ class CommandLineTest {
                 .isEqualTo("semaphores\n");
         assertThat(launcher.shell(TIMEOUT, complete.formatted("'holdfast queue re'"))
                         .output())
-                .isEqualTo("receive\nredrive\n");
+                .isEqualTo("receive\nresume\nredrive\n");
         assertThat(launcher.shell(TIMEOUT, complete.formatted("'holdfast queue stats a:'"))
                         .output())
                 .isEqualTo("b\\ c\n\\$\\(id\\)\n");

@@ -131,7 +131,7 @@ class LauncherRequestsTest {
         assertThat(run("lock", "job", "--", "true", "a\n" + "ü".repeat(300)).exitCode())
                 .isZero();
 
-        assertThat(node.requests().get(1).body()).containsPattern("\"comment\":\"true a ü{90,100}\"}");
+        assertThat(node.requests().get(1).body()).containsPattern("\"comment\":\"true a ü{90,100}\",");
     }
 
     /** The exit code depends on the problem code, not on the HTTP status. */
