@@ -19,10 +19,13 @@ cache_set() { change_settings cache "$@"; }
 cache_describe() { describe cache "$@"; }
 
 cache_list() {
+  local lines
   parse_prefix "cache list" "$@"
   if ! is_for_reading; then pages "/caches?limit=500&prefix=$PREFIX" caches cache; return; fi
-  print_list "CACHE ENTRIES SIZE:size LIMIT:size BACKING NOT-COUNTED" "/caches?stats=true&limit=50&prefix=$PREFIX" \
-    caches cache stats.entries stats.bytes maxBytes backing 'stats.unavailableGroups.*'
+  lines=$(pages "/caches?stats=true&limit=50&prefix=$PREFIX" \
+    caches cache stats.entries stats.bytes maxBytes backing 'stats.unavailableGroups.*') || exit
+  printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '$6 != "" { $5 = $5 "; not counted: " $6 } { print }' |
+    print_table "CACHE ENTRIES SIZE:size LIMIT:size BACKING"
 }
 
 cache_keys() {

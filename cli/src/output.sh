@@ -76,6 +76,7 @@ format_cell() { # heading with an optional format, value; sets CELL
   [ -n "$2" ] || return 0
   case $1 in
     *:time) format_duration "$2"; CELL=$TIME ;;
+    *:limit) format_duration "$2"; if [ "$2" = 0 ]; then CELL=""; else CELL=$TIME; fi ;; # 0 means none
     *:size) format_size "$2"; CELL=$SIZE ;;
     *:flag) if [ "$2" = true ]; then CELL=yes; else CELL=no; fi ;;
     *:short) [ "${#2}" -le 48 ] || CELL=${2:0:45}... ;;

@@ -206,7 +206,7 @@ queue_stats() {
     fields Ready=ready "In flight=inFlight" Delayed=delayed Dead=dead Size:size=bytes "Oldest ready:time=oldestReadyMillis" \
       "Oldest in flight:time=oldestInFlightMillis" "Message groups=groups" "Blocked groups=blockedGroups" \
       "Waiting consumers=waiters" "Sending paused:flag=sendingPaused" "Receiving paused:flag=receivingPaused" \
-      "Resumes in:time=pauseRemainingMillis" "Unavailable shards=unavailable.*" | columns
+      "Resumes in:limit=pauseRemainingMillis" "Unavailable shards=unavailable.*" | columns
     return
   fi
   local what

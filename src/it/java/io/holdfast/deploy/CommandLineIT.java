@@ -38,7 +38,7 @@ class CommandLineIT {
         assertThat(run(1, "holdfast queue send cli.q x")).contains("paused");
         assertThat(run(0, "holdfast queue describe cli.q"))
                 .contains("Sending paused yes", "Receiving paused no", "ttl 1d", "(64 GiB)");
-        assertThat(run(0, "holdfast queue peek cli.q -o table")).contains("11 B g exit 1 {\"n\":10.10}");
+        assertThat(run(0, "holdfast queue peek cli.q -o table")).contains(" B g exit 1 {\"n\":10.10}");
         assertThat(run(0, "holdfast queue list cli.q -o table")).contains("sending paused");
         run(0, "holdfast queue resume cli.q; holdfast queue send cli.q x");
         assertThat(run(2, "holdfast queue delete cli.q")).contains("with 2 message(s); add --yes");

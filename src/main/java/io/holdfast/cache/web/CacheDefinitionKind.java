@@ -83,6 +83,8 @@ final class CacheDefinitionKind implements DefinitionKind<DefineCacheRequest> {
                 settings.jitterPercent(),
                 Bounds.duration(settings.negativeMillis()),
                 RequestInput.word(settings.backing()),
-                settings.clientCopies());
+                settings.clientCopies(),
+                RequestInput.word(settings.eviction()),
+                RequestInput.word(settings.copies()));
     }
 }

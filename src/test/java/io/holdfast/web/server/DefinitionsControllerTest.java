@@ -37,7 +37,7 @@ class DefinitionsControllerTest {
                                   "deduplicationMode": "pending"},
                             "$.plain": {}},
                  "caches": {"$": {"maxBytes": 5000000, "ttl": "5m", "staleWhileRevalidate": "6s", "staleIfError": "7s", "jitter": 8,
-                                  "negativeTtl": "9s", "clientCopies": true}},
+                                  "negativeTtl": "9s", "clientCopies": true, "eviction": "written", "copies": "leader-region"}},
                  "semaphores": {"$": {"permits": 3}}}""";
 
         for (var change : plan(file).json().path("changes")) {
@@ -97,6 +97,19 @@ class DefinitionsControllerTest {
 
         assertThat(plan("{\"queues\":{" + many + "}}").json().path("changes")).hasSize(2_000);
         assertThat(plan("{\"caches\":{" + many + "}}").detail()).contains("limit of 1000 caches");
+    }
+
+    @Test
+    void exportSpansSeveralPages() {
+        var paths = IntStream.range(0, 501)
+                .mapToObj(i -> "/api/v1/semaphores/" + name + i)
+                .toList();
+        paths.forEach(path -> http.put(path, "{\"permits\":1}"));
+
+        var exported = http.get("/api/v1/definitions?prefix=" + name).json();
+
+        paths.forEach(path -> http.delete(path));
+        assertThat(exported.path("semaphores")).hasSize(paths.size());
     }
 
     private Http.Answer plan(String file) {
