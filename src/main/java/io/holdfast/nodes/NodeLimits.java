@@ -1,7 +1,6 @@
 package io.holdfast.nodes;
 
 import io.holdfast.core.Text;
-import java.util.regex.Pattern;
 
 /**
  * The limits of the node registry. They never change and are not configurable, because they decide how a log entry is
@@ -26,13 +25,11 @@ public final class NodeLimits {
 
     static final int LEADER_REGIONS_MAX = 16;
 
-    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,63}");
-
     private NodeLimits() {}
 
     /** Whether the text is a valid zone or region. */
     public static boolean isLabel(String text) {
-        return LABEL.matcher(text).matches();
+        return text.matches("[A-Za-z0-9._-]{1,63}");
     }
 
     static void checkLabel(String kind, String label) {
