@@ -128,6 +128,27 @@
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
         </dependency>
+        <!-- Traces. Without Boot's starter, which would initialize OpenTelemetry even if no endpoint is set. -->
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-tracing-bridge-otel</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.opentelemetry</groupId>
+            <artifactId>opentelemetry-exporter-otlp</artifactId>
+            <exclusions>
+                <!-- Replaced by the JDK's HTTP client, which needs neither OkHttp nor Kotlin. -->
+                <exclusion>
+                    <groupId>io.opentelemetry</groupId>
+                    <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.opentelemetry</groupId>
+            <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>org.springdoc</groupId>
             <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
@@ -354,6 +375,24 @@
                             <compilerArgs combine.children="append">
                                 <arg>-Xplugin:ErrorProne ${errorprone.checks} ${nullaway.checks}</arg>
                             </compilerArgs>
+                            <excludes>
+                                <exclude>io/holdfast/HoldfastApplication.java</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                    <!-- An older JVM must be able to load the main class, which reports the required version. -->
+                    <execution>
+                        <id>main-class</id>
+                        <goals>
+                            <goal>compile</goal>
+                        </goals>
+                        <configuration>
+                            <release>17</release>
+                            <proc>none</proc>
+                            <implicit>none</implicit>
+                            <includes>
+                                <include>io/holdfast/HoldfastApplication.java</include>
+                            </includes>
                         </configuration>
                     </execution>
                     <execution>
@@ -487,6 +526,18 @@
                         </goals>
                     </execution>
                 </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <archive>
+                        <manifestEntries>
+                            <!-- RocksDB loads a native library. -->
+                            <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                        </manifestEntries>
+                    </archive>
+                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.springframework.boot</groupId>
