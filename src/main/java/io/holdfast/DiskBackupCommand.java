@@ -18,14 +18,13 @@ import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** {@code backup save --from-disk DIR FILE}: the only command of the jar that starts no node. */
+/** {@code backup save --from-disk DIR FILE}: writes a backup without starting a node. */
 final class DiskBackupCommand {
 
     static final String NAME = "backup";
 
     private static final List<String> WORDS = List.of(NAME, "save", "--from-disk");
     private static final int FAILED = 1;
-    private static final int USAGE_ERROR = 2;
 
     private DiskBackupCommand() {}
 
@@ -34,7 +33,7 @@ final class DiskBackupCommand {
         if (arguments.size() != WORDS.size() + 2
                 || !arguments.subList(0, WORDS.size()).equals(WORDS)) {
             err.println("holdfast: the only supported command is: backup save --from-disk DIR FILE");
-            return USAGE_ERROR;
+            return JarCommands.USAGE_ERROR;
         }
         LoggingSystem.get(DiskBackupCommand.class.getClassLoader())
                 .setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.ERROR);

@@ -9,15 +9,26 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 /**
  * One node of a Holdfast cluster. Properties are bound by the configurations that use them, except those of Redis:
  * these are bound, and rejected if invalid, even when Redis is not used.
+ *
+ * <p>This class is compiled for Java 17, so that an older JVM can report which version is required.
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan({"io.holdfast.cache.redis", "io.holdfast.queue.redis"})
 public class HoldfastApplication {
 
+    private static final int JAVA_VERSION = 25;
+
     public static void main(String[] args) {
-        if (args.length > 0 && args[0].equals(DiskBackupCommand.NAME)) {
-            System.exit(DiskBackupCommand.run(List.of(args), System.out, System.err));
+        if (Runtime.version().feature() < JAVA_VERSION) {
+            System.err.printf(
+                    "holdfast: Java %d or later is required, but %s is Java %d%n",
+                    JAVA_VERSION,
+                    System.getProperty("java.home"),
+                    Runtime.version().feature());
+            System.exit(1);
         }
+        UnsafeWarning.suppress();
+        JarCommands.run(List.of(args), System.out, System.err).ifPresent(System::exit);
         NameCache.configure();
         try {
             SpringApplication.run(HoldfastApplication.class, args);

@@ -65,7 +65,9 @@ class ForeignDataIT {
         assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
 
         assertThat(process.exitValue()).isEqualTo(77);
-        assertThat(Files.readAllLines(output)).hasSize(1);
+        assertThat(Files.readAllLines(output))
+                .filteredOn(line -> !line.contains(" starting version="))
+                .hasSize(1);
         return Files.readString(output);
     }
 }

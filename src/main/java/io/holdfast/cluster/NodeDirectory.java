@@ -1,8 +1,10 @@
 package io.holdfast.cluster;
 
 import io.holdfast.core.NodeFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.springframework.core.env.Environment;
 
 /** Locates the data directory of this node for components that start before the node itself. */
@@ -23,6 +25,16 @@ public final class NodeDirectory {
     /** The default of {@code holdfast.node.data-dir}. */
     public static Path defaultFor(String node) {
         return Path.of("data", node);
+    }
+
+    /** Creates a directory and its missing parents, accessible only to their owner and group. Existing ones are unchanged. */
+    public static void create(Path directory) throws IOException {
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
+        } else {
+            Files.createDirectories(directory);
+        }
     }
 
     /** Whether a node has run in this directory. */

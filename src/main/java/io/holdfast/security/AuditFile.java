@@ -1,5 +1,6 @@
 package io.holdfast.security;
 
+import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.web.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +43,7 @@ final class AuditFile implements AutoCloseable {
         this.node = node;
         this.bytesMax = bytesMax;
         this.filesMax = filesMax;
-        Files.createDirectories(directory);
+        NodeDirectory.create(directory);
         channel = open();
         recover();
     }

@@ -1,5 +1,6 @@
 package io.holdfast.raft.storage;
 
+import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.store.AtomicFile;
 import io.holdfast.store.DataAccess;
@@ -63,7 +64,7 @@ public final class DataDirectory {
      */
     public Identity identity(String node, @Nullable RestoreMark mark) {
         try {
-            Files.createDirectories(root);
+            NodeDirectory.create(root);
             outdated().complete();
             quarantine().complete();
             Files.createDirectories(raft());

@@ -2,13 +2,19 @@ package io.holdfast.web.server;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.AccessProperties;
+import io.holdfast.web.Api;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.ApplicationListener;
 import org.springframework.stereotype.Component;
 
-/** Logs one line when this node is ready, with its address. */
+/** Logs this node's URLs when it is ready, and whether authentication and TLS are on. */
 @Component
 final class StartupMessage implements ApplicationListener<ApplicationReadyEvent> {
 
@@ -23,16 +29,26 @@ final class StartupMessage implements ApplicationListener<ApplicationReadyEvent>
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
         var environment = event.getApplicationContext().getEnvironment();
+        var server = event.getApplicationContext().getBean(ServerProperties.class);
+        boolean tls = Ssl.isEnabled(server.getSsl());
+        var port = environment.getProperty("local.server.port");
         LOG.info(
                 "serving node={} address={} port={} millis={} authentication={} tls={}",
                 coordinationGroup.node(),
                 environment.getProperty("server.address", "*"),
-                environment.getProperty("local.server.port"),
+                port,
                 event.getTimeTaken() == null ? -1 : event.getTimeTaken().toMillis(),
                 event.getApplicationContext().getBean(AccessProperties.class).isRequired() ? "required" : "off",
-                environment.getProperty(
-                                "server.ssl.enabled", Boolean.class, environment.containsProperty("server.ssl.bundle"))
-                        ? "on"
-                        : "off");
+                tls ? "on" : "off");
+        var url = (tls ? "https://" : "http://") + host(server.getAddress()) + ':' + port;
+        LOG.info("api={}{} console={}/console/ docs={}/swagger-ui.html", url, Api.V1, url, url);
+    }
+
+    private static String host(@Nullable InetAddress address) {
+        if (address == null || address.isAnyLocalAddress()) {
+            return "localhost";
+        }
+        var host = new InetSocketAddress(address, 0).getHostString();
+        return host.contains(":") ? '[' + host + ']' : host;
     }
 }
