@@ -55,6 +55,10 @@ final class KnownProperties {
         return String.class.getName().equals(types.get(name));
     }
 
+    boolean isMap(String name) {
+        return types.getOrDefault(name, "").startsWith(Map.class.getName());
+    }
+
     boolean isList(String name) {
         return types.getOrDefault(name, "").startsWith(List.class.getName());
     }

@@ -59,7 +59,7 @@ final class PropertyCheck {
         boolean isVariable = source instanceof SystemEnvironmentPropertySource;
         var property = INDEX.matcher(name).replaceFirst("");
         // The cheap test comes first: nearly all names belong to other programs.
-        if (!startsLikeOurs(property)) {
+        if (!startsLikeOurs(property) || isInMap(name, isVariable)) {
             return;
         }
         var nearest = NearestName.of(property, known.names());
@@ -84,6 +84,14 @@ final class PropertyCheck {
                 && !isEmptySection(source, name)) {
             findings.errors().add(unknown + hint(name));
         }
+    }
+
+    /** The metadata does not describe the entries of a map; the class that binds it checks them. */
+    private boolean isInMap(String name, boolean isVariable) {
+        var adapted = ConfigurationPropertyName.adapt(name, isVariable ? '_' : '.');
+        return known.names().stream()
+                .filter(known::isMap)
+                .anyMatch(map -> ConfigurationPropertyName.of(map).isAncestorOf(adapted));
     }
 
     private static boolean startsLikeOurs(String name) {

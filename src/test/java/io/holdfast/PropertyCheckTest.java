@@ -70,6 +70,14 @@ class PropertyCheckTest {
         });
     }
 
+    @Test
+    void entriesOfAMapAreAccepted() {
+        assertThat(List.of(
+                        ofFile("holdfast.security.issuers.sso.mappings[0].role"),
+                        ofVariable("HOLDFAST_SECURITY_ISSUERS_SSO_JWK_SET_URI")))
+                .containsOnly(new PropertyCheck.Findings(List.of(), List.of()));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "holdfast.secruity.mode, docs/reference/configuration.md",

@@ -1,5 +1,6 @@
 package io.holdfast.security;
 
+import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
@@ -60,11 +61,20 @@ final class AccessCheck implements HandlerInterceptor {
     }
 
     private static void check(HttpServletRequest request, Caller caller, RequiredAccess requiredAccess) {
+        if (!requiredAccess.operation().equals("getCaller")) {
+            refuseMetricsRole(caller);
+        }
         switch (requiredAccess.extent()) {
             case NAMED -> caller.require(requiredAccess.role(), requiredAccess.kind(), name(request, requiredAccess));
             case LISTED -> caller.require(requiredAccess.role(), requiredAccess.kind(), prefix(request));
             case ALL -> requireEverywhere(caller, requiredAccess);
             case IN_BODY, OWNED, NONE -> caller.require(requiredAccess.role());
+        }
+    }
+
+    static void refuseMetricsRole(Caller caller) {
+        if (caller.access().equals(Access.METRICS)) {
+            throw caller.forbidden("read anything but the metrics; use a key or token with another role");
         }
     }
 

@@ -16,6 +16,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.security.authentication.BadCredentialsException;
 
 /** Authenticates each request and stores the caller in it, or rejects the request. */
 final class AuthenticationFilter extends HttpFilter {
@@ -68,6 +69,8 @@ final class AuthenticationFilter extends HttpFilter {
             if (caller != null) {
                 return caller;
             }
+        } catch (BadCredentialsException e) {
+            throw refused(request, address, "the token is not valid here: " + e.getMessage());
         } catch (ClusterException _) {
             throw new ProblemException(Problem.of(
                             ProblemType.NO_LEADER,
@@ -78,8 +81,7 @@ final class AuthenticationFilter extends HttpFilter {
                 request,
                 address,
                 isJwt(token)
-                        ? "the token is not valid here: it has expired, is for another service or from another"
-                                + " issuer, or has none of the roles reader, writer, operator, admin"
+                        ? "the token is not valid here: it is malformed, or was not signed by a configured issuer"
                         : "the key is unknown: it was revoked, has expired, or never existed");
     }
 

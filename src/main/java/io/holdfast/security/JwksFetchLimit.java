@@ -34,8 +34,7 @@ final class JwksFetchLimit implements ClientHttpRequestInterceptor {
                     .timeoutDuration(Duration.ZERO)
                     .build());
 
-    static RestOperations operations() {
-        var requests = new SimpleClientHttpRequestFactory();
+    static RestOperations operations(SimpleClientHttpRequestFactory requests) {
         requests.setConnectTimeout(TIMEOUT);
         requests.setReadTimeout(TIMEOUT);
         var operations = new RestTemplate(requests);

@@ -1,59 +1,64 @@
 package io.holdfast.security;
 
-import io.holdfast.core.Access;
-import io.holdfast.core.AccessRole;
-import io.holdfast.core.AccessRule;
+import com.nimbusds.jwt.SignedJWT;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
-import io.holdfast.web.RequestInput;
 import io.holdfast.web.TokenAuthenticator;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.text.ParseException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.oauth2.jwt.BadJwtException;
-import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.JwtValidationException;
 
-/**
- * Authenticates JWTs of the configured issuer. Permissions come from the claims: the highest listed role, and rules in
- * the same format as for API keys. The principal has a prefix, so it cannot collide with the principal of an API key.
- */
+/** Authenticates JWTs, each with the keys of the issuer that it names. */
 final class JwtAuthenticator implements TokenAuthenticator {
 
     static final ProblemType ISSUER_UNREACHABLE =
             new ProblemType("issuer-unreachable", 503, "The issuer of tokens cannot be reached");
 
-    static final String ROLES = "roles";
-    static final String RULES = "holdfast_rules";
-    static final String PRINCIPAL_START = "jwt:";
-
     private static final Logger LOG = LoggerFactory.getLogger(JwtAuthenticator.class);
 
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final JwtDecoder decoder;
+    private final Map<String, TrustedIssuer> byUri;
+    private final @Nullable TrustedIssuer unnamed;
     private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARN_NANOS - 1);
 
-    JwtAuthenticator(JwtDecoder decoder) {
-        this.decoder = decoder;
+    /** @param unnamed verifies the tokens that name none of the other issuers */
+    JwtAuthenticator(Map<String, TrustedIssuer> byUri, @Nullable TrustedIssuer unnamed) {
+        this.byUri = Map.copyOf(byUri);
+        this.unnamed = unnamed;
     }
 
+    /** @throws BadCredentialsException with the reason, if the signature is valid but the claims are not acceptable */
     @Override
     public @Nullable Caller of(String token, String address) {
         if (token.chars().filter(c -> c == '.').count() != 2) {
             return null;
         }
         try {
-            return caller(decoder.decode(token), address);
-        } catch (BadJwtException | IllegalArgumentException _) {
+            var issuer = issuerOf(token);
+            return issuer == null ? null : issuer.caller(token, address);
+        } catch (JwtValidationException e) {
+            throw new BadCredentialsException(
+                    e.getErrors().stream()
+                            .map(error -> String.valueOf(error.getDescription()))
+                            .collect(Collectors.joining("; ")),
+                    e);
+        } catch (IllegalArgumentException e) {
+            throw new BadCredentialsException(String.valueOf(e.getMessage()), e);
+        } catch (BadJwtException _) {
             return null;
         } catch (JwtException | JwtDecoderInitializationException e) {
             // The token may be valid: it cannot be verified without the issuer's keys.
@@ -70,39 +75,23 @@ final class JwtAuthenticator implements TokenAuthenticator {
         long now = System.nanoTime();
         long last = warnedNanos.get();
         if (now - last > WARN_NANOS && warnedNanos.compareAndSet(last, now)) {
-            LOG.warn("tokens cannot be verified: {}", why.getMessage());
+            LOG.warn(
+                    "tokens cannot be verified: {} ({})",
+                    why.getMessage(),
+                    NestedExceptionUtils.getMostSpecificCause(why).toString());
         }
     }
 
-    private static @Nullable Caller caller(Jwt token, String address) {
-        var subject = token.getSubject();
-        AccessRole highest = null;
-        for (var word : words(token.getClaim(ROLES))) {
-            for (var role : AccessRole.values()) {
-                if (role.word().equals(word) && (highest == null || role.includes(highest))) {
-                    highest = role;
-                }
-            }
+    private @Nullable TrustedIssuer issuerOf(String token) {
+        if (byUri.isEmpty()) {
+            return unnamed;
         }
-        if (subject == null || highest == null) {
+        try {
+            var uri = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
+            return uri != null && byUri.containsKey(uri) ? byUri.get(uri) : unnamed;
+        } catch (ParseException | RuntimeException _) {
+            // The parser reports some malformed headers with unchecked exceptions.
             return null;
         }
-        var rules = new ArrayList<AccessRule>();
-        for (var word : words(token.getClaim(RULES))) {
-            rules.add(AccessRule.parse(RequestInput.normal(word), highest));
-        }
-        var id = token.getId();
-        return new Caller(
-                PRINCIPAL_START + subject, id == null ? "jwt" : "jwt:" + id, new Access(highest, rules), address);
-    }
-
-    private static Collection<String> words(@Nullable Object claim) {
-        var words = new ArrayList<String>();
-        if (claim instanceof String text) {
-            words.addAll(java.util.List.of(text.split(" ")));
-        } else if (claim instanceof Collection<?> several) {
-            several.forEach(one -> words.add(String.valueOf(one)));
-        }
-        return words;
     }
 }

@@ -57,6 +57,8 @@ final class ManagementFilter extends HttpFilter {
             caller.require(needed);
             if (METRICS_ENDPOINTS.contains(endpoint(path))) {
                 requireAllMetrics(caller);
+            } else if (!health) {
+                AccessCheck.refuseMetricsRole(caller);
             }
             chain.doFilter(new AuthenticatedRequest(request, caller), response);
         });
@@ -66,7 +68,7 @@ final class ManagementFilter extends HttpFilter {
     private static void requireAllMetrics(Caller caller) {
         if (!caller.access().allows(AccessRole.READER, "metrics", "")) {
             throw caller.forbidden(
-                    "read the metrics, which name all queues and caches; use a key without rules, or with the rule metrics:");
+                    "read the metrics, which name all queues and caches; use a key with the role metrics");
         }
     }
 

@@ -14,16 +14,21 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.ArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.security.config.observation.SecurityObservationSettings;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtTypeValidator;
@@ -39,8 +44,10 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  * it needs, because every filter costs time in every request, and there are no logins or browser sessions.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(SecurityProperties.class)
+@EnableConfigurationProperties({SecurityProperties.class, IssuerProperties.class})
 class SecurityConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SecurityConfiguration.class);
 
     /** Wraps the filter so that it is not a bean itself: the container would apply a filter bean to all requests. */
     private record CallerFilterHolder(AuthenticationFilter callers) {}
@@ -50,15 +57,29 @@ class SecurityConfiguration {
             AccessProperties access,
             Environment environment,
             ObjectProvider<TokenAuthenticator> tokenAuthenticator,
-            ObjectProvider<JwtDecoder> issuer,
             ObjectProvider<ForwardSignature> forwardSignature,
             Audit audit) {
         ExposureCheck.check(environment, access);
         new AuthenticationRecord(environment, access).check();
-        var all = new ArrayList<>(tokenAuthenticator.stream().toList());
-        issuer.ifAvailable(decoder -> all.add(new JwtAuthenticator(decoder)));
-        var credentials = new CredentialCheck(all, forwardSignature.getIfAvailable());
+        var credentials = new CredentialCheck(tokenAuthenticator.stream().toList(), forwardSignature.getIfAvailable());
         return new CallerFilterHolder(new AuthenticationFilter(credentials, audit, access.isRequired()));
+    }
+
+    /** Null if no issuer is configured. */
+    @Bean
+    @Nullable
+    TokenAuthenticator jwtAuthenticator(
+            Environment environment,
+            IssuerProperties properties,
+            SslBundles bundles,
+            ObjectProvider<JwtDecoder> unnamed) {
+        IssuerProperties.checkNames(environment);
+        var decoder = unnamed.getIfAvailable();
+        if (decoder == null && properties.issuers().isEmpty()) {
+            return null;
+        }
+        return new JwtAuthenticator(
+                TrustedIssuer.named(properties, bundles), decoder == null ? null : TrustedIssuer.unnamed(decoder));
     }
 
     @Bean
@@ -76,21 +97,27 @@ class SecurityConfiguration {
 
     /** The settings that this node reports to the other nodes. */
     @Bean
-    NodeFigures.Settings reportedSettings(AccessProperties access, SettingErrors errors) {
-        return new NodeFigures.Settings(access.isRequired(), errors.messages());
+    NodeFigures.Settings reportedSettings(
+            AccessProperties access,
+            SettingErrors errors,
+            Environment environment,
+            IssuerProperties issuers,
+            ObjectProvider<JwtDecoder> unnamed) {
+        var warnings = IssuerWarnings.of(environment, issuers, unnamed.getIfAvailable() != null, access.isRequired());
+        warnings.forEach(warning -> LOG.warn("{}", warning));
+        return new NodeFigures.Settings(
+                access.isRequired(),
+                Stream.concat(errors.messages().stream(), warnings.stream()).toList());
     }
 
     @Bean
     JwkSetUriJwtDecoderBuilderCustomizer jwksFetchLimits() {
-        return builder -> builder.restOperations(JwksFetchLimit.operations());
+        return builder -> builder.restOperations(JwksFetchLimit.operations(new SimpleClientHttpRequestFactory()));
     }
 
-    /** Accepts access tokens with the type of RFC 9068 (2.1), with the general JWT type, or without a type. */
     @Bean
     JwtTypeValidator tokenTypes() {
-        var types = new JwtTypeValidator("JWT", "at+jwt", "application/at+jwt");
-        types.setAllowEmpty(true);
-        return types;
+        return TrustedIssuer.tokenTypes();
     }
 
     /**

@@ -9,6 +9,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.AccessRule;
 import io.holdfast.web.Caller;
@@ -20,7 +21,10 @@ import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.SupplierJwtDecoder;
@@ -31,7 +35,7 @@ class JwtAuthenticatorTest {
     private static final KeyPair ISSUER = keys();
     private static final KeyPair STRANGER = keys();
 
-    private final JwtAuthenticator callers = new JwtAuthenticator(
+    private final JwtAuthenticator callers = trusting(
             NimbusJwtDecoder.withPublicKey((RSAPublicKey) ISSUER.getPublic()).build());
 
     @Test
@@ -52,8 +56,8 @@ class JwtAuthenticatorTest {
 
     @Test
     void aTokenWithoutAKnownRoleIsRejected() {
-        assertThat(of(token(ISSUER, claims()))).isNull();
-        assertThat(of(token(ISSUER, claims().claim("roles", List.of("king"))))).isNull();
+        assertRejected(claims(), "roles has none of");
+        assertRejected(claims().claim("roles", List.of("king")), "roles has none of");
     }
 
     @Test
@@ -66,13 +70,12 @@ class JwtAuthenticatorTest {
         var ended = claims().claim("roles", "admin")
                 .expirationTime(Date.from(Instant.now().minusSeconds(600)));
 
-        assertThat(of(token(ISSUER, ended))).isNull();
+        assertRejected(ended, "expired");
     }
 
     @Test
     void aTokenWithInvalidRulesIsRejected() {
-        assertThat(of(token(ISSUER, claims().claim("roles", "admin").claim("holdfast_rules", "everything"))))
-                .isNull();
+        assertRejected(claims().claim("roles", "admin").claim("holdfast_rules", "everything"), "KIND:PREFIX");
     }
 
     @Test
@@ -83,15 +86,33 @@ class JwtAuthenticatorTest {
 
     @Test
     void withoutTheIssuersKeysATokenIsNeitherAcceptedNorRejected() {
-        var lost = new JwtAuthenticator(_ -> {
+        var lost = trusting(_ -> {
             throw new JwtException("cannot fetch the signing keys");
         });
-        var neverFound = new JwtAuthenticator(new SupplierJwtDecoder(() -> {
+        var neverFound = trusting(new SupplierJwtDecoder(() -> {
             throw new IllegalStateException("connection refused");
         }));
 
         assertThatThrownBy(() -> lost.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> neverFound.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void theMetricsRoleAppliesOnlyWithoutAnotherRole() {
+        assertThat(of(token(ISSUER, claims().claim("roles", "metrics"))).access())
+                .isEqualTo(Access.METRICS);
+        assertThat(of(token(ISSUER, claims().claim("roles", "metrics admin"))).access())
+                .isEqualTo(Access.ALL);
+    }
+
+    private static JwtAuthenticator trusting(JwtDecoder decoder) {
+        return new JwtAuthenticator(Map.of(), TrustedIssuer.unnamed(decoder));
+    }
+
+    private void assertRejected(JWTClaimsSet.Builder claims, String reason) {
+        assertThatThrownBy(() -> of(token(ISSUER, claims)))
+                .isInstanceOf(BadCredentialsException.class)
+                .hasMessageContaining(reason);
     }
 
     private Caller of(String token) {

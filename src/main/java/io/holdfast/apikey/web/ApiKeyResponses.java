@@ -3,7 +3,6 @@ package io.holdfast.apikey.web;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.apikey.ApiKeyCommand.Create;
 import io.holdfast.apikey.ApiKeyView;
-import io.holdfast.core.AccessRule;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ final class ApiKeyResponses {
 
         static NewKeyView of(String key, Create create, @Nullable String token) {
             var access = create.access();
-            return new NewKeyView(key, create.principal(), access.role().word(), words(access.rules()), token);
+            return new NewKeyView(key, create.principal(), access.roleName(), access.ruleTexts(), token);
         }
     }
 
@@ -52,8 +51,8 @@ final class ApiKeyResponses {
             return new KeyStateView(
                     key.key().toString(),
                     key.principal(),
-                    key.access().role().word(),
-                    words(key.access().rules()),
+                    key.access().roleName(),
+                    key.access().ruleTexts(),
                     nowMillis - key.createdMillis(),
                     key.expiresMillis() == 0 ? null : key.expiresMillis() - nowMillis);
         }
@@ -71,8 +70,4 @@ final class ApiKeyResponses {
     @Schema(name = "RevokedKey")
     record RevokedView(
             String key, @Schema(allowableValues = "REVOKED") String state) {}
-
-    private static List<String> words(List<AccessRule> rules) {
-        return rules.stream().map(AccessRule::toString).toList();
-    }
 }

@@ -1,6 +1,5 @@
 package io.holdfast.apikey.web;
 
-import io.holdfast.core.AccessRule;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
@@ -26,7 +25,7 @@ class CallerController {
             @Schema(description = "The authenticated principal; null if authentication is disabled") @Nullable
             String principal,
 
-            @Schema(allowableValues = {"reader", "writer", "operator", "admin"})
+            @Schema(allowableValues = {"reader", "writer", "operator", "admin", "metrics"})
             String role,
 
             @Schema(description = "The rules that restrict the role to certain resources; empty if unrestricted")
@@ -54,8 +53,8 @@ class CallerController {
         var caller = Caller.current();
         return new CallerView(
                 access.isRequired() ? caller.principal() : null,
-                caller.access().role().word(),
-                caller.access().rules().stream().map(AccessRule::toString).toList(),
+                caller.access().roleName(),
+                caller.access().ruleTexts(),
                 access.isRequired(),
                 version.text());
     }

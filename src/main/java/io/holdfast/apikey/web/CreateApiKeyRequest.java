@@ -4,9 +4,6 @@ import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import io.holdfast.apikey.ApiKeyCommand.Create;
 import io.holdfast.core.Access;
-import io.holdfast.core.AccessRole;
-import io.holdfast.core.AccessRule;
-import io.holdfast.core.NearestName;
 import io.holdfast.web.Durations;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -26,7 +23,7 @@ record CreateApiKeyRequest(
 
         @Schema(
                 description = "The key's maximum role: reader, writer, operator or admin. Each role includes the"
-                        + " preceding ones",
+                        + " preceding ones. The role metrics can read only the metrics, and has no rules",
                 requiredMode = REQUIRED)
         @Nullable
         String role,
@@ -45,45 +42,16 @@ record CreateApiKeyRequest(
         @Nullable
         String ttl) {
 
-    private static final List<String> KINDS = List.of(
-            "lock",
-            "semaphore",
-            "election",
-            "group",
-            "queue",
-            "cache",
-            "session",
-            "event",
-            "metrics",
-            "cluster",
-            "key",
-            AccessRule.ANY);
-
     Create parse(BearerKey token) {
         var name = RequestInput.required("principal", principal);
         var word = RequestInput.required("role", role);
         long ttlMillis = Durations.millis("ttl", ttl, 0);
-        return RequestInput.valid(() -> {
-            var highest = AccessRole.parse(word);
-            return new Create(token.key(), name, token.hash(), new Access(highest, rules(highest)), ttlMillis);
-        });
-    }
-
-    private List<AccessRule> rules(AccessRole highest) {
-        return rules == null
+        List<String> texts = rules == null
                 ? List.of()
                 : RequestInput.elements("rules", rules).stream()
-                        .map(text -> known(AccessRule.parse(RequestInput.normal(text), highest)))
+                        .map(RequestInput::normal)
                         .toList();
-    }
-
-    /** Rejects unknown resource kinds, because such a rule would grant nothing. */
-    private static AccessRule known(AccessRule rule) {
-        if (!KINDS.contains(rule.primitive())) {
-            throw new IllegalArgumentException(
-                    "unknown resource kind \"" + rule.primitive() + "\"; a rule must name one of "
-                            + String.join(", ", KINDS) + NearestName.suggestion(rule.primitive(), KINDS));
-        }
-        return rule;
+        return RequestInput.valid(
+                () -> new Create(token.key(), name, token.hash(), Access.parse(word, texts), ttlMillis));
     }
 }
