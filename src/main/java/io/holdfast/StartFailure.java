@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.FieldError;
@@ -42,6 +43,10 @@ record StartFailure(String message, int exitCode) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ExitCodeGenerator generator) {
                 return new StartFailure(String.valueOf(cause.getMessage()), generator.getExitCode());
+            }
+            if (cause instanceof NoSuchSslBundleException unknown) {
+                return new StartFailure(
+                        unknown.getMessage() + "; define it under spring.ssl.bundle", CONFIGURATION_REFUSED);
             }
             if (cause instanceof AccessDeniedException denied) {
                 return new StartFailure(explain(denied), ACCESS_DENIED);

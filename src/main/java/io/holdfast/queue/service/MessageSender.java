@@ -74,7 +74,7 @@ public final class MessageSender {
                     .leads());
         }
         var shard = ShardRouter.of(queue, route(outgoingMessage, mutation.key(), 0));
-        var dataGroupReply = shardRouter.submit(mutation, "", new Send(shard, List.of(newMessage)));
+        var dataGroupReply = shardRouter.submit(mutation, "", command(queue, shard, List.of(newMessage), mutation));
         if (dataGroupReply.replayed()) {
             mutation.replayed();
         }
@@ -91,7 +91,7 @@ public final class MessageSender {
         if (parts.isEmpty()) {
             throw new ProblemException(Objects.requireNonNull(results[0].problem()));
         }
-        var replies = shardRouter.each(parts, part -> send(part, mutation));
+        var replies = shardRouter.each(parts, part -> send(queue, part, mutation));
         if (replies.stream().allMatch(one -> one.failure() != null)) {
             throw replies.getFirst().failure();
         }
@@ -175,11 +175,18 @@ public final class MessageSender {
                 .anyMatch(shard -> shardRouter.groupOf(shard).leads());
     }
 
-    private PartReply send(Part part, DataGroupMutation mutation) {
+    private static Send command(
+            QueueDefinition queue, Shard shard, List<NewMessage> messages, DataGroupMutation mutation) {
+        return new Send(shard, MessageTraceContext.of(mutation).addTo(messages, shardBytesMax(queue)));
+    }
+
+    private PartReply send(QueueDefinition queue, Part part, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
             return new PartReply(
-                    part, shardRouter.submit(mutation, name, new Send(part.shard(), part.messages())), null);
+                    part,
+                    shardRouter.submit(mutation, name, command(queue, part.shard(), part.messages(), mutation)),
+                    null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);
         }

@@ -16,6 +16,7 @@ import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -127,6 +128,10 @@ public final class CoordinationBatch {
      * @throws ClusterException if the batch must be repeated
      */
     public List<Item> submit() {
+        return RequestTrace.of(bufferedRequest).span("commit", CoordinationGroup.GROUP, this::commit);
+    }
+
+    private List<Item> commit() {
         var valid = items.stream().filter(item -> item.request != null).toList();
         var replies = coordinationGroup.submitAll(
                 valid.stream().map(item -> Objects.requireNonNull(item.request)).toList());

@@ -65,8 +65,10 @@ public final class CoordinationMutation extends Mutation {
         if (implicitSession != null) {
             admitSession();
         }
-        RequestReply reply = withFingerprint(
-                fingerprint -> persist(request(fingerprint, implicitSession, command)), RequestReply::result);
+        RequestReply reply = commit(
+                CoordinationGroup.GROUP,
+                fingerprint -> persist(request(fingerprint, implicitSession, command)),
+                RequestReply::result);
         if (reply.replayed()) {
             replayed();
         }

@@ -53,6 +53,10 @@ public final class DataGroupMutation extends Mutation {
         return bufferedRequest;
     }
 
+    public @Nullable String header(String name) {
+        return bufferedRequest.getHeader(name);
+    }
+
     public HttpServletResponse response() {
         return response;
     }
@@ -147,7 +151,8 @@ public final class DataGroupMutation extends Mutation {
         var named = part.isEmpty()
                 ? key
                 : new IdempotencyKey(key.principal(), partOf(key.key()) + IdempotencyKey.PART + part);
-        DataGroupReply reply = withFingerprint(
+        DataGroupReply reply = commit(
+                group,
                 fingerprint -> submitter.apply(new Request(named, fingerprint, null, guard(), command)),
                 DataGroupReply::result);
         accept(group, reply.sequence(), reply.result());

@@ -5,6 +5,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
 import io.holdfast.web.HeaderText;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestTrace;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
@@ -68,6 +69,7 @@ final class ForwardedMessage {
         }
         request.setHeader(Api.IDEMPOTENCY_KEY, bufferedRequest.key().key());
         request.setHeader(Api.FORWARDED, node);
+        RequestTrace.of(bufferedRequest).propagate(request::setHeader);
         if (!bufferedRequest.getMethod().equals("GET")) {
             request.setHeader(Api.CLAIMS, node);
         }

@@ -8,6 +8,7 @@ import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.RequestTrace;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -19,12 +20,14 @@ public abstract class Mutation {
     final BufferedRequest bufferedRequest;
     final HttpServletResponse response;
     private final LogPositions logPositions;
+    private final RequestTrace trace;
     private String fingerprinted = "";
 
     Mutation(BufferedRequest bufferedRequest, HttpServletResponse response) {
         this.bufferedRequest = bufferedRequest;
         this.response = response;
         this.logPositions = LogPositions.on(bufferedRequest);
+        this.trace = RequestTrace.of(bufferedRequest);
     }
 
     public final Caller caller() {
@@ -46,11 +49,16 @@ public abstract class Mutation {
         return problem.answer(bufferedRequest.getRequestURI());
     }
 
+    /** Submits a request to the group, in a span that ends when the request has been applied. */
+    final <R> R commit(String group, LongFunction<R> submit, Function<R, Result> resultOf) {
+        return trace.span("commit", group, () -> withFingerprint(submit, resultOf));
+    }
+
     /**
      * Submits with the request's fingerprint. If the key is reported as reused, tries the alternative fingerprint: an
      * earlier attempt may have been stored while a node running release 2b42174 was, or seemed to be, in the cluster.
      */
-    final <R> R withFingerprint(LongFunction<R> submit, Function<R, Result> resultOf) {
+    private <R> R withFingerprint(LongFunction<R> submit, Function<R, Result> resultOf) {
         var reply = submit.apply(bufferedRequest.fingerprint(fingerprinted));
         return resultOf.apply(reply) instanceof Rejection.KeyReused && bufferedRequest.hasTwoForms()
                 ? submit.apply(bufferedRequest.alternativeFingerprint(fingerprinted))

@@ -11,10 +11,12 @@ import io.holdfast.core.SessionId;
 import io.holdfast.core.TicketId;
 import io.holdfast.core.Topic;
 import io.holdfast.web.Caller;
+import io.holdfast.web.RequestTrace;
 import io.holdfast.web.SessionOwners;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +62,9 @@ public final class TicketWaits {
         if (session != null) {
             Caller.current().requireOwn(owners.principal(session), "the ticket");
         }
-        return claims.claim(ticketQuery, seen.isWaiting() && !timeout.isZero() ? await(ticketQuery, timeout) : seen);
+        return claims.claim(
+                ticketQuery,
+                seen.isWaiting() && !timeout.isZero() ? traced(ticketQuery, () -> await(ticketQuery, timeout)) : seen);
     }
 
     /**
@@ -75,11 +79,20 @@ public final class TicketWaits {
             TicketQuery<M, P> ticketQuery, @Nullable ImplicitSession implicitSession, Duration timeout) {
         return claims.claim(
                 ticketQuery,
-                implicitSession == null ? await(ticketQuery, timeout) : await(ticketQuery, implicitSession, timeout));
+                traced(
+                        ticketQuery,
+                        () -> implicitSession == null
+                                ? await(ticketQuery, timeout)
+                                : await(ticketQuery, implicitSession, timeout)));
     }
 
     /** Waits on the node that just created the ticket; returns null if the client disconnects. */
     public <M extends Machine<?>, P extends AwaitedTicket> @Nullable P stayWhileConnected(
+            TicketQuery<M, P> ticketQuery, Duration timeout) {
+        return TicketWaits.<@Nullable P>traced(ticketQuery, () -> awaitWhileConnected(ticketQuery, timeout));
+    }
+
+    private <M extends Machine<?>, P extends AwaitedTicket> @Nullable P awaitWhileConnected(
             TicketQuery<M, P> ticketQuery, Duration timeout) {
         var requestOrigin = RequestOrigin.current();
         long end = System.nanoTime() + timeout.toNanos();
@@ -121,6 +134,10 @@ public final class TicketWaits {
             }
             keepAlive(seen.session());
         }
+    }
+
+    private static <T extends @Nullable Object> T traced(TicketQuery<?, ?> ticketQuery, Supplier<T> wait) {
+        return RequestTrace.current().span(ticketQuery.primitive().name() + " wait", CoordinationGroup.GROUP, wait);
     }
 
     private void keepAlive(@Nullable SessionId session) {
