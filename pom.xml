@@ -231,6 +231,9 @@
             <resource>
                 <directory>cli</directory>
                 <targetPath>cli</targetPath>
+                <includes>
+                    <include>holdfast</include>
+                </includes>
             </resource>
         </resources>
         <pluginManagement>
