@@ -27,7 +27,7 @@ public class HoldfastApplication {
                     Runtime.version().feature());
             System.exit(1);
         }
-        UnsafeWarning.suppress();
+        UnsafeAccess.suppressWarning();
         JarCommands.run(List.of(args), System.out, System.err).ifPresent(System::exit);
         NameCache.configure();
         try {

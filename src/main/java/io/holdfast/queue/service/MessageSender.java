@@ -74,7 +74,8 @@ public final class MessageSender {
                     .leads());
         }
         var shard = ShardRouter.of(queue, route(outgoingMessage, mutation.key(), 0));
-        var dataGroupReply = shardRouter.submit(mutation, "", command(queue, shard, List.of(newMessage), mutation));
+        var trace = MessageTraceContext.of(mutation, shardBytesMax(queue));
+        var dataGroupReply = shardRouter.submit(mutation, "", new Send(shard, trace.addTo(List.of(newMessage))));
         if (dataGroupReply.replayed()) {
             mutation.replayed();
         }
@@ -91,7 +92,8 @@ public final class MessageSender {
         if (parts.isEmpty()) {
             throw new ProblemException(Objects.requireNonNull(results[0].problem()));
         }
-        var replies = shardRouter.each(parts, part -> send(queue, part, mutation));
+        var trace = MessageTraceContext.of(mutation, shardBytesMax(queue));
+        var replies = shardRouter.each(parts, part -> send(part, trace, mutation));
         if (replies.stream().allMatch(one -> one.failure() != null)) {
             throw replies.getFirst().failure();
         }
@@ -175,17 +177,12 @@ public final class MessageSender {
                 .anyMatch(shard -> shardRouter.groupOf(shard).leads());
     }
 
-    private static Send command(
-            QueueDefinition queue, Shard shard, List<NewMessage> messages, DataGroupMutation mutation) {
-        return new Send(shard, MessageTraceContext.of(mutation).addTo(messages, shardBytesMax(queue)));
-    }
-
-    private PartReply send(QueueDefinition queue, Part part, DataGroupMutation mutation) {
+    private PartReply send(Part part, MessageTraceContext trace, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
             return new PartReply(
                     part,
-                    shardRouter.submit(mutation, name, command(queue, part.shard(), part.messages(), mutation)),
+                    shardRouter.submit(mutation, name, new Send(part.shard(), trace.addTo(part.messages()))),
                     null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);

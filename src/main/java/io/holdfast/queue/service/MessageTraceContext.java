@@ -22,16 +22,18 @@ final class MessageTraceContext {
     /** Up to this size, percent-encoded attributes fit in the headers of a raw receive. */
     private static final int ATTRIBUTE_BYTES_MAX = 3 * 1_024;
 
-    private static final MessageTraceContext NONE = new MessageTraceContext(Map.of());
+    private static final MessageTraceContext NONE = new MessageTraceContext(Map.of(), 0);
 
     private final Map<String, String> context;
+    private final long shardBytesMax;
 
-    private MessageTraceContext(Map<String, String> context) {
+    private MessageTraceContext(Map<String, String> context, long shardBytesMax) {
         this.context = context;
+        this.shardBytesMax = shardBytesMax;
     }
 
-    /** Reads the context of the request. An invalid header counts as absent, as the standard requires. */
-    static MessageTraceContext of(DataGroupMutation mutation) {
+    /** Must be called on the request's thread. An invalid header counts as absent, as the standard requires. */
+    static MessageTraceContext of(DataGroupMutation mutation, long shardBytesMax) {
         var parent = mutation.header(RequestTrace.PARENT);
         if (parent == null || !PARENT.matcher(parent).matches()) {
             return NONE;
@@ -40,11 +42,12 @@ final class MessageTraceContext {
         return new MessageTraceContext(
                 state != null && STATE.matcher(state).matches()
                         ? Map.of(RequestTrace.PARENT, parent, RequestTrace.STATE, state)
-                        : Map.of(RequestTrace.PARENT, parent));
+                        : Map.of(RequestTrace.PARENT, parent),
+                shardBytesMax);
     }
 
     /** Adds the context to the messages for one shard, unless they have their own. */
-    List<NewMessage> addTo(List<NewMessage> messages, long shardBytesMax) {
+    List<NewMessage> addTo(List<NewMessage> messages) {
         if (context.isEmpty()) {
             return messages;
         }

@@ -16,7 +16,7 @@ class TracingConfiguration {
     TomcatContextCustomizer tracing(TracingProperties properties, Environment environment, SslBundles bundles) {
         return context -> {
             if (!properties.endpoint().isEmpty()) {
-                context.getPipeline().addValve(new TracingValve(new OtlpTracing(properties, environment, bundles)));
+                context.getPipeline().addValve(new TracingValve(new OtlpExport(properties, environment, bundles)));
             }
         };
     }

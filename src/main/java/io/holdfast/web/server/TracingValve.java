@@ -24,9 +24,9 @@ final class TracingValve extends ValveBase {
     /** The path variables that are recorded. The others, such as cache keys and receipts, may be confidential. */
     private static final List<String> RESOURCE_VARIABLES = List.of("name", "queue", "cache");
 
-    private final OtlpTracing tracing;
+    private final OtlpExport tracing;
 
-    TracingValve(OtlpTracing tracing) {
+    TracingValve(OtlpExport tracing) {
         super(true);
         this.tracing = tracing;
     }
@@ -81,7 +81,7 @@ final class TracingValve extends ValveBase {
         tracing.shutdown();
     }
 
-    private record SampledTrace(OtlpTracing tracing, Span request) implements RequestTrace {
+    private record SampledTrace(OtlpExport tracing, Span request) implements RequestTrace {
 
         @Override
         public <T extends @Nullable Object> T span(String name, String group, Supplier<T> work) {

@@ -5,11 +5,11 @@ package io.holdfast;
  * --sun-misc-unsafe-memory-access=allow} has no equivalent in a manifest, so the warning is marked as already printed.
  * The option's values {@code debug} and {@code deny} keep their effect.
  */
-final class UnsafeWarning {
+final class UnsafeAccess {
 
-    private UnsafeWarning() {}
+    private UnsafeAccess() {}
 
-    static void suppress() {
+    static void suppressWarning() {
         try {
             var markPrinted = Class.forName("sun.misc.Unsafe").getDeclaredMethod("trySetMemoryAccessWarned");
             markPrinted.setAccessible(true);

@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
  * Connects Micrometer Tracing to an OTLP collector. Spans are exported in the background, and dropped if the queue is
  * full, so a slow collector delays no request.
  */
-final class OtlpTracing {
+final class OtlpExport {
 
     private static final String SERVICE = "holdfast";
     private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(1);
@@ -35,7 +35,7 @@ final class OtlpTracing {
     private final Tracer tracer;
     private final Propagator propagator;
 
-    OtlpTracing(TracingProperties properties, Environment environment, SslBundles bundles) {
+    OtlpExport(TracingProperties properties, Environment environment, SslBundles bundles) {
         provider = SdkTracerProvider.builder()
                 .setResource(Resource.getDefault().toBuilder()
                         .put("service.name", SERVICE)
