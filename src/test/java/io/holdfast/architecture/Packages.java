@@ -42,7 +42,8 @@ final class Packages {
     private static final Set<String> PURE = Set.of("core", "replica", "placement");
 
     /** The web packages that a primitive's HTTP API may import; {@code web.server} is not among them. */
-    private static final Set<String> WEB_PARTS = Set.of("web", "web.event", "web.openapi", "web.routing");
+    private static final Set<String> WEB_PARTS =
+            Set.of("web", "web.event", "web.history", "web.openapi", "web.routing");
 
     /** The layers, lowest first. Each may import only those listed before it. */
     private static final List<String> RAFT_LAYERS = List.of(
@@ -77,6 +78,7 @@ final class Packages {
             Map.entry("web.routing", Set.of("core", "cluster", "web")),
             Map.entry("web.event", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("web.openapi", Set.of("web", "web.event", "web.routing")),
+            Map.entry("web.history", Set.of("core", "cluster", "web", "web.openapi")),
             Map.entry("web.server", Set.of("core", "cluster", "tls", "web", "web.event", "web.openapi", "web.routing")),
             Map.entry("security", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("actuator", Set.of("core", "cluster")));

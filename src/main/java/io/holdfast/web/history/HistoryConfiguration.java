@@ -1,0 +1,68 @@
+package io.holdfast.web.history;
+
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.MembershipState;
+import io.holdfast.cluster.NodeChannels;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.web.openapi.ApiDocs;
+import io.holdfast.web.openapi.OperationDocs;
+import java.time.InstantSource;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires the history. The leader of the coordination group collects the samples. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(HistoryProperties.class)
+class HistoryConfiguration {
+
+    @Bean
+    SampleHistory sampleHistory(HistoryProperties properties) {
+        return new SampleHistory(properties.interval(), InstantSource.system());
+    }
+
+    /** @param channels missing if the web layer runs without a cluster */
+    @Bean
+    PeriodicTask historyCollection(
+            ObjectProvider<NodeChannels> channels,
+            CoordinationGroup coordinationGroup,
+            FeatureLevel featureLevel,
+            List<HistorySource> sources,
+            SampleHistory history,
+            HistoryProperties properties) {
+        var available = channels.getIfAvailable();
+        if (available == null) {
+            return new PeriodicTask("history", properties.interval(), () -> {});
+        }
+        var messenger = available.channel(NodeChannels.Channel.HISTORY);
+        var collector = new SampleCollector(messenger, sources, history, System::nanoTime);
+        messenger.receive(collector::respond);
+        return PeriodicTask.selfPaced("history", properties.interval(), () -> {
+            if (coordinationGroup.leads() && featureLevel.agreed() >= FeatureBound.TOPOLOGY) {
+                collector.collect(reachableNodes(coordinationGroup));
+            }
+            return history.isEmpty() ? HistoryProperties.INTERVAL_MIN : properties.interval();
+        });
+    }
+
+    private static List<String> reachableNodes(CoordinationGroup coordinationGroup) {
+        return coordinationGroup.view().nodes().stream()
+                .filter(node -> node.standing() != MembershipState.REMOVED && node.state() != PeerState.FAILED)
+                .map(node -> node.member().node())
+                .distinct()
+                .toList();
+    }
+
+    @Bean
+    ApiDocs historyDocs() {
+        return ApiDocs.of(
+                OperationDocs.of("getClusterHistory", HistoryView.class).needsNoMajority(),
+                OperationDocs.of("getQueueHistory", HistoryView.class),
+                OperationDocs.of("getCacheHistory", HistoryView.class));
+    }
+}
