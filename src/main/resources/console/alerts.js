@@ -1,5 +1,7 @@
 // The alerts of docs/operate/alerts.md that a single node can evaluate.
 
+import {counted, duration} from './text.js';
+
 /**
  * Alert name, metric (or ratio of two), threshold, and for a counter the window in minutes.
  * @type {[string, string, number, number?][]}
@@ -9,6 +11,7 @@ const RULES = [
   ['WaitersPileUp', 'holdfast_lock_waiters', 1000],
   ['Deadlocks', 'holdfast_lock_deadlocks_total', 5, 15],
   ['DeadlockSearchTruncated', 'holdfast_lock_deadlock_search_truncated_total', 0, 15],
+  ['MessageGroupStuck', 'holdfast_queue_oldest_blocked_seconds', 900],
   ['CacheNotWrittenBack', 'holdfast_cache_oldest_dirty_seconds', 300],
   ['MemoryLow', 'jvm_memory_usage_after_gc', 0.85],
   ['GarbageCollection', 'jvm_gc_overhead', 0.2],
@@ -27,18 +30,18 @@ export const watched = RULES.map(rule => rule[1].replace('/', ',').replace(/(_to
  * @param {Sample | undefined} before
  * @param {string} name
  */
-export const increase = (now, before, name, tag = '') => Object.keys(now.metrics).filter(one => one.startsWith(name) && one.includes(tag))
+const increase = (now, before, name) => Object.keys(now.metrics).filter(one => one.startsWith(name))
   .map(one => Math.max(0, now.metrics[one] - (before?.metrics[one] ?? 0)));
 
-/** Each alert with its text, and whether it is critical. @param {any} cluster @param {Sample[]} samples of this node */
-export function alerts({node: here, nodes, groups, quarantined = []}, samples) {
+/** Each alert with its text, and whether it is critical. @param {any} cluster @param {Sample[]} samples of this node @param {SampleValues} totals */
+export function alerts({node: here, nodes, groups, quarantined = []}, samples, totals) {
   const voters = nodes.filter(({standing}) => standing === 'VOTER');
   const down = voters.filter(({state}) => state === 'FAILED');
   const found = groups.filter(({leader}) => voters[0] && !leader).map(({group}) => ['NoLeader', `${group} has no leader`, true]);
   if (voters[0] && down.length >= voters.length / 2) {
-    found.unshift(['MajorityLost', `${down.length} of ${voters.length} nodes are down`, true]);
+    found.unshift(['MajorityLost', `${down.length} of ${voters.length} voters are down`, true]);
   }
-  found.push(...down.map(({node}) => ['NodeDown', `${node} is not responding`]));
+  found.push(...nodes.filter(({state, standing}) => state === 'FAILED' && standing !== 'REMOVED').map(({node}) => ['NodeDown', `${node} is not responding`]));
   for (const {group, replicas = []} of groups) {
     found.push(...replicas.filter(({verdict}) => verdict in VERDICT_ALERTS)
       .map(({node, verdict}) => [VERDICT_ALERTS[verdict], `${group} on ${node} is ${verdict.toLowerCase()}`, true]));
@@ -52,6 +55,12 @@ export function alerts({node: here, nodes, groups, quarantined = []}, samples) {
     if (figures?.groups.some(({lag}) => lag > 1000)) {
       found.push(['NodeLags', `${node} has more than 1,000 unapplied entries`]);
     }
+  }
+  if (totals('oldestReadyMillis') > 900000) {
+    found.push(['QueueBacklogOld', `a message has waited ${duration(totals('oldestReadyMillis'))} for a consumer`]);
+  }
+  if (totals('messagesDead') > 0) {
+    found.push(['DeadLetters', counted(totals('messagesDead'), 'dead letter')]);
   }
   const now = samples[samples.length - 1];
   for (const [alert, metric, limit, minutes = NaN] of now ? RULES : []) {

@@ -30,7 +30,12 @@ export const key = {
  * @param {TemplateStringsArray} fixed
  * @param {...string} names
  */
-export const path = (fixed, ...names) => String.raw({raw: fixed}, ...names.map(encodeURIComponent));
+export function path(fixed, ...names) {
+  if (names.some(name => name === '.' || name === '..')) {
+    throw new Error('"." and ".." cannot be names, because browsers remove them from paths. Use another name.');
+  }
+  return String.raw({raw: fixed}, ...names.map(encodeURIComponent));
+}
 
 /** @param {Query} [query] */
 export function search(query = {}) {
@@ -42,15 +47,15 @@ export function search(query = {}) {
 export const address = (to, query) => ROOT + (to.startsWith('/actuator') ? '' : 'api/v1/') + to.slice(1) + search(query);
 
 /**
- * Sends a request and returns the JSON response; if `raw`, its text and its ETag.
+ * Sends a request and returns the JSON response; if `raw`, its text, content type and ETag.
  * @param {string} method
  * @param {string} to
  * @param {CallOptions} [options]
  * @returns {Promise<any>}
  */
-export async function call(method, to, {query, body, signal, limit = TIMEOUT_MILLIS, raw} = {}) {
+export async function call(method, to, {query, body, conditions, signal, limit = TIMEOUT_MILLIS, raw} = {}) {
   /** @type {Record<string, string>} */
-  const headers = {Accept: raw ? '*/*' : 'application/json, application/problem+json', 'Holdfast-Routing': 'forward'};
+  const headers = {Accept: raw ? '*/*' : 'application/json, application/problem+json', 'Holdfast-Routing': 'forward', ...conditions};
   if (key.get()) {
     headers.Authorization = `Bearer ${key.get()}`;
   }
@@ -74,11 +79,12 @@ export async function call(method, to, {query, body, signal, limit = TIMEOUT_MIL
     if (signal?.aborted) {
       throw failure;
     }
-    throw new ApiError(0, {detail: 'This node is not responding. Retrying.'});
+    throw new ApiError(0, {detail: method === 'GET' ? 'This node is not responding. Retrying.'
+      : 'This node did not respond. Check whether the change was made before you repeat it.'});
   }
   node.name = response.headers.get('Holdfast-Node') || node.name;
   if (raw && response.ok) {
-    return {text, version: response.headers.get('ETag')?.replace(/\D/g, '')};
+    return {text, type: response.headers.get('Content-Type'), version: response.headers.get('ETag')?.replace(/\D/g, '')};
   }
   let json;
   try {
@@ -94,3 +100,11 @@ export async function call(method, to, {query, body, signal, limit = TIMEOUT_MIL
 
 /** @param {string} to @param {Query} [query] */
 export const get = (to, query) => call('GET', to, {query});
+
+/** Throws if an item of a batch was rejected. @param {any} item */
+export function accepted(item) {
+  if (item.status >= 400) {
+    throw new ApiError(item.status, {title: item.code, ...item});
+  }
+  return item;
+}

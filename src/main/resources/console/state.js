@@ -3,6 +3,8 @@
 export const app = {
   /** @type {Place} */
   place: {page: 'cluster', names: [], query: {}},
+  /** @type {Page | null} */
+  page: null,
   /** @type {any} the last data loaded */
   data: undefined,
   /** When it was loaded, by performance.now(). */
@@ -11,6 +13,9 @@ export const app = {
   error: null,
   /** @type {Me | null} null if GET /me failed */
   me: null,
+  /** Why the last key was rejected. */
+  keyError: '',
+  clusterName: '',
   /** Whether the page refreshes automatically. */
   live: true,
   /** @type {Question | null} */
@@ -19,7 +24,8 @@ export const app = {
   notice: '',
 };
 
-export const actions = {redraw: () => {}, refresh: () => {}};
+/** Set by main.js. @type {{redraw(): void, refresh(): void, navigate(hash: string): Promise<void>}} */
+export const actions = {redraw: () => {}, refresh: () => {}, navigate: async () => {}};
 
 export const redraw = () => actions.redraw();
 
@@ -28,8 +34,14 @@ export const refresh = () => actions.refresh();
 /** Milliseconds since the last read; keeps ages counting between reads. */
 export const elapsed = () => performance.now() - app.readAt;
 
+const NOTICE_MILLIS = 30000;
+
+let noticeTimer = 0;
+
 /** @param {string} text */
 export function notify(text) {
+  clearTimeout(noticeTimer);
+  noticeTimer = setTimeout(() => { app.notice = ''; }, NOTICE_MILLIS);
   app.notice = text;
   redraw();
 }

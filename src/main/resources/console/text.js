@@ -40,3 +40,18 @@ export const formatField = ([name, value]) => name.endsWith('Millis') ? `${words
 
 /** Quotes a shell argument. @param {string} text */
 export const quoted = text => `'${text.replaceAll("'", `'\\''`)}'`;
+
+/** A number with one decimal place below 10, and abbreviated from 100,000. @param {number} value */
+export const decimal = value => value.toLocaleString('en', value < 1e5 ? {maximumFractionDigits: value < 10 ? 1 : 0} : {notation: 'compact', maximumSignificantDigits: 3});
+
+/** @param {number} share from 0 to 1 */
+export const percent = share => `${Number((100 * share).toFixed(1))} %`;
+
+/** A duration that may be shorter than a second. @param {number} millis */
+export const latency = millis => millis < 1000 ? `${decimal(millis)} ms` : millis < 10000 ? `${decimal(millis / 1000)} s` : duration(millis);
+
+/** The local time, after the date unless that is today. @param {Date} date */
+export function clock(date) {
+  const [day, time] = new Date(date.getTime() - date.getTimezoneOffset() * 60000).toISOString().split(/[T.]/);
+  return date.toDateString() === new Date().toDateString() ? time : `${day} ${time}`;
+}

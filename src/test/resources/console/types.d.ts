@@ -5,6 +5,8 @@ type Query = Record<string, string | number | boolean | undefined | null>;
 interface CallOptions {
   query?: Query;
   body?: object;
+  /** If-Match or If-None-Match. */
+  conditions?: Record<string, string>;
   signal?: AbortSignal;
   /** Milliseconds. */
   limit?: number;
@@ -27,6 +29,8 @@ interface Page {
   title(place: Place, data?: any): string;
   load(place: Place, read: Read): Promise<any>;
   view(data: any, place: Place): any;
+  /** The actions beside the heading. */
+  toolbar?(data: any, place: Place): any;
   /** Milliseconds between reads. */
   pause?: number;
 }
@@ -47,6 +51,24 @@ interface Field {
   value?: string;
   required?: boolean;
   options?: string[];
+  /** The placeholder. */
+  example?: string;
+  /** Read-only. */
+  fixed?: boolean;
+  /** The height of a text area. */
+  lines?: number;
+  /** Shares its row with other fields. */
+  narrow?: boolean;
+}
+
+/** A setting of a queue or cache; `id` is its name in requests. */
+interface Setting extends Field {
+  /** Its name in responses, if that differs. */
+  source?: string;
+  /** Can be chosen only at creation. */
+  immutable?: boolean;
+  format?(value: any): string;
+  parse?(input: string, label: string): unknown;
 }
 
 /** An action that is confirmed in a dialog. */
@@ -58,6 +80,8 @@ interface Question {
   fields?: Field[];
   verb: string;
   danger?: boolean;
+  /** The page to open afterwards. */
+  next?(values: Record<string, string>): string[];
   /** Returns a notice for the user. */
   run(values: Record<string, string>): Promise<string | void>;
 }
@@ -65,6 +89,8 @@ interface Question {
 interface Column {
   head: string;
   cell(row: any): any;
+  /** What to sort and search by. */
+  value(row: any): any;
   /** Whether there is something to show. */
   has(row: any): boolean;
   figure?: boolean;
@@ -73,14 +99,35 @@ interface Column {
 /** The name of a field, or what to show. */
 type Shown = string | ((row: any) => any);
 
+/** A paginated list of the API. */
+interface RowSource {
+  of: string;
+  /** The member of the response that has the rows. */
+  field: string;
+  query: Query;
+  columns: Column[];
+  /** The largest page that the API returns. */
+  limitMax?: number;
+  /** Adds what the columns need and the list lacks. */
+  complete?(rows: any[], read: Read): Promise<any[]>;
+}
+
+interface RowPage {
+  rows: any[];
+  cursor?: string;
+  /** The number of rows scanned, if there are more. */
+  truncatedAt?: number;
+}
+
 /** A page that lists all resources of one kind. */
-interface Listing {
+interface Listing extends Pick<RowSource, 'columns' | 'limitMax' | 'complete'> {
   /** Its plural is the title, the path, and the field of the response. */
   kind: string;
   none?: string | (() => string);
-  columns: (Column | false)[];
   filters?(): any;
-  more?(data: any): any;
+  toolbar?(): any;
+  /** Content above the list. */
+  above?(): any;
   /** Query parameters in addition to the filters. */
   query?: Query;
 }
@@ -88,11 +135,32 @@ interface Listing {
 /** A node's metrics at one point in time. */
 interface Sample {
   at: number;
-  requests: number;
-  ready: number | null;
   /** Metrics by name and tags, as Prometheus writes them. */
   metrics: Record<string, number>;
 }
 
-/** A title, the value between two samples, and its formatter. */
-type Curve = [string, (now: Sample, before: Sample) => number | null, (value: number) => string];
+/** The response of `GET .../history`. */
+interface SampleHistory {
+  intervalMillis: number;
+  nowMillis: number;
+  atMillis: number[];
+  series: Record<string, number[]>;
+}
+
+/** One sample of a history. */
+type SampleValues = (series: string) => number;
+
+interface ChartDefinition {
+  title: string;
+  /** By label: the name of a series, or a value derived from several. */
+  lines: Record<string, string | ((sample: SampleValues) => number)>;
+  format?(value: number): string;
+}
+
+interface Tile {
+  label: string;
+  value: string;
+  note?: string;
+  href?: string;
+  warn?: boolean;
+}

@@ -2,14 +2,14 @@
 
 import {call} from '../api.js';
 import {redraw} from '../state.js';
-import {html, muted} from '../parts.js';
 import {bytes} from '../text.js';
+import {html, muted} from '../parts/basics.js';
 
 /** A larger body is fetched only on a click. */
 const FETCHED_BYTES_MAX = 4096;
 const LINE_LENGTH = 80;
 
-/** The bodies on the page by the path of their message; a body never changes. @type {Map<string, {text: string, label: string}>} */
+/** The bodies on the page by the path of their message; a body never changes. @type {Map<string, {text: string, label: string, contentType: string, attributes: Record<string, string>}>} */
 let known = new Map();
 
 /** The path of the message that is expanded. */
@@ -35,8 +35,8 @@ function sourceOf(json, name) {
 async function fetchBody(of) {
   try {
     const {text} = await call('GET', of, {raw: true});
-    const {body, bodyEncoding, contentType} = JSON.parse(text);
-    known.set(of, {text: bodyEncoding === 'json' ? sourceOf(text, 'body') : String(body), label: bodyEncoding === 'base64' ? `${contentType} in base64` : ''});
+    const {body, bodyEncoding, contentType, attributes = {}} = JSON.parse(text);
+    known.set(of, {contentType, attributes, text: bodyEncoding === 'json' ? sourceOf(text, 'body') : String(body), label: bodyEncoding === 'base64' ? 'base64' : ''});
   } catch {
     // It was settled meanwhile, and the next refresh removes its row.
   }
@@ -50,6 +50,9 @@ export async function readBodies(queue, messages) {
   return messages;
 }
 
+/** The content type and attributes, which are stored with the body; undefined until it is fetched. @param {string} queue @param {any} message */
+export const envelope = (queue, message) => known.get(`${queue}/messages/${message.id}`);
+
 export function Body({queue, message}) {
   const of = `${queue}/messages/${message.id}`;
   const body = known.get(of);
@@ -62,6 +65,17 @@ export function Body({queue, message}) {
     }
     redraw();
   };
-  return html`${body?.label && muted(`${body.label}: `)}<code>${isOpen ? body?.text : line}</code>
+  return html`${body?.label && muted(`${body.label}: `)}<code class="body">${isOpen ? body?.text : line}</code>
     ${line !== body?.text && html` <button onClick=${toggle}>${isOpen ? 'Hide' : `Show ${bytes(message.bytes)}`}</button>`}`;
+}
+
+/** Throws if the content type is JSON and the text is not. @param {string} content @param {string} contentType */
+export function checkSyntax(content, contentType) {
+  try {
+    if (/[/+]json\s*(;|$)/i.test(contentType)) {
+      JSON.parse(content);
+    }
+  } catch (error) {
+    throw new Error(`This is not valid JSON: ${/** @type {Error} */ (error).message}. Correct it, or use the content type text/plain.`);
+  }
 }

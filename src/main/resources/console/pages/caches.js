@@ -1,20 +1,32 @@
-// All caches, one cache and its keys, and one entry with the nodes that have a copy of it.
+// The list of caches, and one cache with its keys.
 
 import {call, path} from '../api.js';
-import {hasRole, refresh, notify} from '../state.js';
-import {Action, Age, count, Facts, html, Countdown, left, Link, List, listing, Mark, names, Pages, Panel, size, text, muted} from '../parts.js';
-import {bytes, duration, number, words} from '../text.js';
+import {CHARTS, readHistory} from '../history.js';
+import {hasRole} from '../state.js';
+import {bytes, counted, latency, number, percent, words} from '../text.js';
+import {Facts, html, Link, Mark, muted, Panel, to} from '../parts/basics.js';
+import {Charts} from '../parts/charts.js';
+import {Action} from '../parts/dialog.js';
+import {Filters} from '../parts/filters.js';
+import {listing, readRows, Rows, withFullStats} from '../parts/listing.js';
+import {count, List, names, numeric, size, text} from '../parts/table.js';
+import {deleteEntry, entryPage, writeEntry} from './entry.js';
+import {createButton, deleteResource, editResource, Settings} from './settings.js';
 
 const list = listing({
   kind: 'cache',
-  none: 'No caches. Create one: ./holdfast cache create users',
   query: {stats: true},
+  limitMax: 50,
+  complete: (rows, read) => withFullStats('cache', rows, read),
+  toolbar: () => createButton('cache'),
   columns: [
     names('Cache', 'caches', 'cache'),
+    text('State', ({stats}) => stats.unavailableGroups.length > 0 && html`<${Mark} kind="warn">partitions unavailable<//>`),
     count('Entries', one => one.stats.entries),
-    text('Size', one => `${bytes(one.stats.bytes)} of ${bytes(one.maxBytes)}`),
-    text('Hit ratio (this node)', ({stats: {hitRatio}}) => Number.isFinite(hitRatio) ? `${(100 * hitRatio).toFixed(1)} %` : muted('–')),
-    text('Time to live', one => one.ttlMillis > 0 ? duration(one.ttlMillis) : 'unlimited'),
+    size('Size', one => one.stats.bytes),
+    size('Maximum size', 'maxBytes'),
+    numeric(percent)('Hit ratio (this node)', one => one.stats.hitRatio),
+    numeric(millis => millis < Infinity ? latency(millis) : muted('unlimited'))('Time to live', one => one.ttlMillis || Infinity),
     text('Backing store', ({backing, stats}) => backing === 'none' ? muted('none') : `${backing}${stats.dirty > 0 ? `, ${number(stats.dirty)} to write` : ''}`),
   ],
 });
@@ -32,60 +44,49 @@ const clear = cache => ({
   },
 });
 
+/** @param {string} cache */
+const entryColumns = cache => [
+  text('Key', one => html`<${Link} to=${['caches', cache, one.key]} />`), text('State', 'state'), numeric(String)('Version', 'version'), size('Size', 'bytes'),
+  text('', one => hasRole('writer', 'cache', cache) && html`<${Action} action=${deleteEntry(cache, one)}>Delete<//>`)];
+
+/** @param {{cache: string}} props */
+const Lookup = ({cache}) => html`<form class="acts" onSubmit=${event => { event.preventDefault(); location.hash = to(['caches', cache, event.target.lookup.value]); }}>
+  <input name="lookup" aria-label="Key to look up" placeholder="Exact key" required autocomplete="off" spellcheck=${false} /><button>Look up</button></form>`;
+
 /** @type {Page} */
 const one = {
-  title: ({names}) => names[0],
-  load: async ({names: [name], query: {cursor}}, read) => ({
-    stats: await read(path`/caches/${name}/stats`), page: await read(path`/caches/${name}/entries`, {cursor}),
-    clients: hasRole('reader', 'cache', '') && (await read(path`/caches/${name}`)).clientCopies && (await read(path`/cache-clients`)).clients,
-  }),
-  view: ({stats, page, clients}, {names: [name]}) => html`
-    <${Panel} title="Statistics" get=${path`/caches/${name}/stats`} side=${hasRole('operator', 'cache', name) && html`<${Action} action=${clear(name)}>Clear<//>`}>
-      <${Facts} of=${[['Entries', number(stats.entries)], ['Size', `${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}`],
-    ['Evicted', number(stats.counts.evicted)], ['Expired', number(stats.counts.expired)], ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
-    ['Local copies', Object.entries(stats.lines).map(([state, copies]) => `${copies} ${state}`).join(', ')],
-    ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)])]} /><//>
-    <${List} title="Entries" get=${path`/caches/${name}/entries`} rows=${page.keys} id=${one => one.key} none="No entries." columns=${[
-  text('Key', one => html`<${Link} to=${['caches', name, one.key]} />`), text('Version', 'version'), text('State', 'state'), size('Size', 'bytes')]} />
-      <${Pages} cursor=${page.cursor} />
+  title: place => place.names[0],
+
+  load: async (place, read) => {
+    const [name] = place.names;
+    const of = path`/caches/${name}`;
+    const settings = await read(of);
+    const [stats, past, page, leases] = await Promise.all([
+      read(`${of}/stats`), readHistory(`${of}/history`, read),
+      readRows({of: `${of}/entries`, field: 'keys', query: {prefix: place.query.prefix, limit: 20}, columns: entryColumns(name)}, place, read),
+      settings.clientCopies && hasRole('reader', 'cache') && read('/cache-clients')]);
+    return {of, settings, stats, past, page, clients: leases?.clients};
+  },
+
+  toolbar: ({settings, stats}, {names: [name]}) => html`
+    ${hasRole('writer', 'cache', name) && html`<${Action} action=${writeEntry(name)} primary>Write entry<//><${Action} action=${editResource('cache', settings)}>Edit settings<//>`}
+    ${hasRole('operator', 'cache', name) && html`<${Action} action=${clear(name)}>Clear<//>
+      <${Action} action=${deleteResource('cache', settings, counted(stats.entries, 'entry', 'entries'))} />`}`,
+
+  view: ({of, settings, stats, past, page, clients}, {names: [name], query: {prefix}}) => html`
+    <p class="lead">${counted(stats.entries, 'entry', 'entries')}, ${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}.
+      ${stats.unavailableGroups.length > 0 && ` The counts exclude unavailable groups: ${stats.unavailableGroups.join(', ')}.`}</p>
+    <${Charts} of=${`${of}/history`} history=${past} charts=${[CHARTS.cacheReads, CHARTS.cacheWrites, CHARTS.cacheSize]} />
+    <${Panel} title="Entries" get=${`${of}/entries`} query=${{prefix}} side=${html`<${Lookup} cache=${name} />`}>
+      <${Filters} /><${Rows} page=${page} columns=${entryColumns(name)} id=${row => row.key} none="No entries." /><//>
     ${clients && html`<${List} title="Clients that keep copies" get=${path`/cache-clients`} rows=${clients} id=${one => `${one.node} ${one.client}`}
       none="No client has a lease. The Java client opens one for withLocalCopies()." columns=${[
-  text('Client', 'client'), text('Node', 'node'), count('Copies of all caches', one => one.copies), count('Unconfirmed invalidations', one => one.unconfirmed)]} />`}`,
+  text('Client', 'client'), text('Node', 'node'), count('Copies of all caches', one => one.copies), count('Unconfirmed invalidations', one => one.unconfirmed)]} />`}
+    <${Panel} title="Statistics" get=${`${of}/stats`}>
+      <${Facts} of=${[['Evicted', number(stats.counts.evicted)], ['Expired', number(stats.counts.expired)], ['Pending write-back', stats.dirty > 0 && number(stats.dirty)],
+    ['Local copies', Object.entries(stats.lines).map(([state, copies]) => `${copies} ${state}`).join(', ')],
+    ...Object.entries(stats.gets).map(([result, times]) => [`Local reads: ${words(result)}`, number(times)])]} /><//>
+    <${Settings} kind="cache" definition=${settings} />`,
 };
 
-/** The MESI states of a copy. */
-const COPIES = {S: 'shared: serves local reads', E: 'exclusive: the only copy', M: 'modified: newer than the backing store', I: 'none'};
-
-/** The value that was read last, with its entry and its version. */
-let shown = {of: '', text: '', version: ''};
-
-async function show(of) {
-  try {
-    shown = {of, ...await call('GET', of, {raw: true})};
-    refresh();
-  } catch (error) {
-    notify(String(error instanceof Error ? error.message : error));
-  }
-}
-
-/** @type {Page} */
-const entry = {
-  title: ({names}) => names[1],
-  load: ({names: [cache, key]}, read) => read(path`/caches/${cache}/entries/${key}/line`),
-  view: (line, {names: [cache, key]}) => {
-    const of = path`/caches/${cache}/entries/${key}`;
-    const pending = line.directory?.pendingAcknowledgements ?? [];
-    return html`
-    <p class="lead">${['absent', 'nothing'].includes(line.state) ? 'There is no such entry' : html`Version ${line.version}, written <${Age} of=${line.ageMillis} /> ago${line.freshMillis < 0 ? ', stale' : line.freshMillis > 0 && html`, fresh for another <${Countdown} of=${line.freshMillis} />`},`} in <${Link} to=${['caches', cache]} />.
-      ${' '}Home node: ${line.home ?? 'none'}.${pending.length > 0 && html` <${Mark} kind="warn">Waiting for ${pending.join(', ')} to acknowledge an invalidation.<//>`}</p>
-    <${List} title="Copies" get=${`${of}/line`} rows=${line.nodes} id=${one => one.node} none="No node has a copy in memory. The first read creates one." columns=${[
-  text('Node', 'node'), text('State', one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`),
-  text('Version', one => one.readable && one.version), left('Lease left', one => one.readable && one.leaseMillis),
-  text('Clients with a copy', one => one.clients?.join(', '))]} />
-    <${Panel} title="Value" get=${of}>${shown.of === of && shown.version === line.version ? html`<pre class="command">${shown.text}</pre>`
-    : html`<p><button onClick=${() => show(of)}>Load value</button>
-      <small> This creates a copy on this node.</small></p>`}<//>`;
-  },
-};
-
-export const caches = [list, one, entry];
+export const caches = [list, one, entryPage];

@@ -1,8 +1,10 @@
 // The live event feed. Other pages show the events of one lock or session.
 
 import {ApiError} from '../api.js';
-import {age, allowedPrefix, FilterField, Filters, html, List, Session, text} from '../parts.js';
 import {formatField} from '../text.js';
+import {html, Panel, Session} from '../parts/basics.js';
+import {allowedPrefix, FilterField, Filters} from '../parts/filters.js';
+import {age, matching, Table, text} from '../parts/table.js';
 
 const KEPT_MAX = 100;
 
@@ -11,10 +13,10 @@ let feed = {of: '', since: 'oldest', now: /** @type {number | undefined} */ (und
 
 const isSession = value => /^[0-9a-f]{32}$/.test(value);
 
-/** @param {number} [now] @param {boolean} [named] adds a Name column @returns {(Column | false | undefined)[]} */
+/** @param {number} [now] @param {boolean} [named] adds a Name column @returns {Column[]} */
 export const eventColumns = (now, named) => [
   text('Event', one => html`<span class="figure">${one.type}</span>`), age('Age', one => now && now - one.atMillis),
-  named && text('Name', one => isSession(one.name) ? html`<${Session} of=${one.name} />` : one.name),
+  text('Name', one => named && (isSession(one.name) ? html`<${Session} of=${one.name} />` : one.name)),
   text('Details', one => Object.entries(one).slice(4).map(([name, value], index) => html`${index > 0 && ', '}${isSession(value) ? html`${name} <${Session} of=${value} />` : formatField([name, value])}`)),
 ];
 
@@ -48,10 +50,10 @@ export async function follow(to, query, read, {isOwn = () => true, live} = {}) {
 const page = {
   title: () => 'Events',
   pause: 200,
-  load: ({query}, read) => follow('/events', {...query, prefix: allowedPrefix('event', query.prefix), limit: KEPT_MAX}, read, {live: true}),
-  view: ({events, since, now}) => html`
+  load: ({query}, read) => follow('/events', {types: query.types, group: query.group, prefix: allowedPrefix('event', query.prefix), limit: KEPT_MAX}, read, {live: true}),
+  view: ({events, since, now}, {query}) => html`<${Panel} title="Recent events" get="/events" query=${{...query, search: '', since, wait: '20s'}}>
     <${Filters} kind="event"><${FilterField} id="types" label="Types" /><${FilterField} id="group" label="Raft group" size=${12} /><//>
-    <${List} title="Recent events" get="/events" query=${{since, wait: '20s'}} rows=${events} none="No recent events." columns=${eventColumns(now, true)} />`,
+    <${Table} rows=${matching(events, eventColumns(now, true), query.search)} none="No recent events." columns=${eventColumns(now, true)} /><//>`,
 };
 
 export const events = [page];

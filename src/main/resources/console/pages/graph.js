@@ -1,6 +1,6 @@
 // Draws the wait-for graph, with each waiter to the left of its blocker.
 
-import {html, to} from '../parts.js';
+import {html, to} from '../parts/basics.js';
 
 const OWNERS_MAX = 60;
 const WIDTH = 190;

@@ -2,8 +2,12 @@
 
 import {call, path} from '../api.js';
 import {app, hasRole} from '../state.js';
-import {Action, Age, age, count, filter, FilterBox, FilterField, html, Countdown, left, Link, List, listing, Mark, names, Panel, Session, session, text, muted} from '../parts.js';
 import {counted, words} from '../text.js';
+import {Age, Ago, Countdown, html, Link, Mark, muted, Panel, Session} from '../parts/basics.js';
+import {Action} from '../parts/dialog.js';
+import {filter, FilterBox, FilterField} from '../parts/filters.js';
+import {listing} from '../parts/listing.js';
+import {age, count, left, List, names, session, text} from '../parts/table.js';
 import {eventColumns, follow} from './events.js';
 
 const MODES = {S: 'shared', U: 'update', X: 'exclusive'};
@@ -42,14 +46,14 @@ const list = listing({
   kind: 'lock',
   none: 'No locks are held.',
   filters: () => html`
-    <${FilterField} id="owner" label="Owner" size=${12} />
+    <${FilterField} id="owner" label="Exact owner" size=${10} />
     <${FilterField} id="heldLongerThan" label="Held longer than" size=${6} example="5m" />
     <${FilterBox} id="contended" label="Has waiters" />`,
   columns: [
     names('Lock', 'locks', 'lock'),
     text('Mode', Mode),
     text('Owner', ({holders: [one, ...more]}) => one ? html`${one.owner} <${Session} of=${one.session} /> ${more.length > 0 && muted(`and ${more.length} more`)}`
-      : muted('in lock-delay')),
+      : muted('in lock-delay'), ({holders}) => holders.map(one => `${one.owner} ${one.session}`).join(' ')),
     age('Held for', ({holders: [one]}) => one?.heldMillis),
     left('Lease left', ({holders: [one]}) => one?.leaseRemainingMillis),
     count('Waiting', 'waiterCount'),
@@ -76,9 +80,9 @@ function Verdict({fence, events, now, forced}) {
   /** @type {any} */
   let why = 'This node no longer has the event that ended its hold.';
   if (force) {
-    why = html`It was force-released from ${force.holder.owner} <${Age} of=${force.agoMillis} /> ago${force.by && ` by ${force.by}`}: “${force.reason}”.`;
+    why = html`It was force-released from ${force.holder.owner} <${Ago} of=${force.agoMillis} />${force.by && ` by ${force.by}`}: “${force.reason}”.`;
   } else if (end) {
-    why = html`${end.owner} ${end.type === 'lock.lost' ? `lost it (${words(end.cause)})` : 'released it'} ${now !== undefined && html`<${Age} of=${now - end.atMillis} /> ago`}.`;
+    why = html`${end.owner} ${end.type === 'lock.lost' ? `lost it (${words(end.cause)})` : 'released it'} ${now !== undefined && html`<${Ago} of=${now - end.atMillis} />`}.`;
   } else if (token && BigInt(asked) > BigInt(token)) {
     why = 'It is newer than the current one, so it was not issued for this lock.';
   }

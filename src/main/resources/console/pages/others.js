@@ -1,7 +1,9 @@
 // Semaphores, elections and groups: list and detail pages.
 
 import {path} from '../api.js';
-import {age, count, html, left, List, listing, names, session, text, muted} from '../parts.js';
+import {html, muted} from '../parts/basics.js';
+import {listing} from '../parts/listing.js';
+import {age, count, left, List, names, session, text} from '../parts/table.js';
 
 /**
  * A detail page: a summary, and tables of holders and waiters.

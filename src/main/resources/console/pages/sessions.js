@@ -2,8 +2,11 @@
 
 import {call, path} from '../api.js';
 import {hasRole} from '../state.js';
-import {Action, count, Facts, html, Countdown, left, Link, List, listing, names, Panel, session, text, muted} from '../parts.js';
-import {counted, duration, number, formatField} from '../text.js';
+import {counted, duration, formatField, number} from '../text.js';
+import {Countdown, Facts, html, Link, muted, Panel} from '../parts/basics.js';
+import {Action} from '../parts/dialog.js';
+import {listing} from '../parts/listing.js';
+import {count, left, List, names, session, text} from '../parts/table.js';
 import {eventColumns, follow} from './events.js';
 
 const list = listing({
@@ -35,9 +38,9 @@ const end = ({session, name, counts}) => ({
   name: name || session.slice(0, 8),
   verb: 'End session',
   danger: true,
+  next: () => ['sessions'],
   run: async () => {
     await call('DELETE', path`/sessions/${session}`);
-    location.hash = '#/sessions';
     return `${name || session} was ended.`;
   },
 });
@@ -46,13 +49,14 @@ const end = ({session, name, counts}) => ({
 const one = {
   title: ({names: [id]}, session) => session?.name || `Session ${id.slice(0, 8)}`,
   load: async ({names: [id]}, read) => ({...await read(path`/sessions/${id}`, {remaining: true}), past: await follow(path`/sessions/${id}/events`, {}, read)}),
+  toolbar: session => hasRole('writer', 'session') && html`<${Action} action=${end(session)} />`,
   view: session => {
     const of = path`/sessions/${session.session}`;
     const parts = PARTS.filter(([field]) => session[field].length > 0);
     return html`
     <p class="lead">${session.remainingMillis === undefined ? html`Expires ${duration(session.ttlMillis)} after its last keepalive; only the leader knows when that was.`
     : html`Expires in <strong><${Countdown} of=${session.remainingMillis} /></strong> unless it is kept alive.`}</p>
-    <${Panel} title="Session" get=${of} side=${hasRole('writer', 'session') && html`<${Action} action=${end(session)} />`}>
+    <${Panel} title="Session" get=${of}>
       <${Facts} of=${[['Id', html`<code>${session.session}</code>`], ['Time to live', duration(session.ttlMillis)],
     ['Lock-delay', session.lockDelayMillis > 0 && duration(session.lockDelayMillis)], ...Object.entries(session.metadata ?? {})]} /><//>
     ${parts.length === 0 && html`<p class="none">No holds or waits.</p>`}

@@ -1,8 +1,9 @@
 // Lock waits: the chain to the root blocker, the graph, past deadlocks and forced releases.
 
 import {hasRole} from '../state.js';
-import {Age, age, html, Countdown, Link, List, Mark, names, Panel, Session, text} from '../parts.js';
 import {counted, words} from '../text.js';
+import {Age, Countdown, html, Link, Mark, Panel, Session} from '../parts/basics.js';
+import {age, List, names, text} from '../parts/table.js';
 import {blocker, Graph, waiter} from './graph.js';
 import {HoldActions} from './locks.js';
 

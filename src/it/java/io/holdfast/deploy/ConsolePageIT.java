@@ -132,6 +132,8 @@ class ConsolePageIT {
         pages.put("groups", "console.api");
         pages.put("groups/console.api", text);
         pages.put("keys", "Authentication is off");
+        pages.put("load", "Busiest locks");
+        pages.put("help", "Swagger UI");
         return pages;
     }
 
@@ -181,6 +183,7 @@ class ConsolePageIT {
                   {node: 'n1', nodes: [node('n1', 'ALIVE', 14), node('n2', 'FAILED', 4), node('n3', 'ALIVE', 15)], groups: [{group: 'data-0', leader: null}]},
                   [sample(14, {[errors]: 1, [deadlocks]: 1}), sample(9, {[errors]: 3, [deadlocks]: 5}),
                    sample(0, {[errors]: 3, [deadlocks]: 7, jvm_gc_overhead: 0.2, process_files_open_files: 81, process_files_max_files: 100})],
+                  series => ({messagesDead: 2, oldestReadyMillis: 900000})[series],
                 ).map(([alert, text, critical]) => `${alert}${critical ? '!' : ''} ${text}`).join('\\n');""").asString();
 
         assertThat(found.lines())
@@ -192,6 +195,7 @@ class ConsolePageIT {
                         "DiskAlmostFull! n2 has 4 % free disk space",
                         "NodeLags n2 has more than 1,000 unapplied entries",
                         "NodeLags n3 has more than 1,000 unapplied entries",
+                        "DeadLetters 2 dead letters",
                         "Deadlocks n1: 6 within 15 min, more than 5",
                         "FilesLow n1: 0.81, more than 0.8");
     }
@@ -264,6 +268,8 @@ class ConsolePageIT {
             page.await("2 of 3 nodes are up", "HoldfastNodeDown", leader + " is not responding");
 
             assertThat(page.run("return window.loadedOnce;").asBoolean()).isTrue();
+            page.click("HoldfastNodeDown");
+            page.await("restart it before another node fails");
         } finally {
             assertThat(launcher.run(COMMAND_TIMEOUT, "start", leader).exitCode())
                     .isZero();
@@ -367,7 +373,8 @@ class ConsolePageIT {
         page.open(
                 "queues/console.jobs",
                 "{\"orderId\":1234567890123456789,\"price\":10.10,\"body\":[\",}\"]}",
-                "image/png in base64");
+                "image/png",
+                "base64: iVD/");
 
         assertThat(page.text()).doesNotContain("xxxx", "Message groups blocked");
         page.click("Show 195 KiB");
@@ -401,22 +408,12 @@ class ConsolePageIT {
     }
 
     @Test
-    void countsIncludeAllPages() {
+    void sessionCountsIncludeUnlistedLocks() {
         var session = page.run(
                         MANY_LOCKS.replace(Integer.toString(LOCKS), "132").replace("many.", "counted.")
                                 + "return session;")
                 .asString();
         page.open("sessions/" + session, "Locks: the first 100 of 132");
-
-        var ready = page.run("""
-        const names = Array.from({length: 51}, (_, index) => `/queues/.console-${index + 10}`);
-        for (const name of names) await send('PUT', name, {});
-        await send('POST', `${names[50]}/messages`, 1);
-        const total = await (await import('./curves.js')).ready();
-        for (const name of names) await send('DELETE', name);
-        return total;""");
-
-        assertThat(ready.asInt()).isPositive();
     }
 
     @Test

@@ -18,7 +18,7 @@ class ConsoleFilesTest {
 
     private static final Path HOME = Path.of("src/main/resources/console");
     private static final Path VENDOR = HOME.resolve("vendor");
-    private static final int BYTES_MAX = 105 * 1024;
+    private static final int BYTES_MAX = 175 * 1024;
 
     /** Matches external URLs. SVG files are not checked, because their XML namespaces would match too. */
     private static final Pattern ADDRESS = Pattern.compile("(?:https?:)?//[a-z0-9.-]+\\.[a-z]{2,}");
@@ -68,8 +68,9 @@ class ConsoleFilesTest {
     }
 
     @Test
-    void consoleAlertNamesMatchThePrometheusRules() throws IOException {
+    void everyAlertHasAPrometheusRuleAndARemedy() throws IOException {
         var rules = Files.readString(Path.of("docker/prometheus/rules.yml"));
+        var remedies = Files.readString(HOME.resolve("pages/help.js"));
         var names = Pattern.compile("\\[(?:free < 0.05 \\? )?'([A-Z][A-Za-z]+)'(?: : '([A-Z][A-Za-z]+)')?, ")
                 .matcher(Files.readString(HOME.resolve("alerts.js")))
                 .results()
@@ -78,7 +79,8 @@ class ConsoleFilesTest {
 
         assertThat(names)
                 .hasSizeGreaterThan(10)
-                .allSatisfy(name -> assertThat(rules).contains("alert: Holdfast" + name + "\n"));
+                .allSatisfy(name -> assertThat(rules).contains("alert: Holdfast" + name + "\n"))
+                .allSatisfy(name -> assertThat(remedies).contains("\n  " + name + ": "));
     }
 
     private static List<Path> files() throws IOException {

@@ -1,0 +1,96 @@
+// One cache entry: its value, and the copies that nodes and clients hold.
+
+import {accepted, call, path} from '../api.js';
+import {hasRole, notify, refresh} from '../state.js';
+import {Ago, Countdown, html, Link, Mark, Panel} from '../parts/basics.js';
+import {Action, filled} from '../parts/dialog.js';
+import {left, List, text} from '../parts/table.js';
+import {checkSyntax} from './bodies.js';
+import {changedMeanwhile, onConflict} from './settings.js';
+
+/** The MESI states of a copy. */
+const COPIES = {S: 'shared: serves local reads', E: 'exclusive: the only copy', M: 'modified: newer than the backing store', I: 'none'};
+
+/** The value that was read last, with its entry and its version. */
+let shown = {of: '', text: '', type: '', version: ''};
+
+async function show(of) {
+  try {
+    shown = {of, ...await call('GET', of, {raw: true})};
+    refresh();
+  } catch (error) {
+    notify(String(error instanceof Error ? error.message : error));
+  }
+}
+
+/** Whether an entry in this state has a value for a plain read. @param {string} state */
+const hasValue = state => state === 'present';
+
+/** @param {string} content */
+const isBinary = content => content.includes('\ufffd') || content.includes('\0');
+
+/** The value, if this version of it was loaded. @param {string} cache @param {any} line */
+const loaded = (cache, line) => shown.of === path`/caches/${cache}/entries/${line.key}` && shown.version === line.version ? shown : undefined;
+
+/** Writes a new entry, or replaces exactly the version of `line`. @param {string} cache @param {any} [line] @returns {Question} */
+export function writeEntry(cache, line) {
+  const replaces = line && hasValue(line.state);
+  const old = replaces ? loaded(cache, line) : undefined;
+  return {
+    title: replaces ? 'Replace the entry' : `Write an entry to ${cache}`,
+    text: replaces && `This replaces the value, tags and time to live of version ${line.version}.`,
+    fields: [
+      {id: 'key', label: 'Key', value: line?.key, fixed: Boolean(line), required: true},
+      {id: 'value', label: 'Value', lines: 6, value: old && !isBinary(old.text) ? old.text : '', required: true},
+      {id: 'contentType', label: 'Content type', value: old?.type ?? 'application/json', required: true, narrow: true},
+      {id: 'ttl', label: 'Time to live', hint: 'Empty: that of the cache.', narrow: true},
+      {id: 'tags', label: 'Tags', hint: 'Separated by commas.', narrow: true},
+    ],
+    verb: replaces ? 'Replace' : 'Write',
+    next: values => ['caches', cache, line?.key ?? values.key],
+    run: async ({tags, ...values}) => {
+      checkSyntax(values.value, values.contentType);
+      const key = line?.key ?? values.key;
+      const item = {...filled(values), key, valueEncoding: 'text', tags: tags.split(',').map(tag => tag.trim()).filter(Boolean), ...replaces ? {ifMatch: line.version} : {ifNoneMatch: '*'}};
+      const {version} = await call('POST', path`/caches/${cache}/entries/batch-put`, {body: {items: [item]}}).then(({items}) => accepted(items[0]))
+        .catch(replaces ? changedMeanwhile(key) : onConflict(`${key} already exists. Look it up to replace it.`));
+      return `${key} was written as version ${version}.`;
+    },
+  };
+}
+
+/** @param {string} cache @param {{key: string}} entry @returns {Question} */
+export const deleteEntry = (cache, {key}) => ({
+  title: 'Delete the entry',
+  text: `This deletes ${key} from ${cache} and invalidates all its copies.`,
+  verb: 'Delete entry',
+  danger: true,
+  run: async () => {
+    await call('DELETE', path`/caches/${cache}/entries/${key}`);
+    return `${key} was deleted.`;
+  },
+});
+
+/** @type {Page} */
+export const entryPage = {
+  title: ({names}) => names[1],
+  load: ({names: [cache, key]}, read) => read(path`/caches/${cache}/entries/${key}/line`),
+  toolbar: (line, {names: [cache]}) => hasRole('writer', 'cache', cache) && html`
+    <${Action} action=${writeEntry(cache, line)} primary>${hasValue(line.state) ? 'Replace value' : 'Write entry'}<//>
+    ${line.state !== 'nothing' && html`<${Action} action=${deleteEntry(cache, line)} />`}`,
+  view: (line, {names: [cache, key]}) => {
+    const of = path`/caches/${cache}/entries/${key}`;
+    const pending = line.directory?.pendingAcknowledgements ?? [];
+    return html`
+    <p class="lead">${['absent', 'nothing'].includes(line.state) ? 'There is no such entry' : html`Version ${line.version}, written <${Ago} of=${line.ageMillis} />${line.freshMillis < 0 ? ', stale' : line.freshMillis > 0 && html`, fresh for another <${Countdown} of=${line.freshMillis} />`},`} in <${Link} to=${['caches', cache]} />.
+      ${' '}Home node: ${line.home ?? 'none'}.${pending.length > 0 && html` <${Mark} kind="warn">Waiting for ${pending.join(', ')} to acknowledge an invalidation.<//>`}</p>
+    <${List} title="Copies" get=${`${of}/line`} rows=${line.nodes} id=${one => one.node} none="No node has a copy in memory. The first read creates one." columns=${[
+  text('Node', 'node'), text('State', one => html`<${Mark} kind=${one.readable ? 'good' : 'off'}>${COPIES[one.state] ?? one.state}<//>`),
+  text('Version', one => one.readable && one.version), left('Lease left', one => one.readable && one.leaseMillis),
+  text('Clients with a copy', one => one.clients?.join(', '))]} />
+    ${hasValue(line.state) && html`<${Panel} title="Value" get=${of}>${loaded(cache, line)
+    ? html`<small>${shown.type}</small><pre class="value" tabindex="0">${isBinary(shown.text) ? 'The value is not UTF-8 text. Download it with curl.' : shown.text}</pre>`
+    : html`<p><button onClick=${() => show(of)}>Load value</button>
+      <small> This creates a copy on this node.</small></p>`}<//>`}`;
+  },
+};

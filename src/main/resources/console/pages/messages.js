@@ -1,0 +1,104 @@
+// The messages of a queue: browsing, sending and deleting.
+
+import {accepted, call, path} from '../api.js';
+import {words} from '../text.js';
+import {html, Panel} from '../parts/basics.js';
+import {Action, filled} from '../parts/dialog.js';
+import {filter, FilterField, Pages} from '../parts/filters.js';
+import {age, count, Table, text} from '../parts/table.js';
+import {Body, checkSyntax, envelope, readBodies} from './bodies.js';
+
+export const MESSAGE_STATES = ['ready', 'in-flight', 'delayed', 'dead'];
+
+const PAGE_ROWS = 10;
+const REQUESTS_MAX = 10;
+
+/**
+ * Fills a page with several requests if necessary: each scans a bounded number of messages, and may find no match.
+ * @param {string} of the path of the queue
+ * @param {Query} query
+ * @param {number} limit
+ * @param {Read} read
+ */
+export async function peek(of, {state, group, cursor}, limit, read) {
+  const messages = [];
+  let requests = 0;
+  do {
+    const page = await read(`${of}/messages`, {state, group, cursor, limit: limit - messages.length});
+    messages.push(...page.messages);
+    cursor = page.cursor;
+  } while (cursor && messages.length < limit && ++requests < REQUESTS_MAX);
+  return {messages, cursor};
+}
+
+/** @param {string} of @param {Query} query @param {Read} read */
+export async function readMessages(of, query, read) {
+  const {messages, cursor} = await peek(of, query, PAGE_ROWS, read);
+  return {messages: await readBodies(of, messages), cursor};
+}
+
+/** @param {string} lines */
+function parseAttributes(lines) {
+  const attributes = new Map();
+  for (const line of lines.split('\n').filter(one => one.trim())) {
+    const [, name, value] = /^\s*([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
+    if (!name || attributes.has(name)) {
+      throw new Error(`Write each attribute once, as name=value, not "${line}".`);
+    }
+    attributes.set(name, value);
+  }
+  return Object.fromEntries(attributes);
+}
+
+/** @param {string} queue @returns {Question} */
+export const sendMessage = queue => ({
+  title: `Send a message to ${queue}`,
+  fields: [
+    {id: 'body', label: 'Body', lines: 6, required: true},
+    {id: 'contentType', label: 'Content type', value: 'application/json', required: true, narrow: true},
+    {id: 'group', label: 'Message group', narrow: true},
+    {id: 'deduplicationId', label: 'Deduplication id', narrow: true},
+    {id: 'priority', label: 'Priority', options: ['', ...'0123456789'], hint: '9 is first. Not with a group.', narrow: true},
+    {id: 'delay', label: 'Delay', hint: 'Such as 30s.', narrow: true},
+    {id: 'ttl', label: 'Time to live', hint: 'Such as 1h.', narrow: true},
+    {id: 'attributes', label: 'Attributes', lines: 2, hint: 'One name=value per line.'},
+  ],
+  verb: 'Send',
+  run: async ({body, attributes, priority, ...options}) => {
+    checkSyntax(body, options.contentType);
+    const message = {text: body, attributes: parseAttributes(attributes), ...priority && {priority: Number(priority)}, ...filled(options)};
+    const {id, duplicate} = accepted((await call('POST', path`/queues/${queue}/messages/batch`, {body: {messages: [message]}})).messages[0]);
+    return duplicate ? `Not sent: it is a duplicate of message ${id}.` : `Message ${id} was sent.`;
+  },
+});
+
+/** @param {string} of @param {string} id @returns {Question} */
+const deleteMessage = (of, id) => ({
+  title: `Delete message ${id}`,
+  text: 'It will not be delivered. This cannot be undone.',
+  verb: 'Delete',
+  danger: true,
+  run: async () => {
+    await call('DELETE', `${of}/messages/${id}`);
+    return `Message ${id} was deleted.`;
+  },
+});
+
+/** @param {{of: string, message: any}} props */
+function Content({of, message}) {
+  const {contentType, attributes = {}} = envelope(of, message) ?? {};
+  return html`<${Body} queue=${of} message=${message} />
+    <div class="tags">${contentType && html`<small>${contentType}</small>`}${Object.entries(attributes).map(([name, value]) => html`<small class="tag">${name}=${value}</small>`)}</div>`;
+}
+
+/** @param {{of: string, page: {messages: any[], cursor?: string}, query: Query}} props */
+export const Messages = ({of, page, query: {state, group, cursor}}) => html`<${Panel} title="Browse messages" get=${`${of}/messages`} query=${{state, group, cursor, bodies: true}}>
+  <div class="filters"><label>State <select value=${state || ''} onChange=${event => filter({state: event.target.value})}>
+    <option value="">any</option>${MESSAGE_STATES.map(one => html`<option value=${one}>${words(one)}</option>`)}</select></label>
+    <${FilterField} id="group" label="Message group" /></div>
+  <${Table} fixed rows=${page.messages} none=${page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.'} columns=${[
+  text('Id', one => html`<code class="figure">${one.id}</code>`), text('State', one => html`<span class="figure">${words(one.state)}</span>`), age('Age', 'ageMillis'),
+  count('Attempts', 'attempts'), count('Priority', one => one.priority || undefined), text('Group', 'group'), text('Consumer', 'consumer'),
+  text('Reason', one => [one.reason, one.failure].filter(Boolean).join(': ')), text('Body', one => html`<${Content} of=${of} message=${one} />`),
+  text('', one => one.state !== 'in-flight' && html`<${Action} action=${deleteMessage(of, one.id)} />`)]} />
+  <${Pages} cursor=${page.cursor} /><//>`;

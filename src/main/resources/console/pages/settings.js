@@ -1,0 +1,138 @@
+// The settings of queues and caches, and the dialogs that create, edit and delete them.
+
+import {call, path} from '../api.js';
+import {prefixes} from '../state.js';
+import {Facts, html, Panel} from '../parts/basics.js';
+import {Action} from '../parts/dialog.js';
+
+const SIZE_UNITS = {TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20, KiB: 1024, B: 1};
+const TIME_UNITS = {d: 86400000, h: 3600000, m: 60000, s: 1000, ms: 1};
+
+/** Formats in the largest unit that needs no rounding, so that saving changes nothing. @param {number} value @param {Record<string, number>} units */
+function exact(value, units, space = '') {
+  const [unit, factor] = Object.entries(units).find(([, each]) => value % each === 0) ?? ['', 1];
+  return `${value / factor}${space}${unit}`;
+}
+
+/** @param {string} input @param {string} label */
+function parseSize(input, label) {
+  const [, amount, unit = 'B'] = /^(\d+(?:\.\d+)?) *([KMGT]iB|B)?$/.exec(input) ?? [];
+  if (!amount) {
+    throw new Error(`${label} must be a size such as 512 KiB, 100 MiB or 2 GiB, not "${input}".`);
+  }
+  return Math.round(Number(amount) * SIZE_UNITS[unit]);
+}
+
+/** @param {string} input @param {string} label */
+function parseInteger(input, label) {
+  if (!/^\d+$/.test(input)) {
+    throw new Error(`${label} must be a whole number, not "${input}".`);
+  }
+  return Number(input);
+}
+
+/** @typedef {(id: string, label: string, example: string, hint?: string) => Setting} SettingKind the example is the default */
+
+/** @type {SettingKind} */
+const time = (id, label, example, hint) => ({id, label, example, hint, source: `${id}Millis`, format: value => value ? exact(value, TIME_UNITS) : '0s'});
+/** @type {SettingKind} */
+const capacity = (id, label, example, hint) => ({id, label, example, hint, format: value => exact(value, SIZE_UNITS, ' '), parse: parseSize});
+/** @type {SettingKind} */
+const integer = (id, label, example, hint) => ({id, label, example, hint, parse: parseInteger});
+
+/** PUT resets omitted settings, so these lists must be complete. @type {Record<string, Setting[]>} */
+export const SETTINGS = {
+  queue: [
+    {...integer('shards', 'Shards', '1', 'Or auto. Cannot change later.'), immutable: true, parse: (input, label) => input === 'auto' ? input : parseInteger(input, label)},
+    time('ttl', 'Time to live', '0s', '0s is unlimited.'),
+    time('keepDead', 'Keep dead letters', '0s', 'Deletes older ones. 0s is unlimited.'),
+    time('visibility', 'Visibility timeout', '30s'),
+    integer('failuresMax', 'Maximum failures', '5'),
+    integer('attemptsMax', 'Maximum attempts', '100'),
+    time('backoff', 'Backoff', '1s'),
+    time('backoffMax', 'Maximum backoff', '5m'),
+    {id: 'onFailure', label: 'On failure in a group', options: ['block', 'skip', 'bury-group']},
+    {id: 'onExpiry', label: 'On expiry', options: ['drop', 'bury']},
+    {id: 'deduplicationMode', label: 'Deduplication mode', options: ['window', 'pending']},
+    time('deduplication', 'Deduplication window', '10m'),
+    integer('messagesMax', 'Maximum messages', '10000000'),
+    capacity('bytesMax', 'Maximum size', '64 GiB'),
+    integer('inFlightMax', 'Maximum in flight', '20000'),
+  ],
+  cache: [
+    capacity('maxBytes', 'Maximum size', '1 GiB', 'Lowering it evicts entries.'),
+    time('ttl', 'Time to live', '0s', '0s is unlimited.'),
+    {id: 'backing', label: 'Backing store', options: ['none', 'redis'], hint: 'Cannot change later.', immutable: true},
+    time('staleWhileRevalidate', 'Stale while revalidate', '0s'),
+    time('staleIfError', 'Stale if error', '0s'),
+    time('negativeTtl', 'Negative time to live', '1m'),
+    {...integer('jitter', 'Jitter in percent', '0'), source: 'jitterPercent'},
+    {id: 'eviction', label: 'Eviction', options: ['use', 'written'], hint: 'By use, or oldest write first.'},
+    {id: 'copies', label: 'Node copies', options: ['all', 'leader-region']},
+    {id: 'clientCopies', label: 'Client copies', options: ['off', 'on'], format: value => value ? 'on' : 'off', parse: input => input === 'on'},
+  ],
+};
+
+/** @param {Setting} setting @param {any} definition */
+const current = ({id, source = id, format = String}, definition) => format(definition[source]);
+
+/** @param {string} kind @param {string} name @param {Record<string, string>} values @param {Record<string, string>} conditions */
+function define(kind, name, values, conditions) {
+  const given = SETTINGS[kind].filter(({id}) => values[id].trim());
+  const body = Object.fromEntries(given.map(({id, label, parse = input => input}) => [id, parse(values[id].trim(), label)]));
+  return call('PUT', path`/${kind}s/${name}`, {body, conditions});
+}
+
+/** Returns a rejection handler that explains a failed precondition. @param {string} message @returns {(error: any) => never} */
+export const onConflict = message => error => {
+  throw error.status === 412 ? new Error(message) : error;
+};
+
+/** @param {string} name */
+export const changedMeanwhile = name => onConflict(`${name} has changed since this dialog was opened. Cancel, check it, and try again.`);
+
+/** @param {string} kind @returns {Question} */
+const createResource = kind => ({
+  title: `Create a ${kind}`,
+  text: 'Empty fields get the defaults shown.',
+  fields: [{id: 'name', label: 'Name', required: true}, ...SETTINGS[kind].map(setting => ({...setting, narrow: true}))],
+  verb: 'Create',
+  next: ({name}) => [`${kind}s`, name],
+  run: async values => {
+    await define(kind, values.name, values, {'If-None-Match': '*'}).catch(onConflict(`The ${kind} ${values.name} already exists. Choose another name.`));
+    return `${values.name} was created.`;
+  },
+});
+
+/** @param {string} kind */
+export const createButton = kind => prefixes('writer', kind).length > 0 && html`<${Action} action=${createResource(kind)} primary>Create ${kind}<//>`;
+
+/** @param {string} kind @param {any} definition @returns {Question} */
+export const editResource = (kind, definition) => ({
+  title: `Settings of ${definition[kind]}`,
+  text: 'Clear a field to restore its default.',
+  fields: SETTINGS[kind].map(setting => ({...setting, narrow: true, value: current(setting, definition), fixed: setting.immutable})),
+  verb: 'Save',
+  run: async values => {
+    await define(kind, definition[kind], values, {'If-Match': `"${definition.version}"`}).catch(changedMeanwhile(definition[kind]));
+    return `The settings of ${definition[kind]} were saved.`;
+  },
+});
+
+/** @param {string} kind @param {any} definition @param {string} content what is lost with it @returns {Question} */
+export const deleteResource = (kind, {[kind]: name, version}, content) => ({
+  title: `Delete the ${kind}`,
+  text: `This deletes ${name} and its ${content}, and cannot be undone.`,
+  name,
+  verb: `Delete ${kind}`,
+  danger: true,
+  next: () => [`${kind}s`],
+  run: async () => {
+    await call('DELETE', path`/${kind}s/${name}`, {conditions: {'If-Match': `"${version}"`}}).catch(changedMeanwhile(name));
+    return `${name} was deleted.`;
+  },
+});
+
+/** @param {{kind: string, definition: any}} props */
+export const Settings = ({kind, definition}) => html`<${Panel} title="Settings" get=${path`/${kind}s/${definition[kind]}`}>
+  <${Facts} of=${SETTINGS[kind].map(setting => [setting.label, current(setting, definition)])} /><//>`;

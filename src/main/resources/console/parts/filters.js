@@ -1,0 +1,58 @@
+// Filters and pagination. Their state is in the address, so every view can be shared as a link.
+
+import {app, prefixes, redraw, refresh} from '../state.js';
+import {html, to} from './basics.js';
+
+const TYPING_MILLIS = 250;
+
+let reload = 0;
+
+/** Changes filters without a new step in the browser's history. @param {Record<string, string>} changes @param {number} [delay] before the reload */
+export function filter(changes, delay = 0) {
+  const place = {...app.place, query: {...app.place.query, cursor: '', ...changes}};
+  history.replaceState(null, '', to([place.page, ...place.names], place.query));
+  app.place = place;
+  redraw();
+  clearTimeout(reload);
+  reload = setTimeout(refresh, delay);
+}
+
+/** @param {{id: string, label: string, size?: number, example?: string}} props */
+export const FilterField = ({id, label, size: width = 14, example}) => html`<label>${label}
+  <input type="search" name=${id} size=${width} placeholder=${example} value=${app.place.query[id] || ''} spellcheck=${false} autocomplete="off"
+    onInput=${event => filter({[id]: event.target.value}, TYPING_MILLIS)} /></label>`;
+
+export const FilterBox = ({id, label}) => html`<label><input type="checkbox" checked=${app.place.query[id] === 'true'}
+  onChange=${event => filter({[id]: event.target.checked ? 'true' : ''})} /> ${label}</label>`;
+
+/** The prefix to request; a restricted key must use an allowed one. @param {string} kind @param {string} [given] */
+export const allowedPrefix = (kind, given = '') => {
+  const allowed = prefixes('reader', kind);
+  return allowed.some(prefix => given.startsWith(prefix)) ? given : allowed[0] || given;
+};
+
+/** A row of filters, and what a limited key can see of this kind. @param {{kind?: string, children?: any}} props */
+export function Filters({kind, children}) {
+  const allowed = kind ? prefixes('reader', kind) : [];
+  return html`<form class="filters" role="search" onSubmit=${event => event.preventDefault()}>
+    <${FilterField} id="search" label="Search" size=${20} /><${FilterField} id="prefix" label="Prefix" />${children}
+    ${!allowed.includes('') && allowed.length > 0 && html`<span class="muted">Your key is limited to the prefixes
+      ${allowed.map(prefix => html` <button type="button" onClick=${() => filter({prefix})}>${prefix}</button>`)}</span>`}
+  </form>`;
+}
+
+/** The address from which each page was reached; the API's cursors only lead forward. @type {Map<string, string>} */
+const predecessors = new Map();
+
+/** @param {{cursor?: string}} props the cursor of the next page */
+export function Pages({cursor}) {
+  const {place} = app;
+  const at = (position = '') => to([place.page, ...place.names], {...place.query, cursor: position});
+  const current = place.query.cursor;
+  const previous = current && predecessors.get(at(current));
+  return (cursor || current) && html`<nav class="pages" aria-label="Pagination">
+    ${current && html`<a href=${at()}>First page</a>`}
+    ${previous && html`<a href=${previous}>Previous page</a>`}
+    ${cursor && html`<a href=${at(cursor)} onClick=${() => predecessors.set(at(cursor), at(current))}>Next page</a>`}
+  </nav>`;
+}

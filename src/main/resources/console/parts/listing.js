@@ -1,0 +1,75 @@
+// Paginated lists. The API orders by name and filters by prefix; other orders and searches are done here, on a bounded scan.
+
+import {path} from '../api.js';
+import {app} from '../state.js';
+import {number} from '../text.js';
+import {html, Mark, Panel} from './basics.js';
+import {allowedPrefix, filter, Filters, Pages} from './filters.js';
+import {matching, sorted, Table} from './table.js';
+
+const SCANNED_PAGES_MAX = 10;
+const PAGE_ROWS = 100;
+
+/**
+ * Reads one page of a list, sorted and searched as the address specifies.
+ * @param {RowSource} source
+ * @param {Place} place
+ * @param {Read} read
+ * @returns {Promise<RowPage>}
+ */
+export async function readRows({of, field, query, columns, limitMax = 500, complete = async rows => rows}, place, read) {
+  const {search: wanted, sort, cursor} = place.query;
+  if (!wanted && !sort) {
+    const page = await read(of, {...query, cursor});
+    return {rows: await complete(page[field], read), cursor: page.cursor};
+  }
+  const all = [];
+  let next;
+  let pages = 0;
+  do {
+    const page = await read(of, {...query, limit: limitMax, cursor: next});
+    all.push(...page[field]);
+    next = page.cursor;
+  } while (next && ++pages < SCANNED_PAGES_MAX);
+  const rows = sorted(matching(await complete(all, read), columns, wanted), columns, sort);
+  const end = (Number(cursor) || 0) + PAGE_ROWS;
+  return {rows: rows.slice(end - PAGE_ROWS, end), cursor: end < rows.length ? String(end) : '', truncatedAt: next ? all.length : undefined};
+}
+
+/** Shows the result of readRows. @param {{page: RowPage, columns: Column[], id: (row: any) => string, none: string}} props */
+export function Rows({page: {rows, cursor, truncatedAt}, columns, id, none}) {
+  const {sort = '', ...filters} = app.place.query;
+  return html`
+    ${truncatedAt !== undefined && html`<p><${Mark} kind="warn">Only the first ${number(truncatedAt)} rows were searched and sorted. Enter a prefix to reach the others.<//></p>`}
+    <${Table} rows=${rows} columns=${columns} id=${id} order=${sort} onSort=${order => filter({sort: order})} none=${Object.values(filters).some(Boolean) ? 'Nothing matches.' : none} />
+    <${Pages} cursor=${cursor} />`;
+}
+
+/**
+ * Replaces statistics that omit data groups, of which the serving node has no replica, with those of the whole cluster.
+ * @param {string} kind
+ * @param {any[]} rows
+ * @param {Read} read
+ */
+export const withFullStats = (kind, rows, read) => Promise.all(rows.map(async row => row.stats.unavailableGroups.length === 0 ? row
+  : {...row, stats: await read(path`/${kind}s/${row[kind]}/stats`).catch(() => row.stats)}));
+
+/**
+ * A list page: filters, a table, and pagination.
+ * @param {Listing} list
+ * @returns {Page}
+ */
+export function listing({kind, query: always, none = `No ${kind}s.`, columns, filters, above, toolbar, ...source}) {
+  const all = `${kind}s`;
+  /** @param {Place} place */
+  const query = place => ({...place.query, ...always, search: '', sort: '', cursor: '', prefix: allowedPrefix(kind, place.query.prefix)});
+  return {
+    title: () => all[0].toUpperCase() + all.slice(1),
+    toolbar,
+    load: (place, read) => readRows({...source, of: `/${all}`, field: all, query: query(place), columns}, place, read),
+    view: (page, place) => html`${above?.()}
+      <${Panel} title=${`All ${all}`} get=${`/${all}`} query=${query(place)}>
+        <${Filters} kind=${kind}>${filters?.()}<//>
+        <${Rows} page=${page} columns=${columns} id=${row => row.session ?? row[kind]} none=${typeof none === 'string' ? none : none()} /><//>`,
+  };
+}
