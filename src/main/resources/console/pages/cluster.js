@@ -9,7 +9,7 @@ import {bytes, counted, decimal, percent} from '../text.js';
 import {here, html, Mark, Tiles, to} from '../parts/basics.js';
 import {Charts} from '../parts/charts.js';
 import {filter} from '../parts/filters.js';
-import {margin, membersOf, Nodes, RaftGroups, Rebalancing, Zones} from './topology.js';
+import {hasLabels, margin, membersOf, Nodes, RaftGroups, Rebalancing, Zones} from './topology.js';
 
 const HISTORY = '/cluster/history';
 
@@ -73,9 +73,8 @@ const page = {
     <${Rebalancing} ...${cluster.rebalancing} />
     ${hasRole('reader', 'cluster') && html`<${Tiles} of=${totals(latest)} />
       <${Charts} of=${HISTORY} history=${past} charts=${[CHARTS.requests, CHARTS.locks, CHARTS.grantTime, CHARTS.backlog, CHARTS.messageRates, CHARTS.cacheReads]} />`}
-    <${Zones} cluster=${cluster} />
-    <${Nodes} cluster=${cluster} />
-    ${!wall && html`<${RaftGroups} groups=${cluster.groups} />`}`;
+    ${(wall || hasLabels(cluster)) && html`<${Zones} cluster=${cluster} />`}
+    ${!wall && html`<${Nodes} cluster=${cluster} /><${RaftGroups} groups=${cluster.groups} />`}`;
   },
 };
 

@@ -1,12 +1,14 @@
 // The live event feed. Other pages show the events of one lock or session.
 
 import {ApiError} from '../api.js';
+import {hasRole} from '../state.js';
 import {formatField} from '../text.js';
 import {html, Panel, Session} from '../parts/basics.js';
-import {allowedPrefix, FilterField, Filters} from '../parts/filters.js';
+import {allowedPrefix, filter, FilterField, Filters} from '../parts/filters.js';
 import {age, matching, Table, text} from '../parts/table.js';
 
 const KEPT_MAX = 100;
+const CLUSTER_TYPES = 'leader.changed,node.failed,node.recovered';
 
 /** The loaded events, newest first; `now` is undefined before the first response. */
 let feed = {of: '', since: 'oldest', now: /** @type {number | undefined} */ (undefined), events: /** @type {any[]} */ ([])};
@@ -25,12 +27,12 @@ export const eventColumns = (now, named) => [
  * @param {string} to
  * @param {Query} query
  * @param {Read} read
- * @param {{isOwn?: (event: any) => boolean, live?: boolean}} [options] `live`: begin with the latest events, and wait for more
+ * @param {{isOwn?: (event: any) => boolean, live?: boolean}} [options] `live`: begin with the latest events unless types are selected, and wait for more
  */
 export async function follow(to, query, read, {isOwn = () => true, live} = {}) {
   const of = to + JSON.stringify(query);
   if (feed.of !== of) {
-    const since = live ? `${Math.max(0, parseInt((await read(to, {group: query.group})).last) - KEPT_MAX)}-0` : 'oldest';
+    const since = live && !query.types ? `${Math.max(0, parseInt((await read(to, {group: query.group})).last) - KEPT_MAX)}-0` : 'oldest';
     feed = {of, since, now: undefined, events: []};
   }
   try {
@@ -50,6 +52,7 @@ export async function follow(to, query, read, {isOwn = () => true, live} = {}) {
 const page = {
   title: () => 'Events',
   pause: 200,
+  toolbar: () => hasRole('reader', 'event') && html`<button onClick=${() => filter({types: CLUSTER_TYPES, search: '', prefix: '', group: ''})}>Leader and node changes</button>`,
   load: ({query}, read) => follow('/events', {types: query.types, group: query.group, prefix: allowedPrefix('event', query.prefix), limit: KEPT_MAX}, read, {live: true}),
   view: ({events, since, now}, {query}) => html`<${Panel} title="Recent events" get="/events" query=${{...query, search: '', since, wait: '20s'}}>
     <${Filters} kind="event"><${FilterField} id="types" label="Types" /><${FilterField} id="group" label="Raft group" size=${12} /><//>

@@ -19,7 +19,7 @@ const list = listing({
     text('Metadata', one => Object.entries(one.metadata ?? {}).map(pair => pair.join(' ')).join(', ')),
     count('Locks', one => one.counts.holds),
     count('Waits', ({counts}) => counts.waits + counts.permitWaits + counts.candidacies),
-    text('Time to live', one => duration(one.ttlMillis)),
+    text('Time to live', one => duration(one.ttlMillis), one => one.ttlMillis),
     left('Expires in', 'remainingMillis'),
   ],
 });

@@ -65,16 +65,19 @@ const placeLeaders = (current, regions) => ({
   },
 });
 
-/** The nodes by region and zone; nothing if they have no labels. @param {{cluster: any}} props */
+/** @param {any} cluster */
+export const hasLabels = cluster => membersOf(cluster).some(one => one.zone || one.region);
+
+/** The nodes by region and zone. @param {{cluster: any}} props */
 export function Zones({cluster}) {
   const {leaderRegions = [], groups} = cluster;
   const members = membersOf(cluster);
   const regions = [...new Set(members.map(one => one.region).filter(Boolean))];
   const zones = Map.groupBy(members, (/** @type {any} */ one) => [one.region, one.zone].filter(Boolean).join(' / '));
-  return [...zones.keys()].some(Boolean) && html`<${Panel} title="Zones" get="/cluster" side=${html`
+  return html`<${Panel} title=${hasLabels(cluster) ? 'Zones' : 'Nodes'} get="/cluster" side=${html`
       ${leaderRegions.length > 0 && muted(`Leaders prefer ${leaderRegions.join(', then ')}`)}
       ${(regions.length > 1 || leaderRegions.length > 0) && hasRole('operator', 'cluster') && html`<${Action} action=${placeLeaders(leaderRegions, regions)}>Set leader regions<//>`}`}>
-    <div class="zones">${[...zones.keys()].sort().map(zone => html`<div class="zone" key=${zone}><strong>${zone || 'no label'}</strong>
+    <div class="zones">${[...zones.keys()].sort().map(zone => html`<div class="zone" key=${zone}><strong>${zone || zones.size > 1 && 'no label'}</strong>
       <ul>${zones.get(zone)?.map(one => {
     const led = groups.filter(group => group.leader === one.node).length;
     return html`<li><${Mark} kind=${health(one)[0]}>${one.node}<//> <small>${words(one.standing)}, ${health(one)[1]}${led > 0 && `, leads ${counted(led, 'group')}`}</small></li>`;
