@@ -97,29 +97,35 @@ class LongLinksTrial {
     }
 
     @Test
-    void requestsTakeAboutOneRoundTripAndHistoriesStayLinearizable() {
+    void requestsTakeAboutOneRoundTrip() {
         var cluster = openAt(FAR);
-        Latency acquires;
-        Latency reads;
         try (var api = new RetryingClient(cluster)) {
             var leader = cluster.awaitLeader();
             var follower = cluster.namesWithout(leader).getFirst();
             Runnable acquire =
                     () -> api.post(leader, "/locks/" + nextName() + "/acquire", Map.of("owner", "alice", "ttl", "10m"));
             Runnable read = () -> api.get(follower, "/locks/name-1");
-            measure("warm-up", 4 * CLIENTS, 40, acquire);
-            measure("warm-up", 4 * CLIENTS, 25, read);
+            measure("warm-up", 4 * CLIENTS, 100, acquire);
+            measure("warm-up", 4 * CLIENTS, 60, read);
             awaitRoundTrips(api);
 
-            acquires = measure("acquire at 80 ms", CLIENTS, 60, acquire);
-            reads = measure("follower read at 80 ms", CLIENTS, 60, read);
+            var acquires = measure("acquire at 80 ms", CLIENTS, 60, acquire);
+            var reads = measure("follower read at 80 ms", CLIENTS, 60, read);
+            assertThat(acquires.medianMillis()).isLessThan(1.3 * FAR.toMillis());
+            assertThat(reads.medianMillis()).isLessThan(1.2 * FAR.toMillis());
+        }
+    }
+
+    @Test
+    void historiesStayLinearizableWithJitter() {
+        var cluster = openAt(FAR);
+        try (var api = new RetryingClient(cluster)) {
+            awaitRoundTrips(api);
         }
         cluster.links().distance(NODES, FAR, JITTER);
         for (var fault : List.of(Fault.pause(cluster), Fault.isolate(cluster), Fault.bridge(cluster))) {
             SharedFault.inject(fault, List.of(new LockWorkload(cluster, 300), new CacheWorkload(cluster, 600)));
         }
-        assertThat(acquires.medianMillis()).isLessThan(1.3 * FAR.toMillis());
-        assertThat(reads.medianMillis()).isLessThan(1.2 * FAR.toMillis());
     }
 
     @Test
