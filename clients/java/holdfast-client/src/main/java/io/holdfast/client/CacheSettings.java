@@ -16,6 +16,22 @@ public final class CacheSettings {
         REDIS
     }
 
+    /** The order in which a full cache evicts entries. */
+    public enum Eviction {
+        /** Unused entries are evicted first. */
+        USE,
+        /** The least recently written entries are evicted first. */
+        WRITTEN
+    }
+
+    /** The nodes that may keep copies of an entry. */
+    public enum Copies {
+        /** Every node. */
+        ALL,
+        /** The nodes in the region of the entry's leader, so that writes do not wait for other regions. */
+        LEADER_REGION
+    }
+
     final Settings values;
 
     private CacheSettings(Settings values) {
@@ -65,6 +81,16 @@ public final class CacheSettings {
     /** Sets whether clients may keep {@linkplain SharedCache#withLocalCopies local copies}. The default is false. */
     public CacheSettings clientCopies(boolean allowed) {
         return new CacheSettings(values.with("clientCopies", allowed));
+    }
+
+    /** Sets the order of eviction. The default is {@link Eviction#USE}. */
+    public CacheSettings eviction(Eviction order) {
+        return new CacheSettings(values.with("eviction", order));
+    }
+
+    /** Sets which nodes may keep copies. The default is {@link Copies#ALL}. */
+    public CacheSettings copies(Copies nodes) {
+        return new CacheSettings(values.with("copies", nodes));
     }
 
     @Override

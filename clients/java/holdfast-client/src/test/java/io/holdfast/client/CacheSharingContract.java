@@ -95,12 +95,16 @@ interface CacheSharingContract {
         try (var writer = servers().client().build();
                 var reader = servers().client().sessionName("copies").build()) {
             var cache = writer.cache("copied");
-            cache.define(
-                    CacheSettings.defaults().negativeTtl(Duration.ofHours(2)).jitter(5));
+            cache.define(CacheSettings.defaults()
+                    .negativeTtl(Duration.ofHours(2))
+                    .jitter(5)
+                    .eviction(CacheSettings.Eviction.WRITTEN)
+                    .copies(CacheSettings.Copies.LEADER_REGION));
             cache.allowClientCopies();
             assertTrue(servers()
                     .get("/api/v1/caches/copied")
                     .contains("\"jitterPercent\":5,\"negativeTtlMillis\":7200000"));
+            assertTrue(servers().get("/api/v1/caches/copied").contains("\"written\",\"copies\":\"leader-region\""));
             var copies = reader.cache("copied").withLocalCopies();
             var value = Content.text("1");
             var tagged = EntryOptions.defaults().tags("people");
