@@ -24,7 +24,7 @@ public interface FeatureBound {
      */
     int REVISED_RULES = 4;
 
-    /** The level that adds zones, regions and roles of nodes, leader placement, and the role for metrics. */
+    /** The level that adds zones, regions and roles of nodes, leader placement, and eviction by use. */
     int TOPOLOGY = 5;
 
     /** The highest feature level that this version supports. */
