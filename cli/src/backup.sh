@@ -151,8 +151,8 @@ print_inventory() { # section of the description in ANSWER, what it counts, head
   if [ "$count" = 0 ]; then printf '\nNo %s.\n' "$1"; return; fi
   [ "$(member "inventory.$1.complete")" = true ] || qualifier="at least"
   format_size "$(member "inventory.$1.bytes")"
-  print_section "$count ${1%s}(s) with $qualifier $(member "inventory.$1.items") $2, $SIZE; the largest" "$3 SIZE:size" \
-    "inventory.$1.largest" name items bytes
+  print_section "$count ${1%s}(s) with $qualifier $(member "inventory.$1.items") $2, $SIZE; the largest" "$3 SIZE:size FULLY-COUNTED:flag" \
+    "inventory.$1.largest" name items bytes complete
 }
 
 # Only the launcher defines "up" and can start a local cluster; otherwise this prints instructions.

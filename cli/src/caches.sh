@@ -22,10 +22,9 @@ cache_list() {
   local lines
   parse_prefix "cache list" "$@"
   if ! is_for_reading; then pages "/caches?limit=500&prefix=$PREFIX" caches cache; return; fi
-  lines=$(pages "/caches?stats=true&limit=50&prefix=$PREFIX" \
-    caches cache stats.entries stats.bytes maxBytes backing 'stats.unavailableGroups.*') || exit
-  printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '$6 != "" { $5 = $5 "; not counted: " $6 } { print }' |
-    print_table "CACHE ENTRIES SIZE:size LIMIT:size BACKING"
+  lines=$(rows_with_stats cache stats.entries stats.bytes maxBytes) || exit
+  printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '$5 != "" { $2 = "at least " $2 } { print }' |
+    print_table "CACHE ENTRIES SIZE:size LIMIT:size"
 }
 
 cache_keys() {

@@ -32,6 +32,22 @@ current_settings() { # prints the settings of the queue or cache in ANSWER in re
   done
 }
 
+# Lists the queues or caches with PREFIX. A node counts only its own replicas, so incomplete rows are requested separately.
+# The last field of a row is empty unless it is still incomplete.
+rows_with_stats() { # queue or cache, fields...
+  local kind=$1 line
+  shift
+  pages "/${kind}s?stats=true&limit=50&prefix=$PREFIX" "${kind}s" "$kind" "$@" stats.unavailableGroups.0 | while IFS= read -r line; do
+    if [ -n "${line##*"$PART"}" ]; then
+      call GET "/${kind}s/$(encoded "${line%%"$PART"*}")/stats" "" 3
+      if [ "$STATUS/$(member unavailable.0)$(member unavailableGroups.0)" = 200/ ]; then
+        line=$(printf '%s' "$ANSWER" | json values "$kind" "${@#stats.}" | tr '\n' "$PART")
+      fi
+    fi
+    say "$line"
+  done
+}
+
 describe() { # queue or cache, arguments...
   local settings name value
   parse_arguments "$1 describe" "$@"

@@ -19,11 +19,10 @@ queue_list() {
   local lines
   parse_prefix "queue list" "$@"
   if ! is_for_reading; then pages "/queues?limit=500&prefix=$PREFIX" queues queue; return; fi
-  lines=$(pages "/queues?stats=true&limit=50&prefix=$PREFIX" queues queue \
-    stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused} 'stats.unavailableGroups.*') || exit
+  lines=$(rows_with_stats queue stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused}) || exit
   printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '{
     $8 = $8 == "true" ? ($9 == "true" ? "paused" : "sending paused") : ($9 == "true" ? "receiving paused" : "active")
-    if ($10 != "") $8 = $8 "; not counted: " $10
+    if ($10 != "") $8 = "unavailable; counts are incomplete"
     print
   }' | print_table "QUEUE READY IN-FLIGHT DELAYED DEAD SIZE:size OLDEST:time STATE"
 }

@@ -194,6 +194,22 @@ class CommandLineOperationsTest {
     }
 
     @Test
+    void listsRequestTheCountsThatTheNodeLacks() {
+        node.answers(200, """
+                {"queues":[{"queue":"a","stats":{"ready":1,"unavailableGroups":[]}},
+                           {"queue":"b","stats":{"ready":0,"unavailableGroups":["data-1"]}},
+                           {"queue":"c","stats":{"ready":0,"unavailableGroups":["data-2"]}}]}""")
+                .answers(200, "{\"queue\":\"b\",\"ready\":7,\"unavailable\":[]}")
+                .answers(200, "{\"unavailable\":[0]}")
+                .answers(200, "{\"caches\":[{\"cache\":\"d\",\"stats\":{\"unavailableGroups\":[\"data-1\"]}}]}")
+                .answers(200, "{\"cache\":\"d\",\"entries\":2,\"bytes\":1536,\"maxBytes\":1048576}");
+
+        assertThat(run("queue list -o table").output().replaceAll(" +", " "))
+                .contains("a 1 active\nb 7 active\nc 0 unavailable");
+        assertThat(run("cache list -o table").output().replaceAll(" +", " ")).endsWith("d 2 1.5 KiB 1 MiB\n");
+    }
+
+    @Test
     void failedListPrintsNoHeading() {
         node.answers(403, "{\"detail\":\"no\"}");
 
