@@ -44,6 +44,12 @@ public sealed interface QueueQuery<A extends QueueQueryResult> extends RemoteQue
     }
 
     /**
+     * The longest wait in the blocked groups of one page of groups. For the local replica only, because nodes below
+     * feature level 5 cannot decode it.
+     */
+    record OldestBlocked(Shard shard, String after) implements QueueQuery<QueueQueryResult.BlockedAge> {}
+
+    /**
      * Whether there is anything to receive. Cheaper than {@link OfShard}, because nodes run it before each receive.
      */
     record CheckAvailability(Shard shard) implements QueueQuery<QueueQueryResult.Availability> {}

@@ -129,6 +129,14 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
     /** @param blocked whether no message of the group can be received now */
     record GroupView(String group, long ready, long inFlight, long delayed, boolean blocked) {}
 
+    /**
+     * The age of the oldest ready message that waits behind an unfinished delivery of its group.
+     *
+     * @param millis 0 if there is no such message
+     * @param next the group after which the next page begins; empty if this is the last
+     */
+    record BlockedAge(long millis, String next) implements QueueQueryResult {}
+
     /** The payloads of the messages of a {@link QueueResult.Delivered}, in its order. */
     record Payloads(List<Body> bodies) implements QueueQueryResult {
         public Payloads {

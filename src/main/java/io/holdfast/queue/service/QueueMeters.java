@@ -3,7 +3,9 @@ package io.holdfast.queue.service;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.queue.QueueQuery.OldestBlocked;
 import io.holdfast.queue.QueueQueryResult.ShardView;
+import io.holdfast.queue.Shard;
 import io.holdfast.web.LocalViews;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,6 +22,7 @@ final class QueueMeters {
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
     private final NamedGauges<ShardView> gauges;
+    private final NamedGauges<Long> blockedGauge;
 
     QueueMeters(CoordinationGroup coordinationGroup, ShardRouter shardRouter, MeterRegistry meters) {
         this.coordinationGroup = coordinationGroup;
@@ -55,14 +58,43 @@ final class QueueMeters {
                         Map.entry("expired", shard -> shard.counts().expired()),
                         Map.entry("dead-expired", shard -> shard.counts().deadExpired()),
                         Map.entry("buried", shard -> shard.counts().buried())));
+        blockedGauge = new NamedGauges<>(meters, "queue");
+        blockedGauge.longest(
+                "holdfast.queue.oldest.blocked",
+                "Age of the oldest message that waits behind an unfinished delivery of its message group",
+                Long::doubleValue);
     }
 
     /** Updates all gauges. */
     void measure() {
         var shards = new LinkedHashMap<String, List<ShardView>>();
-        coordinationGroup
-                .readLocal(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))
-                .forEach(queue -> shards.put(queue.queue().value(), LocalViews.led(shardRouter.statsSources(queue))));
+        var blocked = new LinkedHashMap<String, List<Long>>();
+        for (var queue :
+                coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))) {
+            shards.put(queue.queue().value(), LocalViews.led(shardRouter.statsSources(queue)));
+            blocked.put(
+                    queue.queue().value(),
+                    ShardRouter.of(queue).stream()
+                            .filter(shard -> shardRouter.groupOf(shard).leads())
+                            .map(this::oldestBlockedMillis)
+                            .toList());
+        }
         gauges.update(shards);
+        blockedGauge.update(blocked);
+    }
+
+    /** Reads page by page, so that a shard with many message groups does not hold up its log. */
+    private long oldestBlockedMillis(Shard shard) {
+        long oldest = 0;
+        var after = "";
+        do {
+            var page = shardRouter.groupOf(shard).askLocal(new OldestBlocked(shard, after));
+            if (page == null) {
+                break;
+            }
+            oldest = Math.max(oldest, page.millis());
+            after = page.next();
+        } while (!after.isEmpty());
+        return oldest;
     }
 }

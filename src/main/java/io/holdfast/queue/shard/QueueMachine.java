@@ -263,6 +263,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
                 case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0);
                 case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
                 case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
+                case QueueQuery.OldestBlocked _ -> new QueueQueryResult.BlockedAge(0, "");
                 case QueueQuery.OfMessage _, QueueQuery.Peek _ -> new QueueQueryResult.Messages(List.of(), 0);
             };
         }
@@ -272,6 +273,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             case QueueQuery.OfMessage one -> views.message(one.message());
             case QueueQuery.Peek peek -> views.peek(peek);
             case QueueQuery.Groups groups -> views.groups(groups);
+            case QueueQuery.OldestBlocked page -> views.oldestBlocked(page.after());
             case QueueQuery.CheckAvailability _ ->
                 new QueueQueryResult.Availability(true, shard.isOpen() ? shard.claimable() : 0);
             case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");

@@ -76,7 +76,8 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(3, 1, QueueQuery.Peek.class),
                 new TypeTag<>(4, 1, QueueQuery.Groups.class),
                 new TypeTag<>(5, 1, QueueQuery.CheckAvailability.class),
-                new TypeTag<>(6, 1, QueueQuery.ListShards.class));
+                new TypeTag<>(6, 1, QueueQuery.ListShards.class),
+                new TypeTag<>(7, 1, QueueQuery.OldestBlocked.class));
     }
 
     @Override
@@ -87,7 +88,8 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(3, 1, QueueQueryResult.GroupViews.class),
                 new TypeTag<>(4, 1, QueueQueryResult.Payloads.class),
                 new TypeTag<>(5, 1, QueueQueryResult.Availability.class),
-                new TypeTag<>(6, 1, QueueQueryResult.ShardPage.class));
+                new TypeTag<>(6, 1, QueueQueryResult.ShardPage.class),
+                new TypeTag<>(7, 1, QueueQueryResult.BlockedAge.class));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.holdfast.queue.shard;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQueryResult.BlockedAge;
 import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.GroupView;
 import io.holdfast.queue.QueueQueryResult.GroupViews;
@@ -71,6 +72,32 @@ final class ShardQueries {
             group = group.behind;
         }
         return now - oldest;
+    }
+
+    BlockedAge oldestBlocked(String after) {
+        if (state.groups.alive == state.groups.turns.size()) {
+            return new BlockedAge(0, "");
+        }
+        long oldest = now;
+        int looked = 0;
+        for (var group : state.groups.after(after).values()) {
+            if (waitsBehindDelivery(group)) {
+                oldest = Math.min(oldest, state.slab.since(group.ready.first()));
+            }
+            if (++looked == QueueLimits.SCAN_MAX) {
+                return new BlockedAge(now - oldest, group.name);
+            }
+        }
+        return new BlockedAge(now - oldest, "");
+    }
+
+    /** False behind a message that its sender has delayed, because that wait is intended. */
+    private boolean waitsBehindDelivery(MessageGroup group) {
+        if (group.waiting || group.ready.size() == 0) {
+            return false;
+        }
+        int delayed = group.firstDelayed();
+        return group.inFlight > 0 || (delayed != MessageSlab.NONE && state.slab.attempts(delayed) > 0);
     }
 
     Messages message(long number) {
