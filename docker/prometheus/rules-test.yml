@@ -488,3 +488,107 @@ tests:
             exp_annotations:
               summary: Node n1 was rebuilt because a replica had diverged
               runbook: docs/operate/alerts.md#holdfastdataquarantined
+
+  - name: a backlog ages across a leader change, and is consumed
+    interval: 1m
+    input_series:
+      - series: holdfast_queue_oldest_ready_seconds{holdfast_cluster="c", node="n1", queue="jobs"}
+        values: 0+60x18 stale
+      - series: holdfast_queue_oldest_ready_seconds{holdfast_cluster="c", node="n2", queue="jobs"}
+        values: _x19 1140+60x6 0x10
+      - series: holdfast_queue_oldest_ready_seconds{holdfast_cluster="c", node="n1", queue="busy"}
+        values: 30x35
+    alert_rule_test:
+      - {eval_time: 20m, alertname: HoldfastQueueBacklogOld, exp_alerts: []}
+      - eval_time: 22m
+        alertname: HoldfastQueueBacklogOld
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: A message in queue jobs of c has waited 22m 0s for a consumer
+              runbook: docs/operate/alerts.md#holdfastqueuebacklogold
+      - {eval_time: 29m, alertname: HoldfastQueueBacklogOld, exp_alerts: []}
+
+  - name: dead letters appear and are redriven
+    interval: 1m
+    input_series:
+      - series: holdfast_queue_messages{holdfast_cluster="c", node="n1", queue="jobs", state="dead"}
+        values: 0x4 3x9 0x10
+      - series: holdfast_queue_messages{holdfast_cluster="c", node="n1", queue="jobs", state="ready"}
+        values: 50x25
+    alert_rule_test:
+      - {eval_time: 9m, alertname: HoldfastDeadLetters, exp_alerts: []}
+      - eval_time: 11m
+        alertname: HoldfastDeadLetters
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: Queue jobs of c has dead letters
+              runbook: docs/operate/alerts.md#holdfastdeadletters
+      - {eval_time: 18m, alertname: HoldfastDeadLetters, exp_alerts: []}
+
+  - name: a message group stays stuck although it is briefly receivable for a retry
+    interval: 15s
+    input_series:
+      - series: holdfast_queue_oldest_blocked_seconds{holdfast_cluster="c", node="n1", queue="jobs"}
+        values: 0+15x75 0 1155+15x23 0x40
+    alert_rule_test:
+      - {eval_time: 20m, alertname: HoldfastMessageGroupStuck, exp_alerts: []}
+      - eval_time: 23m
+        alertname: HoldfastMessageGroupStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, queue: jobs}
+            exp_annotations:
+              summary: A message in queue jobs of c has waited 23m 0s behind others of its group
+              runbook: docs/operate/alerts.md#holdfastmessagegroupstuck
+      - {eval_time: 29m, alertname: HoldfastMessageGroupStuck, exp_alerts: []}
+
+  - name: a certificate nears its end, expires and is renewed
+    interval: 1m
+    input_series:
+      - series: ssl_chain_expiry_seconds{holdfast_cluster="c", job="holdfast", node="n1", bundle="node", source="keystore"}
+        values: 1000000x9 120-60x9 7000000x5
+      - series: ssl_chain_expiry_seconds{holdfast_cluster="c", job="other", node="n9", bundle="web", source="keystore"}
+        values: 0x25
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: HoldfastCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, node: n1, bundle: node, source: keystore}
+            exp_annotations:
+              summary: A certificate in the keystore of bundle node on node n1 has less than 14 days left
+              runbook: docs/operate/alerts.md#holdfastcertificateexpiring
+      - {eval_time: 6m, alertname: HoldfastCertificateAlmostExpired, exp_alerts: []}
+      - eval_time: 16m
+        alertname: HoldfastCertificateAlmostExpired
+        exp_alerts:
+          - exp_labels: {severity: critical, holdfast_cluster: c, node: n1, bundle: node, source: keystore}
+            exp_annotations:
+              summary: A certificate in the keystore of bundle node on node n1 has less than 2 days left
+              runbook: docs/operate/alerts.md#holdfastcertificatealmostexpired
+      - {eval_time: 21m, alertname: HoldfastCertificateExpiring, exp_alerts: []}
+
+  - name: nodes without a vote do not count towards the majority
+    interval: 1m
+    input_series:
+      - series: up{holdfast_cluster="c", job="holdfast", instance="n1"}
+        values: 1x14 0x5
+      - series: up{holdfast_cluster="c", job="holdfast", instance="n2"}
+        values: 1 0x12 1x6
+      - series: up{holdfast_cluster="c", job="holdfast", instance="n3"}
+        values: 1 0x12 1x6
+      - series: holdfast_raft_role{holdfast_cluster="c", instance="n1", group="coordination", role="absent"}
+        values: 0x14 stale
+      - series: holdfast_raft_role{holdfast_cluster="c", instance="n2", group="coordination", role="absent"}
+        values: 1 stale _x12 1x6
+      - series: holdfast_raft_role{holdfast_cluster="c", instance="n3", group="coordination", role="absent"}
+        values: 1 stale _x12 1x6
+    alert_rule_test:
+      - {eval_time: 10m, alertname: HoldfastMajorityLost, exp_alerts: []}
+      - eval_time: 17m
+        alertname: HoldfastMajorityLost
+        exp_alerts:
+          - exp_labels: {severity: critical, holdfast_cluster: c}
+            exp_annotations:
+              summary: "c has no majority; nodes up: 0"
+              runbook: docs/operate/alerts.md#holdfastmajoritylost

@@ -77,6 +77,15 @@ spec:
             # A subdirectory, because the root of the volume may contain lost+found.
             - name: HOLDFAST_NODE_DATA_DIR
               value: /data/holdfast
+            # From version 1.35 on, Kubernetes copies these labels from the machine to the pod. An empty value means unset.
+            - name: HOLDFAST_NODE_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: HOLDFAST_NODE_REGION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/region']
           # Liveness ignores the quorum: restarting nodes because others are down would prolong the outage.
           startupProbe:
             httpGet:

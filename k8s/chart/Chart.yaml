@@ -1,8 +1,7 @@
-# The objects come from the kustomize files beside this chart: "base" and "components" are links to them.
 apiVersion: v2
 name: holdfast
 description: Distributed locks, work queues and a coherent cache over HTTP
 type: application
-version: 0.1.0
+version: 0.2.0
 appVersion: 0.1.0-SNAPSHOT
 kubeVersion: ">=1.27.0-0"

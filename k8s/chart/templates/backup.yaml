@@ -1,49 +1,101 @@
+{{- define "holdfast.backupPod" }}
+{{- $name := include "holdfast.name" . -}}
+metadata:
+  labels:
+    {{- include "holdfast.labels" (list . (dict "app.kubernetes.io/name" (print $name "-backup"))) | nindent 4 }}
+  {{- with .Values.backup.podAnnotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  {{- include "holdfast.pod" (list . dict) | nindent 2 }}
+  restartPolicy: Never
+  automountServiceAccountToken: false
+  containers:
+    - name: save
+      {{- include "holdfast.scriptContainer" .Values.backup.image | nindent 6 }}
+      command: ["/bin/sh", "/etc/backup/save"]
+      env:
+        - name: KEEP
+          value: {{ int .Values.backup.keep | quote }}
+        - name: HOLDFAST_URL
+          value: {{ include "holdfast.scheme" . }}://{{ $name }}:{{ include "holdfast.servicePort" . }}
+        {{- if .Values.secure.enabled }}
+        - name: HOLDFAST_KEY
+          valueFrom:
+            secretKeyRef:
+              name: {{ quote .Values.backup.keySecret }}
+              key: key
+        - name: CURL_CA_BUNDLE
+          value: /etc/holdfast/tls/ca.crt
+        {{- end }}
+      volumeMounts:
+        - name: backups
+          mountPath: /backups
+        - name: script
+          mountPath: /etc/backup
+          readOnly: true
+        {{- if .Values.secure.enabled }}
+        - name: tls
+          mountPath: /etc/holdfast/tls
+          readOnly: true
+        {{- end }}
+  volumes:
+    - name: backups
+      persistentVolumeClaim:
+        claimName: {{ $name }}-backups
+    - name: script
+      configMap:
+        name: {{ $name }}-backup
+    {{- if .Values.secure.enabled }}
+    - name: tls
+      secret:
+        secretName: {{ quote .Values.secure.tlsSecret }}
+        items:
+          - key: ca.crt
+            path: ca.crt
+    {{- end }}
+{{- end }}
+
 {{- if .Values.backup.enabled }}
-{{- $job := fromYaml (.Files.Get "components/backup/cron-job.yaml") }}
-{{- $pod := $job.spec.jobTemplate.spec.template.spec }}
-{{- $_ := set $job.spec "schedule" .Values.backup.schedule }}
-{{- if .Values.secure.enabled }}
-{{- $patch := (fromYaml (.Files.Get "components/secure/is-saved-with-a-key.yaml")).spec.jobTemplate.spec.template.spec }}
-{{- include "holdfast.patchPod" (dict "pod" $pod "patch" $patch) }}
-{{- include "holdfast.secret" (dict "volumes" $pod.volumes "name" "tls" "secret" .Values.secure.tlsSecret) }}
-{{- end }}
-{{- range (index $pod.containers 0).env }}
-{{- if eq .name "KEEP" }}{{ $_ := set . "value" (toString $.Values.backup.keep) }}{{ end }}
-{{- if eq .name "HOLDFAST_KEY" }}{{ $_ := set .valueFrom.secretKeyRef "name" $.Values.backup.keySecret }}{{ end }}
-{{- end }}
-{{- with .Values.backup.image }}{{ $_ := set (index $pod.containers 0) "image" . }}{{ end }}
-{{- include "holdfast.schedule" (dict "pod" $pod "values" .Values) }}
-{{- if .Values.anyUser }}{{ include "holdfast.anyUser" $pod }}{{ end }}
-{{- $volume := fromYaml (.Files.Get "components/backup/volume.yaml") }}
-{{- $_ := set $volume.spec.resources.requests "storage" .Values.backup.storage.size }}
-{{- /* The backups outlive the release, like the volumes of the nodes. */}}
-{{- $_ := set $volume.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
-{{- with .Values.backup.storage.className }}{{ $_ := set $volume.spec "storageClassName" . }}{{ end }}
+{{- $labels := dict "app.kubernetes.io/name" (print (include "holdfast.name" .) "-backup") }}
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: holdfast-backup
+{{ include "holdfast.metadata" (dict "root" . "suffix" "backup" "labels" $labels) }}
 data:
-  save: |
-    {{- .Files.Get "components/backup/save" | nindent 4 }}
+  save: {{ .Files.Get "scripts/save" | toJson }}
 ---
-{{ toYaml $job }}
+apiVersion: batch/v1
+kind: CronJob
+{{ include "holdfast.metadata" (dict "root" . "suffix" "backup" "labels" $labels) }}
+spec:
+  schedule: {{ quote .Values.backup.schedule }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 5
+      template:
+        {{- include "holdfast.backupPod" . | nindent 8 }}
 ---
-{{ toYaml $volume }}
+{{- /* The backups outlive the release, like the volumes of the nodes. */}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+{{ include "holdfast.metadata" (dict "root" . "suffix" "backups" "labels" $labels "annotations" (dict "helm.sh/resource-policy" "keep")) }}
+spec:
+  {{- include "holdfast.claim" .Values.backup.storage | nindent 2 }}
 {{- if .Release.IsInstall }}
 {{- /* Many storage classes bind a claim only when a pod uses it, and helm install --wait waits for that. */}}
-{{- $first := deepCopy $job.spec.jobTemplate.spec.template }}
-{{- $container := index $first.spec.containers 0 }}
+{{- $pod := include "holdfast.backupPod" . | fromYaml }}
+{{- $container := first $pod.spec.containers }}
 {{- $_ := set $container "command" (list "true") }}
 {{- $_ := unset $container "env" }}
 ---
 apiVersion: batch/v1
 kind: Job
-metadata:
-  name: holdfast-bind-backups
+{{ include "holdfast.metadata" (dict "root" . "suffix" "bind-backups" "labels" $labels) }}
 spec:
   ttlSecondsAfterFinished: 3600
   template:
-    {{- toYaml $first | nindent 4 }}
+    {{- toYaml $pod | nindent 4 }}
 {{- end }}
 {{- end }}

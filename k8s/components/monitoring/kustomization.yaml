@@ -5,5 +5,5 @@ kind: Component
 
 resources:
   - service-monitor.yaml
-  - prometheus-rule.yaml
+  - ../../chart/alerts
   - network-policy.yaml

@@ -19,6 +19,10 @@ patches:
     target:
       kind: StatefulSet
       name: holdfast
+  - path: app-protocol.yaml
+    target:
+      kind: Service
+      name: holdfast(-peers)?
   # Applies if the component "monitoring" is listed before this one.
   - path: is-scraped-with-a-key.yaml
     target:

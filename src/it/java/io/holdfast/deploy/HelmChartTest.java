@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ class HelmChartTest {
     /** The hash suffix that kustomize appends to the name of a ConfigMap. */
     private static final String MAP_DIGEST = "-[a-z0-9]{10}$";
 
+    private static final Set<String> RELEASE_LABELS = Set.of(
+            "app.kubernetes.io/instance", "app.kubernetes.io/version", "app.kubernetes.io/managed-by", "helm.sh/chart");
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -35,6 +39,7 @@ class HelmChartTest {
                 "three            | replicas=3",
                 "five             | founders=5,replicas=5",
                 "grown            | replicas=5",
+                "data-nodes       | replicas=9,voters=3,dataNodes.enabled=true,settings.HOLDFAST_DATA_GROUPS=9",
                 "secure           | secure.enabled=true",
                 "monitored        | monitoring.enabled=true",
                 "secure-monitored | monitoring.enabled=true,secure.enabled=true",
@@ -47,7 +52,7 @@ class HelmChartTest {
         HELM.isNeeded();
         RenderedManifests.KUBECTL.isNeeded();
 
-        var chart = byName(chart(values));
+        var chart = byName(chart("image.tag=latest," + values));
         var kustomized =
                 byName(RenderedManifests.by(Path.of("k8s", "overlays", overlay)).objects());
 
@@ -88,7 +93,16 @@ class HelmChartTest {
                 "replica=5            | replica",
                 "ingress.enabled=true | secure.enabled",
                 "gateway.enabled=true | secure.enabled",
-                "settings.data-dir=/x | data-dir"
+                "settings.data-dir=/x | data-dir",
+                "service.type=NodePort | secure.enabled",
+                "voters=1 | raise voters",
+                "voters=3,settings.HOLDFAST_CLUSTER_VOTERS=5 | remove one",
+                "settings.A=1,secretSettings.A.name=a,secretSettings.A.key=b | remove one",
+                "topology.fromApi=true | serviceAccount.create",
+                "serviceAccount.annotations.a=b | serviceAccount.create",
+                "secure.issuerRef.name=ca | secure.enabled",
+                "podLabels.app\\.kubernetes\\.io/name=a | fullnameOverride",
+                "enabled=false | parent chart"
             })
     void invalidValuesAreRejected(String values, String named) {
         HELM.isNeeded();
@@ -151,6 +165,9 @@ class HelmChartTest {
     private static Map<String, Object> byName(List<Yaml> objects) {
         var found = new TreeMap<String, Object>();
         for (var object : objects) {
+            if (object.at("kind").text().equals("ConfigMap")) {
+                object.at("metadata").asMap().remove("labels");
+            }
             found.put(RenderedManifests.nameOf(object).replaceFirst(MAP_DIGEST, ""), comparable("", object.value()));
         }
         return found;
@@ -158,7 +175,7 @@ class HelmChartTest {
 
     /**
      * Removes intended differences: Helm sets the namespace itself, restarts pods through an annotation instead of a
-     * renamed ConfigMap, and appends to lists.
+     * renamed ConfigMap, adds the labels of its release, and orders lists differently.
      */
     private static Object comparable(String key, Object value) {
         return switch (value) {
@@ -169,6 +186,9 @@ class HelmChartTest {
                         members.put(name.toString(), comparable(name.toString(), member));
                     }
                 });
+                if (key.equals("labels")) {
+                    members.keySet().removeAll(RELEASE_LABELS);
+                }
                 yield members;
             }
             case List<?> list -> {

@@ -169,6 +169,17 @@ class KubernetesFilesTest {
         assertThat(renderedManifests.settings()).containsEntry("HOLDFAST_ROUTING", "forward");
     }
 
+    @ParameterizedTest
+    @MethodSource("all")
+    void zoneAndRegionComeFromThePodLabels(RenderedManifests renderedManifests) {
+        assertThat(Stream.of("HOLDFAST_NODE_ZONE", "HOLDFAST_NODE_REGION").map(renderedManifests::environment))
+                .extracting(
+                        variable -> variable.at("valueFrom.fieldRef.fieldPath").text())
+                .containsExactly(
+                        "metadata.labels['topology.kubernetes.io/zone']",
+                        "metadata.labels['topology.kubernetes.io/region']");
+    }
+
     /** Probes and clients use the same scheme. */
     private static String scheme(RenderedManifests renderedManifests) {
         var secure = renderedManifests.settings().containsKey("SERVER_SSL_BUNDLE");

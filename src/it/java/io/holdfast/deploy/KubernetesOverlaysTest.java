@@ -20,6 +20,7 @@ class KubernetesOverlaysTest {
 
     private static final Path K8S = Path.of("k8s");
     private static final Path OVERLAYS = K8S.resolve("overlays");
+    private static final Path RULE = K8S.resolve("chart/alerts/prometheus-rule.yaml");
     /** The manifests that docs/operate/backup.md applies directly. */
     private static final Path RESTORE = K8S.resolve("restore");
     /** Cluster-scoped kinds, which have no namespace. */
@@ -388,7 +389,7 @@ class KubernetesOverlaysTest {
     void prometheusOperatorObjectsHaveNoUnknownFields() throws IOException {
         var folder = K8S.resolve("components").resolve("monitoring");
         var monitor = read(folder.resolve("service-monitor.yaml"));
-        var rule = read(folder.resolve("prometheus-rule.yaml"));
+        var rule = read(RULE);
 
         assertThat(List.of(monitor, rule)).allSatisfy(object -> {
             assertThat(object.at("apiVersion").text()).isEqualTo("monitoring.coreos.com/v1");
@@ -401,7 +402,7 @@ class KubernetesOverlaysTest {
 
     @Test
     void prometheusRuleMatchesTheTestedRules() throws IOException {
-        var rule = read(K8S.resolve("components").resolve("monitoring").resolve("prometheus-rule.yaml"));
+        var rule = read(RULE);
 
         assertThat(rule.at("spec.groups").value())
                 .isEqualTo(Rules.read().file().at("groups").value());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.deploy.Expression.Selector;
 import io.holdfast.deploy.Expression.Series;
+import io.holdfast.testing.Authority;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -53,6 +55,10 @@ class MetricNamesIT {
     static void exerciseNode() throws Exception {
         launcher = new Launcher(home);
         launcher.takePackagedJar();
+        var authority = Authority.of(home.resolve("certs"), "n1,127.0.0.1");
+        launcher.set("SPRING_SSL_BUNDLE_PEM_NODE_KEYSTORE_CERTIFICATE", "file:" + authority.certificate("n1"));
+        launcher.set("SPRING_SSL_BUNDLE_PEM_NODE_KEYSTORE_PRIVATEKEY", "file:" + authority.key("n1"));
+        launcher.set("SPRING_SSL_BUNDLE_PEM_NODE_TRUSTSTORE_CERTIFICATE", "file:" + authority.root());
         var up = launcher.run(LONG, "up", "--nodes", "1");
         assertThat(up.exitCode()).as(up.output()).isZero();
         var grant = JsonMapper.shared().readTree(post("/api/v1/locks/a/acquire", "{\"owner\":\"a\",\"ttl\":\"10m\"}"));
@@ -87,7 +93,11 @@ class MetricNamesIT {
 
     /** A node refreshes its queue and cache metrics every few seconds. */
     private static boolean hasMeasured() {
-        return Stream.of("holdfast_queue_messages", "holdfast_cache_entries", "holdfast_cache_wishes_total")
+        return Stream.of(
+                        "holdfast_queue_messages",
+                        "holdfast_queue_oldest_blocked_seconds",
+                        "holdfast_cache_entries",
+                        "holdfast_cache_wishes_total")
                 .allMatch(
                         name -> shown.stream().anyMatch(series -> series.name().equals(name)));
     }
@@ -95,6 +105,15 @@ class MetricNamesIT {
     @AfterAll
     static void down() {
         launcher.run(LONG, "down");
+    }
+
+    @Test
+    void expiryIsReportedForTheCertificateAndItsAuthority() {
+        assertThat(shown)
+                .filteredOn(series -> series.name().equals("ssl_chain_expiry_seconds"))
+                .extracting(series ->
+                        series.labels().get("bundle") + " " + series.labels().get("source"))
+                .containsExactlyInAnyOrder("node keystore", "node truststore");
     }
 
     @TestFactory

@@ -25,10 +25,14 @@ spec:
             summary: Node {{ $labels.node }} of {{ $labels.holdfast_cluster }} is not responding
             runbook: docs/operate/alerts.md#holdfastnodedown
 
-        - alert: HoldfastMajorityLost
+        # Without the nodes that had no vote when they were last scraped.
+        - record: holdfast:voters:up
           expr: >-
-            sum by (holdfast_cluster) (up{job="holdfast"})
-            <= count by (holdfast_cluster) (up{job="holdfast"}) / 2
+            up{job="holdfast"} unless on (holdfast_cluster, instance)
+            last_over_time(holdfast_raft_role{group="coordination", role="absent"}[1d]) == 1
+
+        - alert: HoldfastMajorityLost
+          expr: sum by (holdfast_cluster) (holdfast:voters:up) <= count by (holdfast_cluster) (holdfast:voters:up) / 2
           for: 30s
           labels: {severity: critical}
           annotations:
@@ -152,8 +156,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: >-
-              The 99th percentile of the commit time of {{ $labels.holdfast_cluster }} is
-              {{ $value | humanizeDuration }}
+              The 99th percentile of the commit time of {{ $labels.holdfast_cluster }} is {{ $value | humanizeDuration }}
             runbook: docs/operate/alerts.md#holdfastslowcommits
 
     - name: holdfast-locks
@@ -189,6 +192,37 @@ spec:
           annotations:
             summary: More than half of the sessions of {{ $labels.holdfast_cluster }} ended within 5 minutes
             runbook: docs/operate/alerts.md#holdfastsessionsexpiring
+
+    # Only the leader of a shard reports it; max_over_time bridges leader changes.
+    - name: holdfast-queues
+      rules:
+        - alert: HoldfastQueueBacklogOld
+          expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_oldest_ready_seconds[2m])) > 900
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: >-
+              A message in queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }}
+              has waited {{ $value | humanizeDuration }} for a consumer
+            runbook: docs/operate/alerts.md#holdfastqueuebacklogold
+
+        - alert: HoldfastDeadLetters
+          expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_messages{state="dead"}[2m])) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: Queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }} has dead letters
+            runbook: docs/operate/alerts.md#holdfastdeadletters
+
+        - alert: HoldfastMessageGroupStuck
+          expr: max by (holdfast_cluster, queue) (max_over_time(holdfast_queue_oldest_blocked_seconds[2m])) > 900
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: >-
+              A message in queue {{ $labels.queue }} of {{ $labels.holdfast_cluster }}
+              has waited {{ $value | humanizeDuration }} behind others of its group
+            runbook: docs/operate/alerts.md#holdfastmessagegroupstuck
 
     - name: holdfast-caches
       rules:
@@ -242,6 +276,26 @@ spec:
           annotations:
             summary: Node {{ $labels.node }} uses {{ $value | humanizePercentage }} of its file descriptors
             runbook: docs/operate/alerts.md#holdfastfileslow
+
+        - alert: HoldfastCertificateExpiring
+          expr: min by (holdfast_cluster, node, bundle, source) (ssl_chain_expiry_seconds{job="holdfast"}) < 14 * 86400
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: >-
+              A certificate in the {{ $labels.source }} of bundle {{ $labels.bundle }} on node {{ $labels.node }}
+              has less than 14 days left
+            runbook: docs/operate/alerts.md#holdfastcertificateexpiring
+
+        - alert: HoldfastCertificateAlmostExpired
+          expr: min by (holdfast_cluster, node, bundle, source) (ssl_chain_expiry_seconds{job="holdfast"}) < 2 * 86400
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: >-
+              A certificate in the {{ $labels.source }} of bundle {{ $labels.bundle }} on node {{ $labels.node }}
+              has less than 2 days left
+            runbook: docs/operate/alerts.md#holdfastcertificatealmostexpired
 
         - alert: HoldfastErrorsLogged
           expr: increase(logback_events_total{job="holdfast", level="error"}[10m]) > 0

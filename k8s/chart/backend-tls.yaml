@@ -1,1 +1,0 @@
-../overlays/gateway/backend-tls.yaml

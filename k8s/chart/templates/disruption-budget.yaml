@@ -1,0 +1,8 @@
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+{{ include "holdfast.metadata" (dict "root" .) }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      {{ include "holdfast.selector" . }}
