@@ -44,6 +44,11 @@ class LauncherTest {
     }
 
     @Test
+    void launcherRestartsItselfWithBash() {
+        assertThat(launcher.shell(TIMEOUT, "sh holdfast help")).isEqualTo(launcher.run(TIMEOUT, "help"));
+    }
+
+    @Test
     void unknownCommandsAndOptionsAreUsageErrors() {
         assertThat(launcher.run(TIMEOUT, "explode").exitCode()).isEqualTo(2);
         assertThat(launcher.run(TIMEOUT, "up", "--nodes", "4").output()).contains("--nodes must be 1, 3 or 5");
@@ -164,7 +169,10 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"up", "status", "logs", "node", "down", "clean", "kill", "stop", "start", "wipe", "backup"})
+    @ValueSource(
+            strings = {
+                "up", "demo", "status", "logs", "node", "down", "clean", "kill", "stop", "start", "wipe", "backup"
+            })
     void helpDoesNotRunTheCommand(String command) {
         var shown = launcher.run(TIMEOUT, command, "--help");
 
