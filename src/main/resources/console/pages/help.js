@@ -56,7 +56,7 @@ const remedy = {
   load: async ({names: [alert]}) => Object.hasOwn(REMEDIES, alert) ? REMEDIES[alert] : ['The console does not raise this alert.'],
   view: ([advice, page, query], {names: [alert]}) => html`<${Panel} title="Remedy"><p class="lead">${advice}</p>
     ${page && NAVIGATION[page]() && html`<p><${Link} to=${[page]} query=${query}>Show the ${page}<//></p>`}
-    <p class="muted">Full runbook: <code>docs/operate/alerts.md#holdfast${alert.toLowerCase()}</code></p><//>`,
+    <p class="muted">Full runbook: <code>docs/operate/alerts.md#${`holdfast${alert.toLowerCase()}`}</code></p><//>`,
 };
 
 export const help = [overview, remedy];
