@@ -128,6 +128,9 @@ final class ApiProblems {
                 .collect(Collectors.joining("; "));
         var response = new ApiResponse().description(description);
         headers.onAny(response, keyed);
+        if (keyed) { // these responses are shared with the operations on messages
+            headers.add(response, Api.QUEUE_LEADER, "The leader of the queue, if it has one shard");
+        }
         if (status == ProblemType.NOT_LEADER.status()) {
             headers.add(response, HttpHeaders.LOCATION, "The URL of this request on the leader");
         }
