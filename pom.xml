@@ -84,6 +84,8 @@
         <test.processes-max>1</test.processes-max>
         <!-- Concurrent runs of process tests need separate summary files. -->
         <processes.summary>processes-summary</processes.summary>
+        <!-- Options for the JVM of the process tests; -DargLine does not reach it. -->
+        <processes.jvm-options/>
     </properties>
 
     <dependencies>
@@ -242,7 +244,7 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <configuration>
-                        <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g</argLine>
+                        <argLine>@{argLine} ${processes.jvm-options} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <failIfNoTests>false</failIfNoTests>
                         <systemPropertyVariables>
