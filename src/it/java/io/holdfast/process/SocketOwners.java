@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 final class SocketOwners {
 
     /** Each table takes milliseconds to read. If the machine has IPv6, Java's sockets are in the first. */
-    private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp6"), Path.of("/proc/net/tcp"));
+    private static final List<Table> TABLES = List.of(new Table("/proc/net/tcp6"), new Table("/proc/net/tcp"));
 
     private static final int LOCAL_COLUMN = 1;
     private static final int REMOTE_COLUMN = 2;
@@ -21,7 +21,7 @@ final class SocketOwners {
     private SocketOwners() {}
 
     static boolean supported() {
-        return Files.isReadable(TABLES.getLast()) && Files.isDirectory(Path.of("/proc/self/fd"));
+        return Files.isReadable(TABLES.getLast().file) && Files.isDirectory(Path.of("/proc/self/fd"));
     }
 
     /** Finds which of the given processes owns the connection from the local port to the remote port. */
@@ -37,10 +37,11 @@ final class SocketOwners {
     }
 
     private static OptionalLong inode(int localPort, int remotePort) {
+        long now = System.nanoTime();
         var local = ":%04X".formatted(localPort);
         var remote = ":%04X".formatted(remotePort);
         return TABLES.stream()
-                .flatMap(table -> rows(table).stream())
+                .flatMap(table -> table.rowsSince(now).stream())
                 .filter(row -> row.contains(remote)) // skip the thousands of unrelated sockets
                 .map(row -> row.strip().split("\\s+"))
                 .filter(row -> row.length > INODE_COLUMN
@@ -51,11 +52,31 @@ final class SocketOwners {
                 .findFirst();
     }
 
-    private static List<String> rows(Path table) {
-        try {
-            return Files.readAllLines(table);
-        } catch (IOException _) {
-            return List.of();
+    /**
+     * A socket table whose concurrent readers share one read. Each vote request opens a connection, so with a read for
+     * each, a busy machine delays the votes past their timeout, and the elections never end.
+     */
+    private static final class Table {
+
+        private final Path file;
+        private List<String> rows = List.of();
+        private long readNanos = System.nanoTime();
+
+        Table(String file) {
+            this.file = Path.of(file);
+        }
+
+        /** Returns the rows of a read that began after the given time. */
+        synchronized List<String> rowsSince(long nanos) {
+            if (readNanos - nanos <= 0) {
+                readNanos = System.nanoTime();
+                try {
+                    rows = Files.readAllLines(file);
+                } catch (IOException _) {
+                    rows = List.of();
+                }
+            }
+            return rows;
         }
     }
 
