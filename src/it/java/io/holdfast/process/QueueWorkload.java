@@ -32,7 +32,10 @@ final class QueueWorkload implements Workload {
     private static final int BACKLOG_MAX = 2_000;
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(40);
+
+    /** Must outlast a restart of all nodes: a message whose acknowledgement was committed but abandoned stays outstanding. */
+    private static final Duration DECISION_TIMEOUT = Duration.ofMinutes(2);
+
     private static final Duration VISIBILITY = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
