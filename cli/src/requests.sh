@@ -29,8 +29,8 @@ now() { # prints seconds of a monotonic clock, if the system has one
 
 # Sends a request to each node in turn until one gives a definite response or the timeout expires; the idempotency key makes
 # retries safe. Sets STATUS (000 if there was no definite response) and ANSWER, the response body.
-call() { # method, path, body (may be empty), timeout in seconds, optional header
-  local end=$(($(now) + $4)) key="cli-$$-$RANDOM$RANDOM$RANDOM" node left output why="" code final
+with_retries() { # timeout in seconds, path, function that makes one attempt, curl options...
+  local end=$(($(now) + $1)) key="cli-$$-$RANDOM$RANDOM$RANDOM" node left why="" code final
   STATUS=000
   ANSWER=""
   while :; do
@@ -39,11 +39,12 @@ call() { # method, path, body (may be empty), timeout in seconds, optional heade
       left=$((end - $(now)))
       [ "$left" -gt 0 ] || return 0
       code=0
-      output=$(http -s -m "$left" --connect-timeout 2 -X "$1" -H 'Content-Type: application/json' ${5:+-H "$5"} \
-        -H 'Holdfast-Routing: forward' -H "Idempotency-Key: $key" ${3:+--data-raw "$3"} -w '\n%{http_code}' \
-        "${node%/}/api/v1$2" 2>/dev/null) || code=$?
-      STATUS=${output##*$'\n'}
-      ANSWER=${output%$'\n'*}
+      "$3" -s -m "$left" --connect-timeout 2 -H "Idempotency-Key: $key" "${@:4}" "${node%/}/api/v1$2" || code=$?
+      # curl reports the status even if the body did not arrive completely.
+      if [[ $code != 0 && $STATUS = 2?? ]]; then
+        STATUS=000
+        ANSWER="{\"detail\":$(quote "the response of $node was incomplete; check the connection")}"
+      fi
       is_tls_failure "$node" "$code" || final=""
       is_ambiguous || return 0
       why=${ANSWER:-$why} ANSWER=$why
@@ -51,6 +52,20 @@ call() { # method, path, body (may be empty), timeout in seconds, optional heade
     [ -z "$final" ] && [ $(($(now) + 1)) -lt "$end" ] || return 0
     sleep 1
   done
+}
+
+# Sends a JSON request; see with_retries.
+call() { # method, path, body (may be empty), timeout in seconds, optional header
+  with_retries "$4" "$2" attempt_call -X "$1" -H 'Content-Type: application/json' ${5:+-H "$5"} \
+    -H 'Holdfast-Routing: forward' ${3:+--data-raw "$3"}
+}
+
+attempt_call() { # curl arguments; returns the exit code of curl
+  local output code=0
+  output=$(http -w '\n%{http_code}' "$@" 2>/dev/null) || code=$?
+  STATUS=${output##*$'\n'}
+  ANSWER=${output%$'\n'*}
+  return "$code"
 }
 
 # Whether the last request failed with a TLS error, which a retry cannot fix; if so, sets STATUS, and ANSWER to the reason.
@@ -121,31 +136,15 @@ require_supported() { # feature; exits unless the last request succeeded
 # Like call, for binary content: the body is read from a file, and the response is written to $WORK/answer. Sets STATUS, and
 # after a failure also ANSWER.
 exchange() { # method, path, body file, timeout in seconds, curl options...
-  local method=$1 path=$2 file=$3 end key node left why="" code final
-  end=$(($(now) + $4))
-  key="cli-$$-$RANDOM$RANDOM$RANDOM"
-  shift 4
-  STATUS=000
-  ANSWER=""
-  while :; do
-    final=yes
-    for node in $ASKED; do
-      left=$((end - $(now)))
-      [ "$left" -gt 0 ] || return 0
-      : >"$WORK/answer"
-      code=0
-      STATUS=$(http -s -m "$left" --connect-timeout 2 -X "$method" -H "Idempotency-Key: $key" "$@" \
-        --data-binary "@$file" -D "$WORK/headers" -o "$WORK/answer" -w '%{http_code}' \
-        "${node%/}/api/v1$path" 2>/dev/null) || code=$?
-      case $STATUS in 2??) return 0 ;; esac
-      ANSWER=$(tr -d '\000' <"$WORK/answer")
-      is_tls_failure "$node" "$code" || final=""
-      is_ambiguous || return 0
-      why=${ANSWER:-$why} ANSWER=$why
-    done
-    [ -z "$final" ] && [ $(($(now) + 1)) -lt "$end" ] || return 0
-    sleep 1
-  done
+  with_retries "$4" "$2" attempt_exchange -X "$1" --data-binary "@$3" "${@:5}"
+}
+
+attempt_exchange() { # curl arguments; returns the exit code of curl
+  local code=0
+  : >"$WORK/answer"
+  STATUS=$(http -D "$WORK/headers" -o "$WORK/answer" -w '%{http_code}' "$@" 2>/dev/null) || code=$?
+  [[ $STATUS = 2?? ]] || ANSWER=$(tr -d '\000' <"$WORK/answer")
+  return "$code"
 }
 
 header() { # name in lower case; prints that response header of the last exchange

@@ -7,6 +7,7 @@ import io.holdfast.deploy.RecordingServer.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -248,6 +249,30 @@ class CommandLineOperationsTest {
         assertThat(saved.exitCode()).isOne();
         assertThat(saved.output()).contains("incomplete");
         assertThat(home.resolve("saved")).hasContent("backup.json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cache get c k",
+                "queue receive q --ack",
+                "queue receive q -- cat",
+                "queue list",
+                "definitions export"
+            })
+    void truncatedResponseIsRetriedWithTheSameKey(String command) {
+        var headers = Map.of("Holdfast-Receipt", "r");
+        node.truncates("{\"queues\":[{\"queue\":\"part\"}", headers)
+                .answers(200, "{\"queues\":[{\"queue\":\"whole\"}]}", headers)
+                .answers(204, "");
+        launcher.set("HOLDFAST_URL", node.url() + "," + node.url());
+
+        var outcome = run(command);
+
+        assertThat(outcome.output()).contains("whole").doesNotContain("part");
+        assertThat(outcome.exitCode()).isZero();
+        var requests = node.requests();
+        assertThat(requests.get(1)).isEqualTo(requests.getFirst());
     }
 
     @Test

@@ -33,7 +33,7 @@ final class RecordingServer implements AutoCloseable {
         }
     }
 
-    private record Response(int status, String type, String body, Map<String, String> headers) {}
+    private record Response(int status, String body, Map<String, String> headers, int missingBytes) {}
 
     RecordingServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
@@ -52,7 +52,13 @@ final class RecordingServer implements AutoCloseable {
     }
 
     synchronized RecordingServer answers(int status, String json, Map<String, String> headers) {
-        responses.add(new Response(status, "application/json", json, headers));
+        responses.add(new Response(status, json, headers, 0));
+        return this;
+    }
+
+    /** Queues a successful response whose connection is closed after this part of its body. */
+    synchronized RecordingServer truncates(String part, Map<String, String> headers) {
+        responses.add(new Response(200, part, headers, 1));
         return this;
     }
 
@@ -72,13 +78,15 @@ final class RecordingServer implements AutoCloseable {
                     exchange.getRequestURI().toString(),
                     Map.copyOf(exchange.getRequestHeaders()),
                     body));
-            response = responses.isEmpty() ? new Response(200, "application/json", "{}", Map.of()) : responses.remove();
+            response = responses.isEmpty() ? new Response(200, "{}", Map.of(), 0) : responses.remove();
         }
-        exchange.getResponseHeaders().add("Content-Type", response.type());
+        exchange.getResponseHeaders().add("Content-Type", "application/json");
         response.headers().forEach(exchange.getResponseHeaders()::add);
         var bytes = response.body().getBytes(UTF_8);
-        exchange.sendResponseHeaders(response.status(), bytes.length == 0 ? -1 : bytes.length);
+        exchange.sendResponseHeaders(
+                response.status(), bytes.length == 0 ? -1 : bytes.length + response.missingBytes());
         exchange.getResponseBody().write(bytes);
+        exchange.getResponseBody().flush();
         exchange.close();
     }
 
