@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Forwards a mutation to the leader, for clients that cannot follow a redirect.
@@ -236,14 +238,26 @@ public final class Forwarder implements AutoCloseable {
         }
     }
 
-    /** Treats 503 (not the leader) and 504 (outcome unknown) as failures, to be retried at the next leader. */
+    /** Treats 503 (usually not the leader) and 504 (outcome unknown) as failures, to be retried at the next leader. */
     private static Attempt judge(ClusterNode leader, HttpResponse<byte[]> response) {
         boolean ours = response.headers().firstValue(Api.NODE).isPresent();
         return switch (response.statusCode()) {
-            case SERVICE_UNAVAILABLE -> new Attempt.Failed(!ours, true, leader.node() + " is not the leader");
+            case SERVICE_UNAVAILABLE ->
+                new Attempt.Failed(!ours, true, leader.node() + " returned 503" + reasonIn(response));
             case GATEWAY_TIMEOUT -> new Attempt.Failed(true, true, leader.node() + " does not know the outcome");
             default -> new Attempt.Answered(response);
         };
+    }
+
+    /** The detail of a problem after a colon, without the advice that this node adds; empty if there is none. */
+    private static String reasonIn(HttpResponse<byte[]> response) {
+        try {
+            var detail =
+                    JsonMapper.shared().readTree(response.body()).path("detail").asString("");
+            return detail.isEmpty() ? "" : ": " + detail.replace(LeaderRouting.RETRY_ADVICE, "");
+        } catch (JacksonException _) {
+            return "";
+        }
     }
 
     /** Returns null if the request is abandoned; the leader notices because the connection to it is closed. */

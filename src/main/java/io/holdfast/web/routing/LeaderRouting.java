@@ -20,6 +20,8 @@ import org.springframework.http.HttpHeaders;
  */
 public final class LeaderRouting {
 
+    static final String RETRY_ADVICE = "; nothing was changed, try again shortly";
+
     /** The idempotency key of forwarded reads, which may be repeated freely. */
     static final IdempotencyKey READ_KEY = new IdempotencyKey("", "question");
 
@@ -204,8 +206,7 @@ public final class LeaderRouting {
     }
 
     public static Problem noLeader(String why) {
-        return Problem.of(ProblemType.NO_LEADER, why + "; nothing was changed, try again shortly")
-                .retryAfterSeconds(1);
+        return Problem.of(ProblemType.NO_LEADER, why + RETRY_ADVICE).retryAfterSeconds(1);
     }
 
     public static Problem outcomeUnknown(BufferedRequest bufferedRequest, String why) {

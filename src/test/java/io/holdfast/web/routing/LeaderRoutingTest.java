@@ -312,6 +312,22 @@ class LeaderRoutingTest {
         assertThat(n2.asked()).hasSize(6);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"detail":"data-1 has no leader; nothing was changed, try again shortly"} | n2 returned 503: data-1 has no leader
+            {}     | n2 returned 503
+            <html> | n2 returned 503
+            """)
+    void lastingUnavailabilityIsReportedWithTheLeadersReason(String body, String reason) throws Exception {
+        consensus.follow(n2.clusterNode());
+        for (int i = 0; i < 100; i++) {
+            n2.then(503, body);
+        }
+
+        assertThat(json(send(forwarding())).path("detail").asString())
+                .isEqualTo(reason + "; nothing was changed, try again shortly");
+    }
+
     /** Waiting requests must not block the request that would end their wait. */
     @Test
     void waitingRequestsBlockNoOthers() throws Exception {
