@@ -3,6 +3,8 @@ package io.holdfast.cluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,9 @@ public record ClusterView(
         List<NodeStatus> nodes,
         Map<String, List<String>> allotments,
         ClusterLayout layout) {
+
+    private static final Set<MembershipState> SERVING_READS =
+            Set.of(MembershipState.VOTER, MembershipState.DATA, MembershipState.EDGE);
 
     /** A cluster without labels. */
     public ClusterView(
@@ -54,6 +59,18 @@ public record ClusterView(
                             .toList());
         }
         return members;
+    }
+
+    /** The sorted names of the group's members and of all other nodes that serve reads. */
+    public List<String> servingNodes(RaftGroupView group) {
+        var others = nodes.stream()
+                .filter(status -> SERVING_READS.contains(status.standing()))
+                .map(NodeStatus::member);
+        return Stream.concat(group.peers().stream().map(PeerView::member), others)
+                .map(ClusterNode::node)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     public boolean leads() {

@@ -6,11 +6,7 @@ import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.ClientView;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.catalog.CacheDefinition;
-import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.MembershipState;
-import io.holdfast.cluster.NodeStatus;
-import io.holdfast.cluster.PeerView;
 import io.holdfast.core.NameSyntax;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemException;
@@ -18,7 +14,6 @@ import io.holdfast.web.RequestInput;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Checks the requests of clients that keep copies, and converts refusals to problems. */
@@ -101,14 +96,7 @@ public final class ClientLeaseOperations {
 
     public Listing list() {
         var cluster = coordinationGroup.view();
-        var nonVoters = cluster.nodes().stream()
-                .filter(node -> node.standing() == MembershipState.DATA || node.standing() == MembershipState.EDGE)
-                .map(NodeStatus::member);
-        var nodes = Stream.concat(cluster.coordination().peers().stream().map(PeerView::member), nonVoters)
-                .map(ClusterNode::node)
-                .distinct()
-                .sorted()
-                .toList();
+        var nodes = cluster.servingNodes(cluster.coordination());
         var byNode = leases.views(nodes);
         return new Listing(
                 byNode, nodes.stream().filter(node -> !byNode.containsKey(node)).toList());

@@ -3,21 +3,13 @@ package io.holdfast.cache.service;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CoherenceInspector;
-import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.MembershipState;
-import io.holdfast.cluster.NodeStatus;
-import io.holdfast.cluster.PeerView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Asks the nodes for their copies of an entry. */
 public final class EntryInspection {
-
-    private static final Set<MembershipState> SERVING_READS =
-            Set.of(MembershipState.VOTER, MembershipState.DATA, MembershipState.EDGE);
 
     private final CoordinationGroup coordinationGroup;
     private final CoherenceInspector views;
@@ -56,20 +48,12 @@ public final class EntryInspection {
         return views.refreshCounts(cache);
     }
 
-    /** The members of the group, and the other nodes that serve reads. */
     private List<String> nodes(String group) {
         var view = coordinationGroup.view();
         var named = view.groups().stream()
                 .filter(one -> one.group().equals(group))
                 .findFirst()
                 .orElse(view.coordination());
-        var serving = view.nodes().stream()
-                .filter(node -> SERVING_READS.contains(node.standing()))
-                .map(NodeStatus::member);
-        return Stream.concat(named.peers().stream().map(PeerView::member), serving)
-                .map(ClusterNode::node)
-                .distinct()
-                .sorted()
-                .toList();
+        return view.servingNodes(named);
     }
 }
