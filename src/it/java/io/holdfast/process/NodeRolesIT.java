@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the HTTP API at a data node and an edge node, with API keys. One data group is only on the data node. */
 @Timeout(600)
@@ -146,6 +148,45 @@ class NodeRolesIT {
             assertThat(lines.filter(line -> line.startsWith("event:")).findFirst())
                     .contains("event: lock.granted");
         }
+    }
+
+    /** No node has both data groups. */
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "d1", "e1"})
+    void cacheEventStreamCoversGroupsOnOtherNodes(String node) throws Exception {
+        var cache = "/caches/followed-" + node;
+        var keys = IntStream.range(0, 12).mapToObj(number -> "k" + number).toList();
+        cluster.put(node, cache, Map.of());
+        var request = request(node, API + cache + "/events").header("Accept", "text/event-stream");
+        try (var lines = client.send(request.build(), BodyHandlers.ofLines()).body()) {
+            keys.forEach(key -> cluster.put(node, cache + "/entries/" + key, Map.of()));
+
+            var events = lines.filter(line -> line.startsWith("data:") && line.contains("cache.written"))
+                    .limit(keys.size())
+                    .map(line -> JsonMapper.shared().readTree(line.substring("data:".length())))
+                    .toList();
+
+            assertThat(events).map(event -> event.path("key").asString()).containsExactlyInAnyOrderElementsOf(keys);
+            assertThat(events).map(event -> event.path("group").asString()).contains("data-0", "data-1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data-0", "data-1"})
+    void eventsOfADataGroupAreTheSameOnAllNodes(String group) {
+        var name = "same-" + group;
+        cluster.put("n1", "/caches/" + name, Map.of());
+        for (int key = 0; key < 12; key++) {
+            cluster.put("n1", "/caches/" + name + "/entries/k" + key, Map.of());
+        }
+        cluster.post("n1", "/caches/" + name + "/purge", Map.of("tags", List.of("a", "b")));
+        var feed = "/events?since=oldest&types=cache.written,cache.purged&group=" + group + "&prefix=" + name;
+
+        var events = cluster.get("e1", feed).path("events");
+
+        assertThat(events.findValuesAsString("type")).contains("cache.written", "cache.purged");
+        assertThat(cluster.get("n1", feed).path("events")).isEqualTo(events);
+        assertThat(cluster.get("d1", feed).path("events")).isEqualTo(events);
     }
 
     @Test

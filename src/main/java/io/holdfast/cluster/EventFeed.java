@@ -85,16 +85,34 @@ public final class EventFeed {
             return;
         }
         for (int place = 0; place < events.size(); place++) {
-            if (next - first == KEPT_MAX) {
-                floor = at(first++).id();
-            }
-            last = new EventId(index, place);
-            ring[(int) (next++ % KEPT_MAX)] = new FeedEvent(last, millis, events.get(place));
+            add(new FeedEvent(new EventId(index, place), millis, events.get(place)));
         }
-        if (waiting > 0) {
-            notifyAll();
+        wakeReaders();
+    }
+
+    /**
+     * Adds consecutive events from another node's feed of the same group, except those that this feed already has.
+     *
+     * @param after the position before the first of them; if this feed ends earlier, it {@linkplain #skipTo skips} there
+     */
+    public synchronized void merge(EventId after, List<FeedEvent> events) {
+        if (after.compareTo(last) > 0) {
+            skipTo(after);
         }
-        signalListeners();
+        var unseen =
+                events.stream().filter(event -> event.id().compareTo(last) > 0).toList();
+        if (!unseen.isEmpty()) {
+            unseen.forEach(this::add);
+            wakeReaders();
+        }
+    }
+
+    private void add(FeedEvent event) {
+        if (next - first == KEPT_MAX) {
+            floor = at(first++).id();
+        }
+        last = event.id();
+        ring[(int) (next++ % KEPT_MAX)] = event;
     }
 
     /**
@@ -106,8 +124,7 @@ public final class EventFeed {
         first = next;
         floor = latest;
         last = floor;
-        notifyAll();
-        signalListeners();
+        wakeReaders();
     }
 
     /** The id of the latest event, even if it is no longer in the buffer. */
@@ -183,15 +200,17 @@ public final class EventFeed {
         listeners.remove(listener);
     }
 
-    private void signalListeners() {
+    private void wakeReaders() {
+        if (waiting > 0) {
+            notifyAll();
+        }
         listeners.forEach(Semaphore::release);
     }
 
-    /** Wakes all waiting threads, because the node is stopping. */
+    /** Wakes all waiting threads, because the feed gets no further events. */
     public synchronized void close() {
         closed = true;
-        notifyAll();
-        signalListeners();
+        wakeReaders();
     }
 
     public synchronized boolean isClosed() {

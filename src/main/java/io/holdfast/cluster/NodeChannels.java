@@ -8,7 +8,8 @@ public interface NodeChannels {
 
     /** The recipients of messages. */
     enum Channel {
-        HISTORY(-1);
+        HISTORY(-1),
+        EVENTS(-2);
 
         private final byte tag;
 

@@ -37,8 +37,7 @@ class CacheEventController {
             `/events`: without `since`, it starts now; for long polling, pass `last` as `since`, with `wait`; with \
             `Accept: text/event-stream`, it is a stream that can be resumed with `Last-Event-ID`. An id contains a \
             position for each group, so it is valid only for this feed, but on any node. Events of one group are in \
-            the order in which they were applied; there is no order between groups. A node that has no replica of one \
-            of the groups answers 503.""")
+            the order in which they were applied; there is no order between groups.""")
     @Nullable
     ResponseEntity<Object> list(
             @PathVariable String cache,

@@ -26,11 +26,13 @@ class EventController {
 
     private final EventReader coordination;
     private final DataGroups groups;
+    private final DataGroupFeeds dataFeeds;
     private final EventStreams streams;
 
-    EventController(EventReader coordination, DataGroups groups, EventStreams streams) {
+    EventController(EventReader coordination, DataGroups groups, DataGroupFeeds dataFeeds, EventStreams streams) {
         this.coordination = coordination;
         this.groups = groups;
+        this.dataFeeds = dataFeeds;
         this.streams = streams;
     }
 
@@ -89,9 +91,8 @@ class EventController {
             return coordination;
         }
         for (int number = 0; number < groups.count(); number++) {
-            var port = groups.group(number);
-            if (port.name().equals(group)) {
-                return coordination.of(port);
+            if (groups.group(number).name().equals(group)) {
+                return coordination.of(group, dataFeeds.open(number));
             }
         }
         throw ProblemException.badRequest("there is no group " + RequestInput.quoted(group)

@@ -34,6 +34,6 @@ interface EventCursor {
         return null;
     }
 
-    /** Whether the feed has ended because the node is stopping. */
+    /** Whether the feed has ended: the node is stopping, or no longer receives the events of a group. */
     boolean isClosed();
 }

@@ -3,7 +3,6 @@ package io.holdfast.web.event;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.EventFeed;
 import io.holdfast.cluster.EventFeed.EventId;
 import io.holdfast.cluster.EventFeed.FeedEvent;
@@ -100,7 +99,7 @@ public final class EventReader {
     private final List<EventMapping> forms;
     private final Set<String> types = new TreeSet<>();
 
-    public EventReader(CoordinationGroup coordinationGroup, List<EventMapping> forms) {
+    EventReader(CoordinationGroup coordinationGroup, List<EventMapping> forms) {
         this(coordinationGroup, CoordinationGroup.GROUP, coordinationGroup::events, forms);
     }
 
@@ -114,14 +113,8 @@ public final class EventReader {
     }
 
     /** A reader for the events of a data group, with the same mappings. */
-    EventReader of(DataGroup group) {
-        var other = group.events();
-        if (other == null) {
-            var leader = group.leader();
-            throw new NoLeaderException("this node has no copy of " + group.name() + ", so it cannot show its events; "
-                    + (leader == null ? "its leader is not known" : "ask " + leader.node() + ", which leads it"));
-        }
-        return new EventReader(coordinationGroup, group.name(), () -> other, forms);
+    EventReader of(String dataGroup, Supplier<EventFeed> events) {
+        return new EventReader(coordinationGroup, dataGroup, events, forms);
     }
 
     /**
@@ -250,7 +243,12 @@ public final class EventReader {
         return new Page(chosen, position);
     }
 
-    private @Nullable ApiEvent form(Event event) {
+    /** The event as the API shows it; null if it is not public. */
+    @Nullable
+    ApiEvent form(Event event) {
+        if (event instanceof CopiedEvent copied) {
+            return copied.form();
+        }
         for (var one : forms) {
             var form = one.of(event);
             if (form != null) {

@@ -7,6 +7,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -19,11 +21,13 @@ public final class ResourceEvents {
 
     private final EventReader coordination;
     private final DataGroups groups;
+    private final DataGroupFeeds dataFeeds;
     private final EventStreams streams;
 
-    public ResourceEvents(EventReader coordination, DataGroups groups, EventStreams streams) {
+    ResourceEvents(EventReader coordination, DataGroups groups, DataGroupFeeds dataFeeds, EventStreams streams) {
         this.coordination = coordination;
         this.groups = groups;
+        this.dataFeeds = dataFeeds;
         this.streams = streams;
     }
 
@@ -47,10 +51,11 @@ public final class ResourceEvents {
         var unused = coordination.feed();
         var feeds = new ArrayList<GroupFeed>();
         feeds.add(new GroupFeed(CoordinationGroup.GROUP, coordination));
-        for (int number = 0; number < groups.count(); number++) {
-            var group = groups.group(number);
-            feeds.add(new GroupFeed(group.name(), coordination.of(group)));
-        }
+        // Each group without a local replica takes a round trip to its leader.
+        IntStream.range(0, groups.count())
+                .boxed()
+                .gather(Gatherers.mapConcurrent(Math.max(1, groups.count()), this::open))
+                .forEachOrdered(feeds::add);
         return streams.answer(
                 from -> new MergedEventCursor(
                         feeds, form -> form.name().equals(name) && form.type().startsWith(kind + '.'), from),
@@ -59,5 +64,10 @@ public final class ResourceEvents {
                 EVENTS_AT_ONCE,
                 request,
                 response);
+    }
+
+    private GroupFeed open(int number) {
+        var group = groups.group(number).name();
+        return new GroupFeed(group, coordination.of(group, dataFeeds.open(number)));
     }
 }

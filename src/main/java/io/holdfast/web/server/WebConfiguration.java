@@ -10,8 +10,6 @@ import io.holdfast.web.AccessProperties;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.SessionOwners;
-import io.holdfast.web.event.EventMapping;
-import io.holdfast.web.event.EventReader;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
 import io.holdfast.web.routing.AnyNodeCollection;
@@ -51,11 +49,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({EdgeProperties.class, AccessProperties.class})
 class WebConfiguration {
-
-    @Bean
-    EventReader eventReader(CoordinationGroup coordinationGroup, List<EventMapping> forms) {
-        return new EventReader(coordinationGroup, forms);
-    }
 
     @Bean
     GrantClaims claims(CoordinationGroup coordinationGroup) {
