@@ -1,5 +1,6 @@
 package io.holdfast.process;
 
+import io.holdfast.testing.Authority;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,15 @@ record ClusterPlan(
     ClusterPlan withNames() {
         return new ClusterPlan(name, nodes, jar, jvmOptions, properties, access, environment, true)
                 .with("holdfast.security.trusted-network", true);
+    }
+
+    /** Uses mutual TLS between the nodes, with an SSL bundle named {@code node}. */
+    ClusterPlan withPeerTls(Authority authority) {
+        var bundle = "spring.ssl.bundle.pem.node.";
+        return with(bundle + "keystore.certificate", "file:" + authority.certificate("{node}"))
+                .with(bundle + "keystore.private-key", "file:" + authority.key("{node}"))
+                .with(bundle + "truststore.certificate", "file:" + authority.root())
+                .with("holdfast.tls.bundle", "node");
     }
 
     /** Uses small snapshots and segments, so that faults occur while they are being written and deleted. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.process.Reply.Answered;
+import io.holdfast.testing.Authority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures three nodes behind delaying relays; see docs/internals/long-links.md. Not part of the build; run it on an
@@ -128,9 +130,11 @@ class LongLinksTrial {
         }
     }
 
+    /** TLS is the harder case, because its handshake adds a round trip to each new connection. */
     @Test
-    void everyFrozenLeaderIsReplacedWithinEightSeconds() {
-        var cluster = openAt(VERY_FAR);
+    void everyFrozenLeaderIsReplacedWithinEightSeconds(@TempDir Path secrets) {
+        var authority = Authority.of(secrets, "n1,127.0.0.1", "n2,127.0.0.1", "n3,127.0.0.1");
+        var cluster = openAt(VERY_FAR, ClusterPlan.of("regions-tls", 3).withPeerTls(authority));
         var millis = new ArrayList<Long>();
         try (var api = new RetryingClient(cluster)) {
             for (int freeze = 0; freeze < FREEZES; freeze++) {
@@ -152,8 +156,11 @@ class LongLinksTrial {
     }
 
     private ProcessCluster openAt(Duration roundTrip) {
-        return artifacts.of(ProcessCluster.open(
-                ClusterPlan.of("regions", 3), links -> links.distance(NODES, roundTrip, Duration.ZERO)));
+        return openAt(roundTrip, ClusterPlan.of("regions", 3));
+    }
+
+    private ProcessCluster openAt(Duration roundTrip, ClusterPlan plan) {
+        return artifacts.of(ProcessCluster.open(plan, links -> links.distance(NODES, roundTrip, Duration.ZERO)));
     }
 
     private static void moveThirdNode(Links links, Duration roundTrip) {

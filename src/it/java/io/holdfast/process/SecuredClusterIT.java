@@ -74,7 +74,6 @@ class SecuredClusterIT {
     }
 
     private static ClusterPlan plan() {
-        var bundle = "spring.ssl.bundle.pem.node.";
         return ClusterPlan.of("secured", NODES.size())
                 .watchedBy(admin)
                 .with("holdfast.raft.election-timeout-min", "1500ms")
@@ -82,10 +81,7 @@ class SecuredClusterIT {
                 .with("holdfast.security.authentication", "required")
                 .with("holdfast.security.cluster-secret", CLUSTER_SECRET)
                 .with("holdfast.security.admin-key", ADMIN_KEY)
-                .with(bundle + "keystore.certificate", "file:" + authority.certificate("{node}"))
-                .with(bundle + "keystore.private-key", "file:" + authority.key("{node}"))
-                .with(bundle + "truststore.certificate", "file:" + authority.root())
-                .with("holdfast.tls.bundle", "node")
+                .withPeerTls(authority)
                 .with("server.ssl.bundle", "node")
                 .with("server.http2.enabled", "true");
     }
