@@ -53,8 +53,10 @@ class MirrorIT {
 
     @AfterEach
     void close() {
-        http.close();
-        redis.close();
+        try (var _ = redis;
+                var _ = http) {
+            // Either is null if the set-up failed.
+        }
     }
 
     @Test
