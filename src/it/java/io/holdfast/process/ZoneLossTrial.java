@@ -2,23 +2,13 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.placement.HashSlots;
-import io.holdfast.placement.SlotTable;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import tools.jackson.databind.JsonNode;
 
 /** Kills each of three zones of two nodes in turn, and measures how long each group accepts no write. */
 @Timeout(900)
@@ -30,40 +20,26 @@ class ZoneLossTrial {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration GAP_MAX = Duration.ofSeconds(2);
     private static final Duration OUTAGE = Duration.ofSeconds(5);
-    private static final Duration REST = Duration.ofMillis(100);
+    private static final Duration INTERVAL = Duration.ofMillis(100);
 
     @RegisterExtension
     final FailureArtifacts failureArtifacts = new FailureArtifacts();
 
-    private volatile List<String> survivors = List.of("n1", "n2", "n3");
-    private volatile boolean stopping;
+    private List<String> survivors = List.of("n1", "n2", "n3");
 
     @Test
     void everyGroupWritesWithinTwoSecondsAndLosesNothing() throws Exception {
         var cluster = startCluster();
         var gaps = new ArrayList<Duration>();
         try (var client = new RetryingClient(cluster);
-                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var writers = IntStream.range(-1, GROUPS)
-                    .mapToObj(group -> new GroupWriter(client, group))
-                    .toList();
+                var writers = new GroupWriters(client, GROUPS, INTERVAL, survivors)) {
             awaitSettled(client);
-            var running =
-                    writers.stream().map(writer -> threads.submit(writer::run)).toList();
-            try {
-                for (var zone : ZONES) {
-                    gaps.addAll(loseZone(cluster, client, zone, writers));
-                }
-            } finally {
-                stopping = true;
+            writers.startSessionOpener();
+            IntStream.range(0, GROUPS).forEach(writers::startSender);
+            for (var zone : ZONES) {
+                gaps.addAll(loseZone(cluster, client, zone, writers));
             }
-            for (var writer : running) {
-                writer.get();
-            }
-            writers.forEach(GroupWriter::verify);
-            System.out.printf(
-                    "%d acknowledged writes verified%n",
-                    writers.stream().mapToInt(writer -> writer.successes.size()).sum());
+            writers.stopAndVerify();
         }
         assertThat(gaps).allSatisfy(gap -> assertThat(gap).isLessThan(GAP_MAX));
     }
@@ -84,11 +60,12 @@ class ZoneLossTrial {
     }
 
     private List<Duration> loseZone(
-            ProcessCluster cluster, RetryingClient client, List<String> zone, List<GroupWriter> writers)
+            ProcessCluster cluster, RetryingClient client, List<String> zone, GroupWriters writers)
             throws InterruptedException {
         cluster.repair();
         survivors =
                 cluster.names().stream().filter(node -> !zone.contains(node)).toList();
+        writers.use(survivors);
         awaitSettled(client);
         Await.until(
                 TIMEOUT,
@@ -100,10 +77,7 @@ class ZoneLossTrial {
         long killed = System.nanoTime();
         zone.forEach(cluster::kill);
         Thread.sleep(OUTAGE);
-        long end = System.nanoTime();
-        var gaps = writers.stream()
-                .map(writer -> ServiceGap.longest(killed, end, writer.successes).length())
-                .toList();
+        var gaps = writers.longestGaps(killed);
         System.out.printf(
                 "killed %s; leaders were %s; longest gaps in ms: %s%n",
                 zone, leaders, gaps.stream().map(Duration::toMillis).toList());
@@ -125,65 +99,5 @@ class ZoneLossTrial {
                 () -> client.get(survivors.getFirst(), "/cluster"),
                 view -> view.at("/survives/summary").asString("").equals("any one zone")
                         && view.at("/rebalancing/remaining").asInt() == 0);
-    }
-
-    /** Writes to one group through the surviving nodes: it opens sessions, or sends to a queue with a single shard. */
-    private final class GroupWriter {
-
-        private final RetryingClient client;
-        private final @Nullable String queue;
-        private final Collection<Long> successes = new ConcurrentLinkedQueue<>();
-        private final List<String> acknowledged = new ArrayList<>();
-
-        /** @param group -1 for the coordination group */
-        GroupWriter(RetryingClient client, int group) {
-            this.client = client;
-            this.queue = group < 0 ? null : "/queues/" + queueIn(group);
-            if (queue != null) {
-                client.put("n1", queue, Map.of("shards", 1, "visibility", "30m"));
-            }
-        }
-
-        private static String queueIn(int group) {
-            var slots = SlotTable.striped(GROUPS);
-            return IntStream.range(0, HashSlots.COUNT)
-                    .mapToObj(number -> "q" + number)
-                    .filter(name -> slots.group(HashSlots.of(name, 0)) == group)
-                    .findFirst()
-                    .orElseThrow();
-        }
-
-        void run() {
-            for (int turn = 0; !stopping; turn++) {
-                var nodes = survivors;
-                var node = nodes.get(turn % nodes.size());
-                if (queue == null) {
-                    acknowledged.add(client.post(node, "/sessions", Map.of("name", "s" + turn, "ttl", "30m"))
-                            .path("session")
-                            .asString());
-                } else {
-                    client.post(node, queue + "/messages", Map.of("text", "m" + turn));
-                    acknowledged.add("m" + turn);
-                }
-                successes.add(System.nanoTime());
-                LockSupport.parkNanos(REST.toNanos());
-            }
-        }
-
-        void verify() {
-            var node = survivors.getFirst();
-            if (queue == null) {
-                assertThat(acknowledged)
-                        .allMatch(session ->
-                                client.get(node, "/sessions/" + session).has("session"));
-                return;
-            }
-            var received = Stream.generate(() -> client.post(node, queue + "/receive", Map.of("max", 100))
-                            .path("messages"))
-                    .takeWhile(messages -> !messages.isEmpty())
-                    .flatMap(JsonNode::valueStream)
-                    .map(message -> message.at("/body/text").asString());
-            assertThat(received).containsExactlyElementsOf(acknowledged);
-        }
     }
 }
