@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.group.LeaderLossDetector;
+import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.testing.Eventually;
@@ -13,10 +14,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.util.ReflectionTestUtils;
 
 @Timeout(120)
 @Slow
@@ -42,6 +45,28 @@ class LeaderLossDetectorTest {
 
             cluster.awaitLeader();
             // The election timeout counts from the last heartbeat, and there are four a second.
+            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(ELECTION_TIMEOUT.minusSeconds(1));
+        }
+    }
+
+    /** As in the loss of a zone: the others defer to a follower that then fails before it starts the election. */
+    @Test
+    void anotherFollowerTakesOverIfTheChosenCandidateAlsoFails() throws Exception {
+        try (var cluster = new LocalCluster(root, 5)
+                .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))
+                .startAll()) {
+            cluster.awaitContact();
+            var leader = cluster.awaitLeader();
+            var chosen = Collections.max(cluster.others(leader));
+            var connections = (PeerClients) ReflectionTestUtils.getField(cluster.raftNode(chosen), "peerClients");
+            connections.onDisconnect(_ -> {});
+
+            long begun = System.nanoTime();
+            cluster.stop(leader);
+            Thread.sleep(Duration.ofMillis(300));
+            cluster.stop(chosen);
+            cluster.awaitLeader();
+
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(ELECTION_TIMEOUT.minusSeconds(1));
         }
     }

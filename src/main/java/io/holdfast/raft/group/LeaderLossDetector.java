@@ -13,9 +13,12 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ public final class LeaderLossDetector {
     private static final int CONNECT_MILLIS = 200;
     private static final int LISTEN_MILLIS = 100;
     private static final long RPC_TIMEOUT_MILLIS = 300;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLossDetector.class);
 
     private final Supplier<List<LocalGroup>> groups;
@@ -56,12 +60,37 @@ public final class LeaderLossDetector {
         }
     }
 
+    /**
+     * Retries until the election timeout takes over, because a round can end without a candidate: the chosen one may
+     * fail too, or a log may grow between two reports.
+     */
     private void replace(LocalGroup group, ClusterNode leader) {
-        var own = probe(group, leader.peer());
         var here = group.division();
-        if (!own.isLost() || here == null) {
+        if (here == null) {
             return;
         }
+        long deadline = System.nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(here.properties().minRpcTimeoutMs());
+        do {
+            var own = probe(group, leader.peer());
+            if (own.isLost() && isChosen(own, askOtherVoters(group, here, leader), here)) {
+                LOG.info("the process of {} has exited: starting an election in group={}", leader.node(), group.name());
+                group.standForElection(own.term());
+                return;
+            }
+            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        } while (leader.equals(group.leader()) && System.nanoTime() - deadline < 0);
+    }
+
+    /** A voter that does not confirm the loss may already be a candidate, and a second one would split the vote. */
+    private static boolean isChosen(LeaderLoss own, List<LeaderLoss> others, RaftServer.Division here) {
+        boolean isMajority =
+                (1 + others.size()) * 2 > here.getRaftConf().getCurrentPeers().size();
+        return isMajority && others.stream().allMatch(other -> other.isLost() && isAhead(own, other));
+    }
+
+    /** Returns the reports of those that respond in time. */
+    private List<LeaderLoss> askOtherVoters(LocalGroup group, RaftServer.Division here, ClusterNode leader) {
         var voters = here.getRaftConf().getCurrentPeers();
         var request = new AskLeaderLoss(group.name(), leader.peer());
         // Each voter connects to the leader before it responds.
@@ -71,19 +100,14 @@ public final class LeaderLossDetector {
                         && !voter.getId().toString().equals(leader.peer()))
                 .map(voter -> peerClients.ask(voter.getAddress(), request, timeoutMillis))
                 .toList();
-        var losses = asked.stream()
+        return asked.stream()
                 .map(LeaderLossDetector::lossOf)
                 .filter(Objects::nonNull)
                 .toList();
-        boolean isMajority = (1 + losses.size()) * 2 > voters.size();
-        if (isMajority && losses.stream().allMatch(other -> isAhead(own, other))) {
-            LOG.info("the process of {} has exited: starting an election in group={}", leader.node(), group.name());
-            group.standForElection(own.term());
-        }
     }
 
     private static @Nullable LeaderLoss lossOf(CompletableFuture<PeerResponse> answer) {
-        return answer.handle((value, _) -> value instanceof LeaderLoss loss && loss.isLost() ? loss : null)
+        return answer.handle((value, _) -> value instanceof LeaderLoss loss ? loss : null)
                 .join();
     }
 
