@@ -9,6 +9,7 @@ import io.holdfast.cache.model.Rule;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Slow;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -44,6 +45,19 @@ class CacheSimulationTest {
             Rule.DELETES_LEAVE_A_MARK,
             Rule.MARKS_LEAVE_A_HORIZON,
             Rule.ENDS_ARE_WRITTEN_BACK);
+
+    /** The first seed to try for each rule whose removal causes a violation with only a few seeds. */
+    private static final Map<Enum<?>, Integer> FIRST_SEEDS = Map.of(
+            Rule.OWN_DROPS_INVALIDATE, 460,
+            Rule.TERM_REPORT_NAMES_TERM, 220,
+            Rule.TERM_REPORT_NAMES_MEMBER, 1_600,
+            Rule.TERMS_ARE_KEPT, 220,
+            Rule.REPEATED_WRITES_BRING_NO_COPY, 240,
+            Rule.PURGES_INVALIDATE_WRITES, 280,
+            Rule.DUE_WAITS_FOR_THE_LOG, 590,
+            ClientRule.GRANT_PRECEDES_READ, 200,
+            ClientRule.LEASE_COUNTS_FROM_REQUEST, 1_230,
+            ClientRule.COPY_EXPIRES_WITH_ENTRY, 240);
 
     @Test
     void everyInvariantHoldsUnderRandomFaults() {
@@ -97,7 +111,7 @@ class CacheSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LEASE_WITHIN_NODE_LEASE")
     @Slow
     void removingAClientRuleLeavesAnOutdatedCopy(ClientRule rule) {
-        assertThatThrownBy(() -> LongStream.rangeClosed(1, SEEDS_WITHOUT_A_RULE)
+        assertThatThrownBy(() -> LongStream.rangeClosed(FIRST_SEEDS.getOrDefault(rule, 1), SEEDS_WITHOUT_A_RULE)
                         .forEach(seed -> SimulatedCaches.runWithClients(seed, STEPS, rule)))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageStartingWith("client");
@@ -113,7 +127,7 @@ class CacheSimulationTest {
     @Slow
     void removingARuleViolatesAnInvariant(Rule rule) {
         var broken = "";
-        for (long seed = 1; seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
+        for (long seed = FIRST_SEEDS.getOrDefault(rule, 1); seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
             try {
                 SimulatedCaches.run(seed, STEPS, new Rules(rule));
             } catch (InvariantViolation e) {
