@@ -571,7 +571,7 @@
             </activation>
             <properties>
                 <!-- The slow tests spend half of their time waiting, so more JVMs than processors pay off. -->
-                <test.processes-max>3</test.processes-max>
+                <test.processes-max>4</test.processes-max>
             </properties>
             <build>
                 <plugins>
