@@ -1,6 +1,9 @@
 package io.holdfast;
 
 import io.holdfast.cluster.NameCache;
+import io.holdfast.startup.JarCommands;
+import io.holdfast.startup.StartFailure;
+import io.holdfast.startup.UnsafeAccess;
 import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;

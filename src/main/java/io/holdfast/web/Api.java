@@ -1,6 +1,6 @@
 package io.holdfast.web;
 
-/** The path prefix and the header names of the HTTP API. */
+/** The path prefix, header names and request attributes of the HTTP API. */
 public final class Api {
 
     /** The path prefix of all operations. */
@@ -39,6 +39,9 @@ public final class Api {
     public static final String IF_FENCE = "If-Fence";
 
     public static final String API_KEY = "X-Api-Key";
+
+    /** The request attribute with the exception that aborted a response after it had started. */
+    public static final String ABORT_CAUSE = Api.class.getName() + ".abortCause";
 
     private Api() {}
 }

@@ -63,7 +63,8 @@ final class Packages {
             Set.of("core", SESSION, NODES, "replica", "wire", "store", "cluster", "placement", "tls", "backup");
 
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
-            Map.entry("", Set.of("core", SESSION, "cluster", "raft.backup")),
+            Map.entry("", Set.of("cluster", "startup")),
+            Map.entry("startup", Set.of("core", SESSION, "cluster", "raft.backup")),
             Map.entry("core", Set.of()),
             Map.entry(SESSION, Set.of("core")),
             Map.entry("replica", Set.of("core", SESSION)),
@@ -79,6 +80,7 @@ final class Packages {
             Map.entry("web.event", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("web.openapi", Set.of("web", "web.event", "web.routing")),
             Map.entry("web.history", Set.of("core", "cluster", "web", "web.openapi")),
+            Map.entry("web.admin", Set.of("core", "cluster", "web", "web.openapi", "web.routing")),
             Map.entry("web.server", Set.of("core", "cluster", "tls", "web", "web.event", "web.openapi", "web.routing")),
             Map.entry("security", Set.of("core", "cluster", "web", "web.routing")),
             Map.entry("actuator", Set.of("core", "cluster")));

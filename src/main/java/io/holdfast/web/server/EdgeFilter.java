@@ -59,9 +59,9 @@ public final class EdgeFilter extends HttpFilter {
                         "a path must not contain semicolons; write a semicolon in a name as %3B");
             }
             admit(request, PathPrefix.applyTo(request, response), chain);
-            if (request.getAttribute(BackupController.FAILURE) instanceof Exception broken) {
-                // Close the connection, or a truncated archive would appear complete to the client.
-                throw new CloseNowException("the backup was aborted", broken);
+            if (request.getAttribute(Api.ABORT_CAUSE) instanceof Exception broken) {
+                // Close the connection, or a truncated body would appear complete to the client.
+                throw new CloseNowException("the response was aborted", broken);
             }
         } catch (ProblemException e) {
             problems.write(request, response, e.problem());

@@ -10,8 +10,6 @@ import io.holdfast.web.AccessProperties;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.SessionOwners;
-import io.holdfast.web.openapi.ApiDocs;
-import io.holdfast.web.openapi.OperationDocs;
 import io.holdfast.web.routing.AnyNodeCollection;
 import io.holdfast.web.routing.BufferedRequestReader;
 import io.holdfast.web.routing.CoordinationMutation;
@@ -28,7 +26,6 @@ import io.holdfast.web.routing.MutationArgumentResolver;
 import io.holdfast.web.routing.RoutingFilter;
 import io.holdfast.web.routing.SpareFilter;
 import io.holdfast.web.routing.TicketWaits;
-import io.holdfast.web.server.ClusterController.ClusterStatusView;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.DispatcherType;
@@ -219,15 +216,5 @@ class WebConfiguration {
                 }
             }
         };
-    }
-
-    @Bean
-    ApiDocs clusterDocs() {
-        return ApiDocs.of(
-                OperationDocs.of("getCluster", ClusterStatusView.class).needsNoMajority(),
-                OperationDocs.of("getClusterLoad", LoadResponses.LoadView.class).needsNoMajority(),
-                OperationDocs.of("verifyCluster", VerificationController.VerificationView.class)
-                        .unfenced(),
-                OperationDocs.of("getBackup"));
     }
 }

@@ -1,0 +1,78 @@
+package io.holdfast.startup;
+
+import io.holdfast.core.Primitive;
+import io.holdfast.raft.backup.DiskBackup;
+import io.holdfast.session.SessionPrimitive;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** {@code backup save --from-disk DIR FILE}: writes a backup without starting a node. */
+final class DiskBackupCommand {
+
+    static final String NAME = "backup";
+
+    private static final List<String> WORDS = List.of(NAME, "save", "--from-disk");
+    private static final int FAILED = 1;
+
+    private DiskBackupCommand() {}
+
+    /** Returns the exit code. */
+    static int run(List<String> arguments, PrintStream out, PrintStream err) {
+        if (arguments.size() != WORDS.size() + 2
+                || !arguments.subList(0, WORDS.size()).equals(WORDS)) {
+            err.println("holdfast: the only supported command is: backup save --from-disk DIR FILE");
+            return JarCommands.USAGE_ERROR;
+        }
+        LoggingSystem.get(DiskBackupCommand.class.getClassLoader())
+                .setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.ERROR);
+        try {
+            var root = Path.of(arguments.get(WORDS.size()));
+            var archive = Path.of(arguments.getLast());
+            var indexes = new DiskBackup(root, primitives()).save(archive);
+            indexes.forEach((group, index) -> out.println(group + " ends at log index " + index));
+            out.printf(
+                    "Saved %s in %s, %d KB. Changes that had not reached this node are not in it.%n",
+                    root, archive, Files.size(archive) / 1_024);
+            return 0;
+        } catch (IOException | RuntimeException e) {
+            err.println(
+                    "holdfast: nothing was saved: " + (e instanceof DiskBackup.RefusedException ? e.getMessage() : e));
+            return FAILED;
+        }
+    }
+
+    /**
+     * The primitives that a running node registers as beans. Each is a constant in its class; sessions are part of
+     * every group.
+     */
+    private static List<Primitive<?, ?>> primitives() {
+        var scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.setResourcePattern("**/*Primitive.class");
+        scanner.addIncludeFilter(new AssignableTypeFilter(Primitive.class));
+        var found = new TreeMap<Integer, Primitive<?, ?>>();
+        for (var candidate : scanner.findCandidateComponents(DiskBackupCommand.class.getPackageName())) {
+            var type = ClassUtils.resolveClassName(Objects.requireNonNull(candidate.getBeanClassName()), null);
+            ReflectionUtils.doWithLocalFields(type, field -> {
+                if (Modifier.isStatic(field.getModifiers())
+                        && field.getType() == type
+                        && field.get(null) instanceof Primitive<?, ?> primitive) {
+                    found.put(primitive.number(), primitive);
+                }
+            });
+        }
+        found.remove(SessionPrimitive.SESSIONS.number());
+        return List.copyOf(found.values());
+    }
+}

@@ -1,0 +1,160 @@
+package io.holdfast.web.admin;
+
+import io.holdfast.core.AccessRole;
+import io.holdfast.web.Caller;
+import io.holdfast.web.DefinitionKind;
+import io.holdfast.web.DefinitionKind.Stored;
+import io.holdfast.web.ProblemException;
+import io.holdfast.web.RequestInput;
+import io.holdfast.web.admin.DefinitionsPlan.Action;
+import io.holdfast.web.admin.DefinitionsPlan.Change;
+import io.holdfast.web.admin.DefinitionsPlan.Difference;
+import io.holdfast.web.routing.JsonInput;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Exports the definitions of the cluster, and compares a definitions file with them. */
+@Component
+final class DefinitionsCatalog {
+
+    private static final int PAGE_ROWS = 500;
+    private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
+
+    private final DefinitionKind<?> queues;
+    private final DefinitionKind<?> caches;
+    private final DefinitionKind<?> semaphores;
+    private final JsonMapper mapper;
+    private final JsonInput input;
+
+    DefinitionsCatalog(List<DefinitionKind<?>> kinds, JsonMapper mapper, JsonInput input) {
+        this.queues = named(kinds, "queue");
+        this.caches = named(kinds, "cache");
+        this.semaphores = named(kinds, "semaphore");
+        this.mapper = mapper;
+        this.input = input;
+    }
+
+    private static DefinitionKind<?> named(List<DefinitionKind<?>> kinds, String name) {
+        return kinds.stream()
+                .filter(kind -> kind.kind().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    DefinitionsFile export(String prefix) {
+        return new DefinitionsFile(export(queues, prefix), export(caches, prefix), export(semaphores, prefix));
+    }
+
+    private <S> Map<String, Object> export(DefinitionKind<S> kind, String prefix) {
+        var section = new LinkedHashMap<String, Object>();
+        stored(kind, prefix)
+                .forEach((name, stored) -> section.put(name, differing(stored.settings(), kind.defaults())));
+        return section;
+    }
+
+    /**
+     * Validates the whole file and lists its differences from the cluster.
+     *
+     * @throws ProblemException for the first definition that cannot be applied, or that the caller may not read
+     */
+    DefinitionsPlan plan(DefinitionsFile file, Caller caller) {
+        var sections = Stream.of(file.queues(), file.caches(), file.semaphores())
+                .filter(Objects::nonNull)
+                .toList();
+        if (sections.isEmpty()) {
+            throw ProblemException.badRequest(
+                    "there are no definitions; specify \"queues\", \"caches\" or \"semaphores\"");
+        }
+        var changes = new ArrayList<>(changes(queues, file.queues(), caller));
+        changes.addAll(changes(caches, file.caches(), caller));
+        changes.addAll(changes(semaphores, file.semaphores(), caller));
+        return new DefinitionsPlan(
+                changes, sections.stream().mapToInt(Map::size).sum() - changes.size());
+    }
+
+    private <S> List<Change> changes(DefinitionKind<S> kind, @Nullable Map<String, Object> section, Caller caller) {
+        if (section == null || section.isEmpty()) {
+            return List.of();
+        }
+        var wanted = new TreeMap<String, Object>();
+        section.forEach((spelling, settings) -> {
+            var name = RequestInput.normal(spelling);
+            caller.require(AccessRole.READER, kind.kind(), name);
+            if (!(settings instanceof Map)) {
+                throw invalid(kind, name, "its settings must be an object in braces");
+            }
+            if (wanted.put(name, settings) != null) {
+                throw invalid(kind, name, "it is defined twice, in different Unicode forms; remove one");
+            }
+        });
+        var stored = stored(kind, "");
+        var changes = wanted.entrySet().stream()
+                .map(entry -> change(kind, entry.getKey(), entry.getValue(), stored.get(entry.getKey())))
+                .filter(change -> change.action() == Action.CREATE
+                        || !change.differences().isEmpty())
+                .toList();
+        long created = changes.stream()
+                .filter(change -> change.action() == Action.CREATE)
+                .count();
+        if (stored.size() + created > kind.countMax()) {
+            throw ProblemException.badRequest(
+                    "the cluster would exceed its limit of %d %ss; define fewer, or delete some"
+                            .formatted(kind.countMax(), kind.kind()));
+        }
+        return changes;
+    }
+
+    private <S> Change change(DefinitionKind<S> kind, String name, Object requested, @Nullable Stored<S> stored) {
+        var resolved = resolve(kind, name, requested, stored == null ? null : stored.settings());
+        var settings = differing(resolved, kind.defaults());
+        var differences = new ArrayList<Difference>();
+        if (stored == null) {
+            settings.forEach((setting, value) -> differences.add(new Difference(setting, null, value.toString())));
+            return new Change(Action.CREATE, kind.kind(), name, null, settings, differences);
+        }
+        var before = mapper.convertValue(stored.settings(), FIELDS);
+        differing(resolved, stored.settings())
+                .forEach((setting, value) -> differences.add(
+                        new Difference(setting, String.valueOf(before.get(setting)), value.toString())));
+        return new Change(Action.UPDATE, kind.kind(), name, stored.version(), settings, differences);
+    }
+
+    private <S> S resolve(DefinitionKind<S> kind, String name, Object requested, @Nullable S current) {
+        try {
+            return kind.resolve(name, input.convert(mapper.valueToTree(requested), kind.settingsType()), current);
+        } catch (ProblemException e) {
+            throw invalid(kind, name, e.problem().detail());
+        }
+    }
+
+    private static ProblemException invalid(DefinitionKind<?> kind, String name, String cause) {
+        return ProblemException.badRequest(kind.kind() + " " + RequestInput.quoted(name) + ": " + cause);
+    }
+
+    /** The fields of {@code settings} that have another value in {@code baseline}. */
+    private Map<String, Object> differing(Object settings, Object baseline) {
+        var fields = mapper.convertValue(settings, FIELDS);
+        mapper.convertValue(baseline, FIELDS).forEach(fields::remove);
+        return fields;
+    }
+
+    /** Reads page by page, so that a large catalog does not block the state machine. */
+    private static <S> Map<String, Stored<S>> stored(DefinitionKind<S> kind, String prefix) {
+        var all = new LinkedHashMap<String, Stored<S>>();
+        List<Stored<S>> page = List.of();
+        do {
+            page = kind.list(prefix, page.isEmpty() ? null : page.getLast().name(), PAGE_ROWS);
+            page.forEach(stored -> all.put(stored.name(), stored));
+        } while (page.size() == PAGE_ROWS);
+        return all;
+    }
+}

@@ -1,0 +1,50 @@
+package io.holdfast.web.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The changes that make the cluster match a definitions file. */
+@Schema(name = "DefinitionsPlan")
+record DefinitionsPlan(
+        List<Change> changes,
+
+        @Schema(description = "The number of definitions that already match")
+        int unchanged) {
+
+    enum Action {
+        CREATE,
+        UPDATE
+    }
+
+    @Schema(name = "DefinitionChange")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Change(
+            Action action,
+
+            @Schema(description = "queue, cache or semaphore")
+            String kind,
+
+            String name,
+
+            @Schema(description = "The version of an existing queue or cache, for `If-Match`") @Nullable
+            String version,
+
+            @Schema(description = "The body of the `PUT` that makes the change")
+            Map<String, Object> settings,
+
+            @Schema(description = "For a new resource, the settings that are not defaults")
+            List<Difference> differences) {}
+
+    @Schema(name = "SettingDifference")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Difference(
+            String setting,
+
+            @Schema(description = "Absent for a new resource") @Nullable
+            String before,
+
+            String after) {}
+}

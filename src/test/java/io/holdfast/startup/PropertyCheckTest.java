@@ -1,0 +1,167 @@
+package io.holdfast.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cluster.SettingErrors;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.mock.env.MockEnvironment;
+
+class PropertyCheckTest {
+
+    private static final KnownProperties KNOWN = KnownProperties.load();
+
+    private static MockEnvironment environment(PropertySource<?> source) {
+        var environment = new MockEnvironment();
+        environment.getPropertySources().addFirst(source);
+        return environment;
+    }
+
+    private static PropertyCheck.Findings ofFile(String name) {
+        return check(new MapPropertySource("file", Map.of(name, "1")));
+    }
+
+    private static PropertyCheck.Findings ofVariable(String name) {
+        return check(new SystemEnvironmentPropertySource("systemEnvironment", Map.of(name, "1")));
+    }
+
+    private static PropertyCheck.Findings ofYaml(String text) throws IOException {
+        return check(new YamlPropertySourceLoader()
+                .load("file", new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8)))
+                .getFirst());
+    }
+
+    private static PropertyCheck.Findings check(PropertySource<?> source) {
+        return new PropertyCheck(KNOWN).check(environment(source));
+    }
+
+    @Test
+    void everyPropertyIsAcceptedInAllItsFormsAndRefusedWithATypo() {
+        var none = new PropertyCheck.Findings(List.of(), List.of());
+        assertThat(KNOWN.names()).hasSizeGreaterThan(50).allSatisfy(name -> {
+            var variable = name.toUpperCase(Locale.ROOT).replace('.', '_');
+            assertThat(List.of(
+                            ofFile(name),
+                            ofFile(name.replace('-', '_')),
+                            ofVariable(variable.replace('-', '_')),
+                            ofVariable(variable.replace("-", ""))))
+                    .containsOnly(none);
+            assertThat(ofFile(name + "x").errors()).singleElement().asString().endsWith("did you mean " + name + "?");
+            assertThat(ofVariable(variable.replace('-', '_') + "X").errors()).hasSize(1);
+        });
+    }
+
+    @Test
+    void entriesOfAMapAreAccepted() {
+        assertThat(List.of(
+                        ofFile("holdfast.security.issuers.sso.mappings[0].role"),
+                        ofVariable("HOLDFAST_SECURITY_ISSUERS_SSO_JWK_SET_URI")))
+                .containsOnly(new PropertyCheck.Findings(List.of(), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "holdfast.secruity.mode, docs/reference/configuration.md",
+        "holdfsat.cluster.members, holdfast.cluster.members?",
+        "holdfast.members, holdfast.cluster.members?",
+        "holdfast.cluster-members, holdfast.cluster.members?",
+        "holdfast.node.id[0], holdfast.node.id?"
+    })
+    void anUnknownPropertyIsReportedWithASuggestion(String name, String remedy) {
+        assertThat(ofFile(name).errors()).singleElement().asString().contains(name, remedy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HOLDFAST_URL",
+                "HOLDFAST_JAVA_OPTS",
+                "HOLDFAST_NODE_HOST",
+                "HOLDFAST_PORT_8080_TCP_ADDR",
+                "HOLDFAST_PEERS_SERVICE_HOST",
+                "HOLDFAST_CLUSTER_MEMBERS_0_",
+                "PATH"
+            })
+    void variablesOfOtherProgramsAreAccepted(String name) {
+        assertThat(ofVariable(name)).isEqualTo(new PropertyCheck.Findings(List.of(), List.of()));
+    }
+
+    @Test
+    void anUnknownVariableThatResemblesNoSettingIsAWarning() {
+        assertThat(ofVariable("HOLDFAST_COLOUR").errors()).isEmpty();
+        assertThat(ofVariable("HOLDFAST_COLOUR").warnings()).hasSize(1);
+    }
+
+    @Test
+    void anUnquotedValueThatYamlWouldAlterIsRejected() throws IOException {
+        assertThat(ofYaml("holdfast:\n  node:\n    id: 010\n").errors())
+                .singleElement()
+                .asString()
+                .contains("holdfast.node.id", "quotes");
+        assertThat(ofYaml("holdfast:\n  node:\n    id: 10 # ten\n  cluster:\n    members: [a, b]\n  security:\n")
+                        .errors())
+                .isEmpty();
+    }
+
+    @Test
+    void nodeWithExistingDataStartsDespiteUnknownPropertiesAndReportsThem(@TempDir Path data) throws IOException {
+        Files.createFile(data.resolve("identity.json"));
+        try (var context = new GenericApplicationContext()) {
+            context.setEnvironment(environment(new MapPropertySource(
+                    "file", Map.of("holdfast.node.data-dir", data.toString(), "holdfast.restor", "b.tar"))));
+
+            new PropertyCheckInitializer().initialize(context);
+
+            assertThat(context.getBeanFactory().getBean(SettingErrors.class).messages())
+                    .containsExactly("there is no setting holdfast.restor; did you mean holdfast.restore?");
+        }
+    }
+
+    /** Also covers properties that are read directly rather than bound to a properties class. */
+    @Test
+    void everyPropertyMentionedInTheProjectExists() throws IOException {
+        var named = Pattern.compile("(?:\\$\\{|--|Property\\(\")(holdfast\\.[a-z.-]+[a-z])");
+        try (var files =
+                Stream.of("src/main/java", "docs", "docker", "k8s", "packages").flatMap(PropertyCheckTest::files)) {
+            assertThat(files.flatMap(file -> named.matcher(text(file)).results())
+                            .map(found -> found.group(1)))
+                    .isNotEmpty()
+                    .isSubsetOf(KNOWN.names());
+        }
+    }
+
+    private static Stream<Path> files(String folder) {
+        try (var all = Files.walk(Path.of(folder))) {
+            return all.filter(Files::isRegularFile).toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.holdfast.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.ExitCodeGenerator;
+
+/** Tests the log message and the exit code of a failed start. */
+class StartFailureTest {
+
+    private static final int STRANGER = 12_345;
+
+    @TempDir
+    private Path data;
+
+    private static final class Refusal extends IllegalArgumentException implements ExitCodeGenerator {
+
+        private static final long serialVersionUID = 1L;
+
+        Refusal() {
+            super("holdfast.node.id is ''");
+        }
+
+        @Override
+        public int getExitCode() {
+            return 78;
+        }
+    }
+
+    @Test
+    void aCauseWithAnExitCodeIsReported() {
+        assertThat(StartFailure.of(new IllegalStateException("a bean failed", new Refusal())))
+                .isEqualTo(new StartFailure("holdfast.node.id is ''", 78));
+    }
+
+    @Test
+    void aProgrammingErrorIsLeftToSpringBoot() {
+        assertThat(StartFailure.of(new IllegalStateException("a bean failed", new IOException("closed"))))
+                .isNull();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileOfAnotherUserIsReportedWithTheRemedy() throws IOException {
+        var self = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+        assumeTrue(self.equals(0), "only root can change a file's owner");
+        var file = Files.createFile(data.resolve("identity.json"));
+        var folder = file.getParent();
+        Files.setAttribute(file, "unix:uid", STRANGER);
+
+        assertThat(denied(folder, file).exitCode()).isEqualTo(77);
+        assertThat(denied(folder, file).message())
+                .startsWith("%s belongs to user %s (rw-".formatted(file, STRANGER))
+                .endsWith("this node runs as user %s: run chown -R %s %s as root".formatted(self, self, folder));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aReadOnlyFileIsReportedWithTheRemedy() throws IOException {
+        var file = Files.createFile(
+                data.resolve("identity.json"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r--------")));
+
+        assertThat(denied(data, file).message())
+                .startsWith(file + " cannot be written by its own user ")
+                .endsWith("(r--------): run chmod -R u+rwX " + data);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/holdfast-missing", "/var/lib/holdfast-missing/raft", "/var/lib", "/", "/etc/passwd"})
+    @EnabledOnOs(OS.LINUX)
+    void noRecursiveCommandIsSuggestedOutsideADataDirectory(Path path) {
+        assertThat(denied(path, null).message())
+                .startsWith(path + " ")
+                .contains("holdfast.node.data-dir")
+                .doesNotContain("chown", "chmod");
+    }
+
+    private static StartFailure denied(Path directory, Path file) {
+        var denied = new AccessDeniedException(directory.toString(), file == null ? null : file.toString(), null);
+        var failure = StartFailure.of(new UncheckedIOException(denied));
+        assertThat(failure).isNotNull();
+        return failure;
+    }
+}
