@@ -1,0 +1,154 @@
+package io.holdfast.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Launcher;
+import io.holdfast.process.PackagedJar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Checks that the current jar reads all data written by a released version. The check script stored with that data
+ * starts the nodes, with either the released or the current launcher, and verifies the data through the API.
+ */
+@EnabledOnOs(OS.LINUX)
+class ReleasedDataIT {
+
+    private static final int MINUTES_MAX = 12;
+    private static final String EXPECTED = "expected.tsv";
+
+    @TempDir
+    private Path work;
+
+    @ParameterizedTest
+    @CsvSource({
+        "release-2b42174.tar.gz, released",
+        "release-2b42174-killed.tar.gz, today's",
+        "release-0c8af37.tar.gz, today's",
+        "release-0c8af37-killed.tar.gz, today's"
+    })
+    void dataOfAReleasedVersionSurvivesTheUpgrade(String archive, String launcher)
+            throws IOException, InterruptedException {
+        var data = released(archive);
+        check(data, launcher, expected(data, _ -> true), Map.of());
+    }
+
+    /** A restore discards sessions, with their holds and waits, so only the data that outlives sessions is verified. */
+    @Test
+    void backupOfAReleasedVersionCanBeRestored() throws IOException, InterruptedException {
+        var data = released("release-0c8af37.tar.gz");
+        var empty = work.resolve("empty.tar.gz");
+        var cluster = Files.createDirectories(work.resolve("empty").resolve(".holdfast"));
+        tar("-xzf", data.toString(), "-C", cluster.getParent().toString(), ".holdfast/cluster", "cli");
+        tar("-czf", empty.toString(), "-C", cluster.getParent().toString(), ".");
+        var outlivesSessions = Pattern.compile("\t/(queues|caches|keys|deadlocks|force-releases|semaphores/drained)");
+
+        check(
+                empty,
+                "today's",
+                expected(data, outlivesSessions.asPredicate()),
+                Map.of("HOLDFAST_RESTORE", released("backup-0c8af37.tar").toString()));
+    }
+
+    private static Path released(String file) {
+        return ReleasedVersion.file(Path.of(file)).toAbsolutePath().normalize();
+    }
+
+    private static void tar(String... arguments) throws IOException, InterruptedException {
+        var command = Stream.concat(Stream.of("tar"), Stream.of(arguments)).toList();
+        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+    }
+
+    private void check(Path data, String launcher, Path expected, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        var check = released("check.sh");
+        // The released launcher copies only the jar file, so it needs the self-contained jar. The current launcher
+        // also accepts the unpacked one.
+        var packaged = launcher.equals("today's") ? PackagedJar.prepared() : null;
+        var jar = packaged == null
+                ? Path.of(System.getProperty("holdfast.jar", "target/holdfast.jar"))
+                        .toAbsolutePath()
+                : packaged.path();
+        var options = packaged == null
+                ? "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx384m"
+                : String.join(" ", packaged.jvmOptions());
+        var output = work.resolve("output.txt");
+
+        var command = new ProcessBuilder(check.toString(), jar.toString(), data.toString(), expected.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        command.environment().keySet().removeIf(name -> name.startsWith("HOLDFAST_"));
+        command.environment().putAll(Launcher.LONG_TIMEOUTS);
+        command.environment().putAll(environment);
+        command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        command.environment().put("HOLDFAST_JAVA_OPTS", options);
+        command.environment().put("HOLDFAST_UP_SECONDS", "420");
+        command.environment().put("TMPDIR", work.toString());
+        if (launcher.equals("today's")) {
+            command.environment()
+                    .put("CHECK_LAUNCHER", Path.of("holdfast").toAbsolutePath().toString());
+        }
+        var process = command.start();
+        boolean ended = process.waitFor(MINUTES_MAX, TimeUnit.MINUTES);
+        process.destroy();
+
+        assertThat(ended).as(Files.readString(output)).isTrue();
+        assertThat(process.exitValue())
+                .as(Files.readString(output) + endOfLogs())
+                .isZero();
+        assertThat(output).content().containsPattern("[1-9][0-9]* checks passed, 0 failed");
+    }
+
+    /** The last lines of each node's log, for diagnosing a failed start or missing data. */
+    private String endOfLogs() throws IOException {
+        try (Stream<Path> files = Files.find(work, 4, (file, _) -> file.endsWith("node.log"))) {
+            var ends = new StringBuilder();
+            for (var log : files.sorted().toList()) {
+                var lines = Files.readAllLines(log);
+                ends.append(log).append('\n');
+                lines.subList(Math.max(0, lines.size() - 20), lines.size())
+                        .forEach(line -> ends.append(line).append('\n'));
+            }
+            return ends.toString();
+        }
+    }
+
+    /** Writes the selected rows of the release's expected results to a file, with {@link Corrections} applied. */
+    private Path expected(Path data, Predicate<String> isWanted) throws IOException, InterruptedException {
+        var released = work.resolve("released.tsv");
+        var unpack = new ProcessBuilder("tar", "-xzOf", data.toString(), EXPECTED)
+                .redirectOutput(released.toFile())
+                .start();
+        assertThat(unpack.waitFor()).isZero();
+        var corrections = Corrections.read();
+        List<String> rows;
+        try (Stream<String> lines = Files.lines(released, UTF_8)) {
+            rows = lines.filter(isWanted)
+                    .map(line -> {
+                        var cells = line.split("\t", -1);
+                        return Arrays.stream(cells)
+                                .map(cell -> corrections.apply(EXPECTED + ": " + cells[0], cell))
+                                .filter(cell -> !cell.equals(Corrections.NOTHING))
+                                .collect(joining("\t"));
+                    })
+                    .toList();
+        }
+        return Files.write(work.resolve(EXPECTED), rows);
+    }
+}

@@ -1,0 +1,30 @@
+package io.holdfast.api;
+
+import io.holdfast.fixture.SharedCluster;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Replays the requests of each released version and expects the same responses, except where that version had a bug.
+ */
+@DisabledOnOs(OS.WINDOWS)
+@Order(SharedCluster.LAST)
+class ReleasedRequestsIT {
+
+    @TestFactory
+    List<DynamicContainer> requestsOfAReleasedVersionReturnTheExpectedResponses() throws IOException {
+        var releases = new ArrayList<DynamicContainer>();
+        for (var commit : ReleasedVersion.COMMITS) {
+            var folder = ReleasedVersion.requests(commit);
+            var files = new HttpFileTests(SharedCluster.launcher(), Corrections.read()).of(folder);
+            releases.add(DynamicContainer.dynamicContainer(commit, files));
+        }
+        return releases;
+    }
+}

@@ -1,0 +1,154 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Launcher;
+import io.holdfast.fixture.SharedCluster;
+import io.holdfast.web.Http;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Runs the standalone command line against a follower of a real cluster. */
+@DisabledOnOs(OS.WINDOWS)
+@Order(SharedCluster.LAST)
+class CommandLineIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static Launcher launcher;
+    private static int port;
+    private static Http http;
+
+    @BeforeAll
+    static void connect() {
+        launcher = SharedCluster.launcher();
+        port = launcher.httpPort(SharedCluster.follower());
+        http = new Http(port);
+    }
+
+    @Test
+    void queueIsDescribedPausedAndDeleted() {
+        run(0, "holdfast queue create cli.q '{\"ttl\":\"24h\"}'; holdfast queue send cli.q --group g '{\"n\":10.10}'");
+        run(1, "holdfast queue receive cli.q --wait 10s -- false");
+        run(0, "holdfast queue pause cli.q --only send --for=1h");
+
+        assertThat(run(1, "holdfast queue send cli.q x")).contains("paused");
+        assertThat(run(0, "holdfast queue describe cli.q"))
+                .contains("Sending paused yes", "Receiving paused no", "ttl 1d", "(64 GiB)");
+        assertThat(run(0, "holdfast queue peek cli.q -o table")).contains(" B g exit 1 {\"n\":10.10}");
+        assertThat(run(0, "holdfast queue list cli.q -o table")).contains("sending paused");
+        run(0, "holdfast queue resume cli.q; holdfast queue send cli.q x");
+        assertThat(run(2, "holdfast queue delete cli.q")).contains("with 2 message(s); add --yes");
+        run(0, "holdfast queue delete cli.q --yes");
+        assertThat(run(1, "holdfast queue describe cli.q"))
+                .contains("holdfast queue create")
+                .doesNotContain("PUT");
+    }
+
+    /** {@code script} provides the terminal. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void deletionOnATerminalNeedsAYes() {
+        run(0, "holdfast cache create cli.asked; holdfast cache put cli.asked k v");
+
+        assertThat(run(1, "echo | script -qec 'holdfast cache delete cli.asked' /dev/null"))
+                .contains("with 1 key(s). Continue? [y/N]", "nothing was changed");
+        assertThat(run(0, "holdfast cache list cli.asked")).isEqualTo("cli.asked\n");
+        run(0, "echo y | script -qec 'holdfast cache delete cli.asked' /dev/null");
+        assertThat(run(0, "holdfast cache list cli.asked")).isEmpty();
+    }
+
+    @Test
+    void cacheSetKeepsAllOtherSettings() {
+        run(0, "holdfast cache create cli.set '{\"clientCopies\":true,\"jitter\":5}'");
+
+        assertThat(run(0, "holdfast cache set cli.set '{\"ttl\":\"1h\"}'")).isEqualTo("ttl: 0s -> 1h\n");
+        assertThat(http.get("/api/v1/caches/cli.set").text()).contains("\"clientCopies\":true", "\"jitterPercent\":5");
+    }
+
+    @Test
+    void deadlockIsShownAndDeletingASessionReleasesItsLocks() {
+        var first = post("/sessions", "{\"name\":\"cli.first\",\"ttl\":\"2m\"}").string("session");
+        var second =
+                post("/sessions", "{\"name\":\"cli.second\",\"ttl\":\"2m\"}").string("session");
+        acquire("cli.a", first, "ann");
+        acquire("cli.b", second, "bob");
+        acquire("cli.b", first, "ann");
+        acquire("cli.a", second, "bob");
+
+        assertThat(run(0, "holdfast deadlocks")).contains("ann waited for cli.b in mode X, blocked by bob");
+        assertThat(run(0, "holdfast session list cli.first"))
+                .contains(first + " 2m 1 ")
+                .doesNotContain(second);
+        assertThat(run(0, "holdfast session describe " + first)).contains("Expires in", "cli.a X");
+        assertThat(run(75, "holdfast lock cli.a -- true")).contains("add --wait 30s");
+        assertThat(run(2, "holdfast session delete " + first)).contains("(cli.first)", "1 lock(s)");
+        run(0, "holdfast session delete --yes " + first + "; holdfast session delete --yes " + second);
+        assertThat(run(0, "holdfast who cli.a")).isEqualTo("cli.a is free.\n");
+    }
+
+    @Test
+    void definitionsAreValidatedAppliedAndExported() {
+        run(0, """
+                cat >cli.json <<'END'
+                {
+                  "queues": {
+                    "cli.d/ü \\"{a,b}\\": $(id)\\\\": {
+                      "ttl": "1d"
+                    }
+                  },
+                  "caches": {
+                    "cli.d": {}
+                  },
+                  "semaphores": {
+                    "cli.d": {
+                      "permits": 3
+                    }
+                  }
+                }
+                END""");
+
+        assertThat(run(1, "sed s/3/0/ cli.json | holdfast definitions apply -"))
+                .contains("nothing was applied: semaphore \"cli.d\"");
+        assertThat(run(0, "holdfast definitions apply --dry-run cli.json")).contains("3 to create");
+        assertThat(run(0, "holdfast definitions apply cli.json")).contains("3 created");
+        run(0, "holdfast definitions export --prefix cli.d | diff - cli.json");
+        var changed = "sed 's/1d/2d/; s/3/4/' cli.json | holdfast definitions apply -";
+        assertThat(run(2, changed)).contains("ttl: 1d -> 2d", "permits: 3 -> 4", "add --yes");
+        assertThat(run(0, changed + " --yes")).contains("0 created, 2 updated, 1 unchanged");
+        assertThat(run(0, changed)).isEqualTo("Applied: 0 created, 0 updated, 3 unchanged.\n");
+    }
+
+    @Test
+    void backupPassesThroughAPipe() {
+        run(0, "holdfast queue create cli.saved; head -c 204800 /dev/zero | holdfast queue send cli.saved");
+
+        assertThat(run(0, "holdfast backup save - | gzip -1 | gunzip | holdfast backup inspect - --output table"))
+                .contains("standard input is whole", "cli.saved 1 200 KiB");
+    }
+
+    private static void acquire(String lock, String session, String owner) {
+        post(
+                "/locks/" + lock + "/acquire?poll=0s",
+                "{\"session\":\"%s\",\"owner\":\"%s\",\"wait\":\"1m\"}".formatted(session, owner));
+    }
+
+    private static Http.Answer post(String path, String body) {
+        return http.post("/api/v1" + path, body, "Holdfast-Routing", "forward");
+    }
+
+    /** Runs a script, checks its exit code, and returns its output with single spaces between the columns. */
+    private static String run(int exitCode, String script) {
+        var outcome = launcher.shell(
+                TIMEOUT,
+                "set -eo pipefail; export PATH=\"$PWD/cli:$PATH\" HOLDFAST_URL=http://127.0.0.1:" + port + "\n"
+                        + script);
+        assertThat(outcome.exitCode()).as("%s: %s", script, outcome.output()).isEqualTo(exitCode);
+        return outcome.output().replaceAll(" +", " ");
+    }
+}

@@ -1,0 +1,150 @@
+package io.holdfast.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the server in tests of the launcher. It begins to answer the launcher's requests shortly after startup,
+ * and prints the AOT cache option and the data group count that it was given. It also replaces the JVM that records
+ * classes and assembles the AOT cache. Environment variables select a fault:
+ *
+ * <ul>
+ * <li>{@code STUB_NODE=another}: another cluster is using the node's port
+ * <li>{@code STUB_NODE=slow}: shutdown takes several seconds
+ * <li>{@code STUB_NODE=stuck}: shutdown takes minutes
+ * <li>{@code STUB_ASSEMBLY=slow}: assembling the cache takes minutes
+ * <li>{@code STUB_ASSEMBLY=broken}: assembling the cache fails
+ * </ul>
+ */
+final class StubNode {
+
+    private static final int START_MILLIS = 200;
+    private static final long SLOW_MILLIS = 3_000;
+    private static final long STUCK_MILLIS = 120_000;
+    private static final String AOT_OPTION = "-XX:AOT";
+    private static final String CACHE = "-XX:AOTCache=";
+    private static final String RECORD = "-XX:AOTConfiguration=";
+    private static final String OUTPUT = "-XX:AOTCacheOutput=";
+
+    private StubNode() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        if (List.of(arguments).contains("-XX:AOTMode=create")) {
+            assemble(Path.of(option(RECORD, arguments)), Path.of(option(CACHE, arguments)));
+            return;
+        }
+        boolean another = "another".equals(System.getenv("STUB_NODE"));
+        if ("slow".equals(System.getenv("STUB_NODE"))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(SLOW_MILLIS)));
+        } else if ("stuck".equals(System.getenv("STUB_NODE"))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> takeTime(STUCK_MILLIS)));
+        }
+        var node = option("--holdfast.node.id=", arguments);
+        var address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), Integer.parseInt(option("--server.port=", arguments)));
+        System.out.println("cache: "
+                + Stream.of(arguments)
+                        .filter(argument -> argument.startsWith(AOT_OPTION))
+                        .findFirst()
+                        .orElse("none"));
+        System.out.println("data groups: " + System.getenv("HOLDFAST_DATA_GROUPS"));
+        Stream.of(arguments)
+                .filter(argument -> argument.startsWith(RECORD) || argument.startsWith(OUTPUT))
+                .map(argument -> Path.of(argument.substring(argument.indexOf('=') + 1)))
+                .forEach(StubNode::recordAtEnd);
+        Thread.sleep(START_MILLIS);
+        long pid = another ? 1 : ProcessHandle.current().pid();
+        var server = HttpServer.create(address, 50);
+        server.createContext("/actuator/health/readiness", exchange -> answer(exchange, "{\"status\":\"UP\"}"));
+        server.createContext(
+                "/actuator/info", exchange -> answer(exchange, "{\"process\":{\"pid\":%d}}".formatted(pid)));
+        server.createContext(
+                "/actuator/raft",
+                exchange -> answer(exchange, """
+                {"groups":[{"group":"coordination","role":"%s","term":1,"commitIndex":7,"lag":0,"peers":[{"role":"none"}]}]}""".formatted(node.equals("n1") ? "LEADER" : "FOLLOWER")));
+        server.start();
+        if (another) {
+            Thread.sleep(SLOW_MILLIS);
+            System.out.println("the port is taken");
+            System.exit(1);
+        }
+    }
+
+    private static void takeTime(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void assemble(Path record, Path cache) throws IOException, InterruptedException {
+        var fault = System.getenv("STUB_ASSEMBLY");
+        if ("slow".equals(fault)) {
+            Thread.sleep(STUCK_MILLIS);
+        }
+        if ("broken".equals(fault)) {
+            System.exit(1);
+        }
+        Files.copy(record, cache);
+    }
+
+    private static void recordAtEnd(Path record) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            try {
+                Files.writeString(record, "classes");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }));
+    }
+
+    /**
+     * Creates a fake Java home whose {@code java} runs this class instead of a jar, and unpacks a jar by copying it.
+     */
+    static Path javaHome(Path directory) throws IOException {
+        var java = Files.createDirectories(directory.resolve("bin")).resolve("java");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25\"\n");
+        Files.writeString(java, """
+                #!/bin/sh
+                case "$3" in -Djarmode=tools) mkdir "$8" && cp "$5" "$8" && exit ;; esac
+                exec '%s/bin/java' -Xshare:auto -XX:TieredStopAtLevel=1 "$1" -cp '%s' %s "$@"
+                """.formatted(
+                        System.getProperty("java.home"),
+                        Path.of("target", "test-classes").toAbsolutePath(),
+                        StubNode.class.getName()));
+        assertExecutable(java);
+        return directory;
+    }
+
+    private static void assertExecutable(Path file) throws IOException {
+        if (!file.toFile().setExecutable(true)) {
+            throw new IOException(file + " cannot be made executable");
+        }
+    }
+
+    private static String option(String name, String[] arguments) {
+        return List.of(arguments).stream()
+                .filter(argument -> argument.startsWith(name))
+                .findFirst()
+                .orElseThrow()
+                .substring(name.length());
+    }
+
+    private static void answer(HttpExchange exchange, String json) throws IOException {
+        var bytes = json.getBytes(UTF_8);
+        exchange.sendResponseHeaders(200, bytes.length);
+        exchange.getResponseBody().write(bytes);
+        exchange.close();
+    }
+}

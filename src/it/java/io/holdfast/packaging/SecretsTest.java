@@ -1,0 +1,94 @@
+package io.holdfast.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Launcher;
+import io.holdfast.testing.Yaml;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the setup commands in the header comments of the secure variants, except those that need Docker or Kubernetes.
+ */
+@DisabledOnOs(OS.WINDOWS)
+class SecretsTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Path COMPOSE = Path.of("docker", "docker-compose.secure.yml");
+    private static final Path KUBERNETES = Path.of("k8s", "components", "secure", "kustomization.yaml");
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void onlyContainersCanReadTheirSecrets() throws Exception {
+        run(COMPOSE, "docker ");
+        var folder = home.resolve("docker").resolve("secrets");
+        var wanted = Yaml.parse(Files.readString(COMPOSE)).getFirst().at("secrets").asMap().values().stream()
+                .map(secret -> new Yaml(secret).at("file").text())
+                .toList();
+
+        assertThat(permissions(folder)).isEqualTo("rwx------");
+        assertThat(wanted)
+                .hasSizeGreaterThan(5)
+                .allSatisfy(
+                        file -> assertThat(permissions(home.resolve("docker").resolve(file)))
+                                .isEqualTo("rw-r--r--"));
+        assertThat(permissions(folder.resolve("ca-key.pem")))
+                .as("the CA key can sign node certificates")
+                .isEqualTo("rw-------");
+        assertThat(wanted).doesNotContain("secrets/ca-key.pem");
+    }
+
+    @Test
+    void certificateCoversAllPodAndServiceNames() throws Exception {
+        run(KUBERNETES, "kubectl ");
+        X509Certificate certificate;
+        try (InputStream file = Files.newInputStream(home.resolve("certs").resolve("node.pem"))) {
+            certificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file);
+        }
+
+        assertThat(certificate.getSubjectAlternativeNames().stream()
+                        .map(name -> name.get(1).toString()))
+                .contains(
+                        "localhost",
+                        "holdfast",
+                        "holdfast.holdfast",
+                        "holdfast.holdfast.svc",
+                        "holdfast.holdfast.svc.cluster.local",
+                        "holdfast-0.holdfast-peers",
+                        "holdfast-1.holdfast-peers",
+                        "holdfast-2.holdfast-peers");
+    }
+
+    private void run(Path file, String end) throws IOException {
+        List<String> commands = Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith("#   "))
+                .map(line -> line.substring(4))
+                .takeWhile(line -> !line.startsWith(end))
+                .toList();
+        assertThat(commands).hasSizeGreaterThan(1);
+
+        var outcome = new Launcher(home)
+                .shell(TIMEOUT, commands.stream().collect(Collectors.joining("\n", "set -e\n", "\n")));
+
+        assertThat(outcome.exitCode()).as(outcome.output()).isZero();
+    }
+
+    private static String permissions(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+}
