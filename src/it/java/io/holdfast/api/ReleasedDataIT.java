@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.process.PackagedJar;
 import java.io.IOException;
@@ -16,18 +17,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the current jar reads all data written by a released version. The check script stored with that data
  * starts the nodes, with either the released or the current launcher, and verifies the data through the API.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag(Lane.STORAGE)
 class ReleasedDataIT {
 
     private static final int MINUTES_MAX = 12;
@@ -36,13 +39,22 @@ class ReleasedDataIT {
     @TempDir
     private Path work;
 
+    /** The first release also tests that its own launcher starts the current jar. */
+    static Stream<Arguments> archives() {
+        var first = ReleasedVersion.COMMITS.getFirst();
+        return ReleasedVersion.COMMITS.stream()
+                .flatMap(commit -> Stream.of(
+                        Arguments.of("release-" + commit + ".tar.gz", commit.equals(first) ? "released" : "today's"),
+                        Arguments.of("release-" + commit + "-killed.tar.gz", "today's")));
+    }
+
+    /** The first release had no backups. */
+    static Stream<String> releasesWithBackups() {
+        return ReleasedVersion.COMMITS.stream().skip(1);
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "release-2b42174.tar.gz, released",
-        "release-2b42174-killed.tar.gz, today's",
-        "release-0c8af37.tar.gz, today's",
-        "release-0c8af37-killed.tar.gz, today's"
-    })
+    @MethodSource("archives")
     void dataOfAReleasedVersionSurvivesTheUpgrade(String archive, String launcher)
             throws IOException, InterruptedException {
         var data = released(archive);
@@ -50,9 +62,10 @@ class ReleasedDataIT {
     }
 
     /** A restore discards sessions, with their holds and waits, so only the data that outlives sessions is verified. */
-    @Test
-    void backupOfAReleasedVersionCanBeRestored() throws IOException, InterruptedException {
-        var data = released("release-0c8af37.tar.gz");
+    @ParameterizedTest
+    @MethodSource("releasesWithBackups")
+    void backupOfAReleasedVersionCanBeRestored(String commit) throws IOException, InterruptedException {
+        var data = released("release-" + commit + ".tar.gz");
         var empty = work.resolve("empty.tar.gz");
         var cluster = Files.createDirectories(work.resolve("empty").resolve(".holdfast"));
         tar("-xzf", data.toString(), "-C", cluster.getParent().toString(), ".holdfast/cluster", "cli");
@@ -63,7 +76,7 @@ class ReleasedDataIT {
                 empty,
                 "today's",
                 expected(data, outlivesSessions.asPredicate()),
-                Map.of("HOLDFAST_RESTORE", released("backup-0c8af37.tar").toString()));
+                Map.of("HOLDFAST_RESTORE", released("backup-" + commit + ".tar").toString()));
     }
 
     private static Path released(String file) {

@@ -3,10 +3,11 @@ package io.holdfast.api;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The fixtures of the released versions: data directories, a backup, requests with responses, API documents. */
+/** The fixtures of the released versions: data directories, backups, requests with responses, API documents. */
 final class ReleasedVersion {
 
-    static final List<String> COMMITS = List.of("2b42174", "0c8af37");
+    /** The commits of 0.1.0-M1 and the releases after it, which name the files. */
+    static final List<String> COMMITS = List.of("2b42174", "0c8af37", "a0a4df2");
 
     private static final Path FOLDER = Path.of("src", "test", "resources", "releases");
 
