@@ -2,6 +2,7 @@ package io.holdfast.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.SharedCluster;
 import io.holdfast.web.ApiStory;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the OpenAPI examples in order on a fresh node, at the pace of a human reader. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag(Lane.DELIVERY)
 class ApiStoryIT {
 
     /** Longer than the default time that a waiter has to claim a grant. */

@@ -1,5 +1,6 @@
 package io.holdfast.api;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import io.holdfast.web.ApiAnswers;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
+@Tag(Lane.INTERFACES)
 class HttpFilesIT {
 
     @TestFactory

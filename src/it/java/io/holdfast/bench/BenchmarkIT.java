@@ -2,6 +2,7 @@ package io.holdfast.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the benchmark compiles, and runs against a cluster for a few seconds without errors. */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
+@Tag(Lane.INTERFACES)
 class BenchmarkIT {
 
     private static final int MINUTES_MAX = 5;

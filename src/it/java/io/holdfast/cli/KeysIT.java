@@ -6,6 +6,7 @@ import io.holdfast.api.ExampleClient;
 import io.holdfast.api.HttpFile;
 import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the launcher's key commands and the key examples on a cluster that requires authentication. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag(Lane.DELIVERY)
 class KeysIT {
 
     private static final Duration SHORT = Duration.ofSeconds(60);

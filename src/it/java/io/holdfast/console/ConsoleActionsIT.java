@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Manages queues and caches through the web console of a follower, and checks the results through the API. */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
+@Tag(Lane.INTERFACES)
 class ConsoleActionsIT {
 
     @TempDir

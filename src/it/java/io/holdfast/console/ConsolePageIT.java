@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.Browser.Key;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.SharedCluster;
+import io.holdfast.testing.Speed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the web console of a follower in a browser. {@code KeysIT} covers keys and roles. */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
+@Tag(Lane.INTERFACES)
 class ConsolePageIT {
 
     private static final Path CONTENT = Path.of("src/test/resources/console/content.js");
@@ -336,6 +340,7 @@ class ConsolePageIT {
     }
 
     @Test
+    @Speed
     void tenThousandLocksAreShownWithinASecond() {
         page.run(MANY_LOCKS);
         long fastest = Long.MAX_VALUE;
@@ -352,6 +357,7 @@ class ConsolePageIT {
     }
 
     @Test
+    @Speed
     @EnabledIfSystemProperty(named = "holdfast.soak", matches = "true")
     void openPageDoesNotLeakMemory() throws Exception {
         page.run(MANY_LOCKS);

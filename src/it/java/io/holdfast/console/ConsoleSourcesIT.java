@@ -2,15 +2,18 @@ package io.holdfast.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Checks the types, style and vendored libraries of the web console. Requires npm. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag(Lane.SOURCES)
 class ConsoleSourcesIT {
 
     private static final Path VENDOR = Path.of("src/main/resources/console/vendor");

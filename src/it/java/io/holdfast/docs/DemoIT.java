@@ -2,6 +2,7 @@ package io.holdfast.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Tool;
 import io.holdfast.testing.Eventually;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +23,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Runs {@code ./holdfast demo}, which checks the responses itself, and verifies that it always cleans up. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag(Lane.DELIVERY)
 class DemoIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

@@ -34,6 +34,7 @@ final class DocumentedCommands {
     private static Map<String, String> notRun() {
         var reasons = new LinkedHashMap<String, String>();
         reasons.put("./mvnw ", "runs these tests");
+        reasons.put(".ci/run", "runs these tests");
         reasons.put("./holdfast demo", "starts a cluster of its own: DemoIT");
         reasons.put("./holdfast down", "stops the cluster of the other examples: LauncherIT");
         reasons.put("./holdfast stop n2 && ./holdfast wipe n2 ", "takes long, and LauncherIT does the same");

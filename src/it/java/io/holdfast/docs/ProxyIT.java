@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Browser;
 import io.holdfast.fixture.ConsolePage;
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SharedCluster;
 import io.holdfast.fixture.Tool;
 import io.holdfast.testing.Eventually;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests each proxy configuration in docs/operate/proxies.md, both at the root path and under a path prefix. */
 @DisabledOnOs(OS.WINDOWS)
 @Order(SharedCluster.LAST)
+@Tag(Lane.INTERFACES)
 class ProxyIT {
 
     private static final List<String> PROGRAMS = List.of("nginx", "haproxy");

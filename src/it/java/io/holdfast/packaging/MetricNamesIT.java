@@ -2,6 +2,7 @@ package io.holdfast.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.packaging.Expression.Selector;
 import io.holdfast.packaging.Expression.Series;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -34,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * have.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag(Lane.DELIVERY)
 class MetricNamesIT {
 
     private static final Duration LONG = Duration.ofMinutes(6);

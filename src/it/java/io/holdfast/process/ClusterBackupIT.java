@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.process.Reply.Answered;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * a different number of data groups.
  */
 @Timeout(300)
+@Tag(Lane.STORAGE)
 class ClusterBackupIT {
 
     private static final int CLIENTS = 16;

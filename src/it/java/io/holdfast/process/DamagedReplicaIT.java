@@ -3,6 +3,8 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.Lane;
+import io.holdfast.fixture.SpeedBound;
 import io.holdfast.process.Reply.Answered;
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,14 +28,13 @@ import org.springframework.util.FileSystemUtils;
 
 /** Tests faults that Raft does not tolerate: altered log entries, a rolled-back disk, and the loss of a majority. */
 @Timeout(600)
+@Tag(Lane.STORAGE)
 class DamagedReplicaIT {
 
     private static final int REBUILD = 75;
     private static final int OUTDATED = 74;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-
-    /** {@code ./holdfast prove} checks the documented limit; the build allows for a busy machine. */
-    private static final Duration VERDICT_MAX = Duration.ofSeconds(LoadThrottle.THOROUGH ? 5 : 20);
+    private static final SpeedBound VERDICT = new SpeedBound("verdict after the log was opened", Duration.ofSeconds(5));
 
     private static final String BALANCE = "/caches/accounts/entries/balance";
 
@@ -117,9 +119,7 @@ class DamagedReplicaIT {
                 .anyMatch(answer -> answer.contains("owner-1000"))
                 .noneMatch(answer -> answer.contains("owner-9000"));
         assertThat(cluster.awaitExit(victim, TIMEOUT)).isEqualTo(REBUILD);
-        var verdictAfter = Duration.between(loggedAt(victim, "recovered node="), loggedAt(victim, "verdict=DIVERGED"));
-        System.out.printf("MEASURED verdict after the log was opened: %d ms%n", verdictAfter.toMillis());
-        assertThat(verdictAfter).isLessThan(VERDICT_MAX);
+        VERDICT.check(Duration.between(loggedAt(victim, "recovered node="), loggedAt(victim, "verdict=DIVERGED")));
         cluster.start(victim); // restart the node, as a service manager would
         cluster.awaitReady();
         api.awaitMatching(victim);

@@ -2,14 +2,17 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control for {@link PowerCutIT}: a simulated power cut loses unsynced data, and nothing else. */
+@Tag(Lane.STORAGE)
 class DiskImageIT {
 
     private static final int FILES = 50;

@@ -2,15 +2,18 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.store.DurableIndex;
 import io.holdfast.store.GroupFiles;
 import io.holdfast.store.LogRepair;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is killed before it has synced its last entries, restarts, and then loses power. */
+@Tag(Lane.STORAGE)
 class LogRecoveryIT {
 
     @TempDir

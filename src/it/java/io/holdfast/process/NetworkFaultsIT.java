@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.SpeedBound;
 import io.holdfast.process.Reply.Answered;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,7 +36,7 @@ class NetworkFaultsIT {
     private static final int SNAPSHOT_MEGABYTES = Boolean.getBoolean("holdfast.thorough") ? 30 : 4;
     private static final int MEGABITS = 5;
     private static final int MESSAGE_BYTES = 100_000;
-    private static final Duration FAILOVER_MAX = Duration.ofSeconds(3);
+    private static final SpeedBound FAILOVER = new SpeedBound("failover without name lookups", Duration.ofSeconds(3));
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
@@ -172,17 +173,11 @@ class NetworkFaultsIT {
         var leader = cluster.awaitLeader();
         var survivors = cluster.namesWithout(leader);
 
-        try (var stalls = new Stalls()) {
-            cluster.kill(leader);
-            long began = System.nanoTime();
-            api.post(survivors.getFirst(), "/sessions", Map.of("ttl", "5s"));
-            var gap = new ServiceGap(began, System.nanoTime());
+        cluster.kill(leader);
+        long began = System.nanoTime();
+        api.post(survivors.getFirst(), "/sessions", Map.of("ttl", "5s"));
 
-            System.out.printf(
-                    "MEASURED first write without names (hanging: %s): %d ms%n",
-                    lookupsHang, gap.length().toMillis());
-            assertThat(gap.length().minus(stalls.lost(gap))).isLessThan(FAILOVER_MAX);
-        }
+        FAILOVER.check(since(began));
         try (var client = HttpClient.newHttpClient()) {
             for (var node : survivors) {
                 var forwarded = HttpRequest.newBuilder(cluster.url(node).resolve("/api/v1/sessions"))

@@ -1,10 +1,12 @@
 package io.holdfast.process;
 
+import io.holdfast.fixture.Lane;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(SharedProcessCluster.class)
 @Order(OnSharedCluster.FIRST)
+@Tag(Lane.FAULTS)
 @interface OnSharedCluster {
 
     /** Runs before the tests with their own clusters, so that two clusters never compete for CPU. */

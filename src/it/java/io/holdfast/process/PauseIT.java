@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,10 +55,18 @@ class PauseIT {
         http.close();
     }
 
+    /** The follower's election timeout expires during the pause. */
     @Test
-    void pausedFollowerExpiresNothingEarly() {
+    void pausedFollowerExpiresNothingEarlyAndDoesNotDeposeTheLeader() {
         var follower = cluster.namesWithout(cluster.awaitLeader()).getFirst();
-        assertNothingEndsEarly(follower, PauseIT::resumeWithoutAnElection);
+        var observed = new AtomicReference<Resumption>();
+
+        assertNothingEndsEarly(follower, node -> observed.set(resumeAndWatch(node)));
+
+        var resumption = observed.get();
+        Stalls.assertOrSkip(
+                resumption.worstStall(),
+                () -> assertThat(resumption.leaderAfter()).isEqualTo(resumption.leaderBefore()));
     }
 
     @Test
@@ -78,17 +87,16 @@ class PauseIT {
         cluster.awaitReady(node, TIMEOUT);
     }
 
-    /** The follower's election timeout has expired, but it must not depose the leader. */
-    private static void resumeWithoutAnElection(String follower) {
+    private record Resumption(String leaderBefore, String leaderAfter, Duration worstStall) {}
+
+    private static Resumption resumeAndWatch(String follower) {
         try (var stalls = new Stalls()) {
             long begun = System.nanoTime();
             var leader = cluster.awaitLeader();
             cluster.resume(follower);
             LockSupport.parkNanos(WATCHED.toNanos());
             var later = cluster.awaitLeader();
-            if (!stalls.couldCauseElection(new ServiceGap(begun, System.nanoTime()))) {
-                assertThat(later).isEqualTo(leader);
-            }
+            return new Resumption(leader, later, stalls.worst(new ServiceGap(begun, System.nanoTime())));
         }
     }
 

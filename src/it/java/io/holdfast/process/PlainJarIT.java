@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.testing.Ports;
 import io.holdfast.web.Http;
 import java.io.IOException;
@@ -14,10 +15,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code java -jar holdfast.jar} without the JVM options of the launcher and the image. */
+@Tag(Lane.DELIVERY)
 class PlainJarIT {
 
     private static final Path JAR =

@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.process.LocksApi.AcquireRequest;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * -Dholdfast.cuts.all=5} sets the number of cuts.
  */
 @Timeout(14_400)
+@Tag(Lane.STORAGE)
 class PowerCutIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");

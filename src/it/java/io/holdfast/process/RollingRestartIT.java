@@ -2,7 +2,9 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.SpeedBound;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +18,7 @@ class RollingRestartIT {
     private static final int WRITES_BETWEEN = 1_000;
     private static final double FAILURES_MAX = 0.001;
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration GAP_MAX = Duration.ofSeconds(5);
+    private static final SpeedBound GAP = new SpeedBound("longest gap in a rolling restart", Duration.ofSeconds(5));
 
     private static ProcessCluster cluster;
 
@@ -31,9 +33,9 @@ class RollingRestartIT {
                 var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
             load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
             long from = System.nanoTime();
-            int leaseWaits = 0;
+            var leaseWaits = new AtomicInteger();
             for (var node : cluster.names()) {
-                leaseWaits += load.leaseWaits(node);
+                leaseWaits.addAndGet(load.leaseWaits(node));
                 cluster.stop(node);
                 load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
                 load.spare(() -> {
@@ -43,26 +45,22 @@ class RollingRestartIT {
                 load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
             }
             var whole = new ServiceGap(from, System.nanoTime());
-            var longest = load.longestGap(from, whole.toNanos());
-            var gap = longest.length();
+            var gap = load.longestGap(from, whole.toNanos()).length();
             load.conclude();
             for (var node : cluster.names()) {
-                leaseWaits += load.leaseWaits(node);
+                leaseWaits.addAndGet(load.leaseWaits(node));
             }
 
             int failures = load.failures().values().stream().mapToInt(i -> i).sum();
-            System.out.printf(
-                    "roll: %s; %d failed, longest gap %d ms, %d waits for leases%n",
-                    load, failures, gap.toMillis(), leaseWaits);
-            assertThat(gap.minus(stalls.worst(longest))).isLessThan(GAP_MAX);
+            System.out.printf("roll: %s; %d failed, %s waits for leases%n", load, failures, leaseWaits);
+            GAP.check(gap);
             int failuresMax = (int) (load.requests() * FAILURES_MAX);
-            if (stalls.couldCauseElection(whole)) {
-                // A stall and the election after it can each fail a request of every client, and leases can lapse.
-                assertThat(failures).isLessThanOrEqualTo(failuresMax + 2 * CLIENTS);
-            } else {
+            // A stall and the election after it can each fail a request of every client, and leases can lapse.
+            assertThat(failures).isLessThanOrEqualTo(failuresMax + 2 * CLIENTS);
+            Stalls.assertOrSkip(stalls.worst(whole), () -> {
                 assertThat(failures).isLessThanOrEqualTo(failuresMax);
-                assertThat(leaseWaits).isZero();
-            }
+                assertThat(leaseWaits).hasValue(0);
+            });
         }
     }
 }

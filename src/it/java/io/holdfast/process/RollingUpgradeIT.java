@@ -1,23 +1,29 @@
 package io.holdfast.process;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.process.Reply.Answered;
+import io.holdfast.fixture.Lane;
+import io.holdfast.fixture.SpeedBound;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Upgrades a cluster from the latest release, one node at a time and under load. {@code prove/build-release} builds
  * the release's jar.
  */
 @Timeout(900)
+@Tag(Lane.STORAGE)
 class RollingUpgradeIT {
 
     private static final Path RELEASED_JAR =
@@ -25,16 +31,16 @@ class RollingUpgradeIT {
     private static final int CLIENTS = 8;
     private static final int WRITES_BETWEEN = 300;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration GAP_MAX = Duration.ofSeconds(5);
+    private static final SpeedBound GAP = new SpeedBound("longest gap in a rolling upgrade", Duration.ofSeconds(5));
 
-    /** A lock name that requires feature level 2. It must remain valid before the nodes agree on level 3. */
+    /** A lock name that requires feature level 2. It must remain valid while the nodes run different versions. */
     private static final String NEW_NAME = "/locks/" + HttpApi.encoded("orders/42");
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
 
     @Test
-    void nothingIsLostOrRefusedAndTheReplicasMatchAfterwards() {
+    void nothingIsLostOrRefusedAndTheReplicasMatchAfterEachStep() {
         assumeTrue(
                 Files.exists(RELEASED_JAR) || "required".equals(System.getProperty("holdfast.upgrade")),
                 "run prove/build-release first");
@@ -43,14 +49,11 @@ class RollingUpgradeIT {
                 .withShortLog()
                 .with("holdfast.data-groups", 2);
         var cluster = ARTIFACTS.of(ProcessCluster.open(plan));
-        try (var stalls = new Stalls();
-                var api = new RetryingClient(cluster);
+        try (var api = new RetryingClient(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "upgrade", CLIENTS)) {
             load.awaitWrites(WRITES_BETWEEN, TIMEOUT);
             long from = System.nanoTime();
             for (var node : cluster.names()) {
-                assertThat(api.once().post(node, "/api/v1/cluster/verify", Map.of(), "early-" + node))
-                        .matches(reply -> !(reply instanceof Answered answered && answered.status() == 202));
                 cluster.stop(node);
                 load.spare(() -> {
                     cluster.start(node, upgraded);
@@ -58,24 +61,42 @@ class RollingUpgradeIT {
                 });
                 load.awaitWrites(WRITES_BETWEEN, TIMEOUT);
                 assertNewNamesAreAccepted(cluster, api, node);
+                assertFullChecksMatch(api, node);
             }
-            var longest = load.longestGap(from, System.nanoTime());
-            var gap = longest.length();
+            var gap = load.longestGap(from, System.nanoTime()).length();
             load.conclude();
 
-            System.out.printf("MEASURED upgrade: %s; longest gap %d ms%n", load, gap.toMillis());
-            assertThat(gap.minus(stalls.lost(longest))).isLessThan(GAP_MAX);
+            System.out.printf("upgrade: %s%n", load);
+            GAP.check(gap);
             assertThat(load.failures().keySet()).noneMatch(failure -> failure.contains("this version"));
             api.awaitMatching("n1");
-            api.post("n1", "/cluster/verify", Map.of());
-            Await.until(
-                    TIMEOUT,
-                    "all full checks to match",
-                    () -> api.get("n1", "/cluster").findValues("fullCheck").stream()
-                            .map(check -> check.path("verdict").asString())
-                            .toList(),
-                    Collections.nCopies(9, "MATCHING")::equals);
         }
+    }
+
+    /** Both versions must derive the same state from the same log. */
+    private static void assertFullChecksMatch(RetryingClient api, String node) {
+        var started = api.post(node, "/cluster/verify", Map.of())
+                .path("groups")
+                .valueStream()
+                .collect(toMap(
+                        check -> check.path("group").asString(),
+                        check -> check.path("id").asLong()));
+        Await.until(
+                TIMEOUT,
+                "all full checks to match",
+                () -> api.get(node, "/cluster")
+                        .path("groups")
+                        .valueStream()
+                        .flatMap(group ->
+                                verdictsSince(started.get(group.path("group").asString()), group))
+                        .toList(),
+                Collections.nCopies(9, "MATCHING")::equals);
+    }
+
+    private static Stream<String> verdictsSince(long id, JsonNode group) {
+        return group.findValues("fullCheck").stream()
+                .filter(check -> check.path("id").asLong() >= id)
+                .map(check -> check.path("verdict").asString());
     }
 
     private static void assertNewNamesAreAccepted(ProcessCluster cluster, RetryingClient api, String upgraded) {

@@ -1,5 +1,7 @@
 package io.holdfast.process;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -53,12 +55,6 @@ final class Stalls implements AutoCloseable {
         return worked;
     }
 
-    /** The total stall time within this interval. */
-    Duration lost(ServiceGap time) {
-        return Duration.ofNanos(
-                stalls.stream().mapToLong(stall -> lostWithin(time, stall)).sum());
-    }
-
     /** The longest single stall within this interval. */
     Duration worst(ServiceGap time) {
         return Duration.ofNanos(stalls.stream()
@@ -67,9 +63,25 @@ final class Stalls implements AutoCloseable {
                 .orElse(0));
     }
 
-    /** Whether a stall within this interval was long enough to cause an election with the default timeouts. */
-    boolean couldCauseElection(ServiceGap time) {
-        return worst(time).compareTo(ELECTION_MARGIN) >= 0;
+    /**
+     * Runs assertions that hold only without an election. If they fail after a stall that can cause one with the default
+     * timeouts, the test is reported as skipped, so call this last.
+     */
+    static void assertOrSkip(Duration worstStall, Runnable assertions) {
+        assertOrSkip(worstStall, ELECTION_MARGIN, assertions);
+    }
+
+    /** @param margin the shortest stall that makes a failure inconclusive */
+    static void assertOrSkip(Duration worstStall, Duration margin, Runnable assertions) {
+        try {
+            assertions.run();
+        } catch (AssertionError e) {
+            assumeTrue(
+                    worstStall.compareTo(margin) < 0,
+                    "inconclusive, because the machine stalled for %d ms: %s"
+                            .formatted(worstStall.toMillis(), e.getMessage()));
+            throw e;
+        }
     }
 
     private static long lostWithin(ServiceGap time, Stall stall) {

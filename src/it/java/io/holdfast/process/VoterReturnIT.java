@@ -1,7 +1,6 @@
 package io.holdfast.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.holdfast.fixture.SpeedBound;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,8 @@ class VoterReturnIT {
     /** Long enough for many elections to fail, and for every connection to time out. */
     private static final Duration ALONE = Duration.ofSeconds(10);
 
-    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(5);
+    private static final SpeedBound ELECTION =
+            new SpeedBound("election after a voter has returned", Duration.ofSeconds(5));
 
     @Test
     void candidateGetsTheVoteOfARestartedNodePromptly(ProcessCluster cluster) {
@@ -37,25 +37,20 @@ class VoterReturnIT {
                     late + " to take part again",
                     () -> cluster.logs(late),
                     log -> log.contains("recovered node="));
-            var waited = timeToCommit(cluster, candidate, committed);
 
-            System.out.printf("a leader %d ms after the voter was back%n", waited.toMillis());
-            assertThat(waited).isLessThan(ELECTION_TIMEOUT);
+            ELECTION.check(timeToCommit(cluster, candidate, committed));
             heldLocks.assertAllReportedBy(candidate);
         }
     }
 
-    /** The time until the candidate leads and commits beyond this index, without the scheduling delay. */
+    /** The time until the candidate leads and commits beyond this index. */
     private static Duration timeToCommit(ProcessCluster cluster, String candidate, long index) {
-        try (var stalls = new Stalls()) {
-            long begun = System.nanoTime();
-            Await.until(
-                    Duration.ofSeconds(30),
-                    candidate + " to commit as the leader",
-                    () -> cluster.view(candidate),
-                    view -> view.leads() && view.commitIndex() > index);
-            var time = new ServiceGap(begun, System.nanoTime());
-            return time.length().minus(stalls.lost(time));
-        }
+        long begun = System.nanoTime();
+        Await.until(
+                Duration.ofSeconds(30),
+                candidate + " to commit as the leader",
+                () -> cluster.view(candidate),
+                view -> view.leads() && view.commitIndex() > index);
+        return Duration.ofNanos(System.nanoTime() - begun);
     }
 }

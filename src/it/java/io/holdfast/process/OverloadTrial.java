@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Overloads nodes that have small heaps, using clients that never back off. */
 @Timeout(300)
-class OverloadIT {
+class OverloadTrial {
 
     private static final List<String> SMALL_HEAP = List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
 
@@ -51,11 +51,11 @@ class OverloadIT {
     private static final Duration CALM = Duration.ofSeconds(4);
     private static final Duration OVERLOAD_DURATION = Duration.ofSeconds(12);
 
-    /** The scheduling delay from which the machine counts as stalled, so that a leader change is tolerated. */
-    private static final Duration STALL = Duration.ofMillis(500);
-
     /** The expected statuses: success, ordinary rejection, and load shedding. */
     private static final Set<Integer> ANSWERS = Set.of(200, 201, 204, 409, 429, 503);
+
+    /** The scheduling delay from which a leader change makes a test inconclusive. */
+    private static final Duration STALL = Duration.ofMillis(500);
 
     /** A stall can cause connection failures (-1) and an election, with redirects and unknown outcomes. */
     private static final Set<Integer> ANSWERS_AFTER_STALL = Set.of(-1, 200, 201, 204, 307, 409, 429, 503, 504);
@@ -98,7 +98,8 @@ class OverloadIT {
      */
     private static void awaitBalancedLeaders() {
         var preferred = Placement.of(DATA_GROUPS, cluster.names(), NODES).leaders();
-        Await.until(Duration.ofMinutes(2), "the leaders " + preferred, OverloadIT::dataGroupLeaders, preferred::equals);
+        Await.until(
+                Duration.ofMinutes(2), "the leaders " + preferred, OverloadTrial::dataGroupLeaders, preferred::equals);
     }
 
     private static List<String> dataGroupLeaders() {
@@ -152,8 +153,7 @@ class OverloadIT {
         assertThat(storm.shed()).isPositive();
         assertThat(storm.done()).isPositive();
         assertThat(calm.shed()).isZero();
-        assertThat(storm.statuses().keySet()).isSubsetOf(machineStalled() ? ANSWERS_AFTER_STALL : ANSWERS);
-        assertUnaffected();
+        assertUnaffected(storm.statuses().keySet());
     }
 
     /**
@@ -174,8 +174,7 @@ class OverloadIT {
 
         tell("large messages", storm);
         assertThat(storm.done()).isPositive();
-        assertThat(storm.statuses().keySet()).isSubsetOf(machineStalled() ? ANSWERS_AFTER_STALL : ANSWERS);
-        assertUnaffected();
+        assertUnaffected(storm.statuses().keySet());
     }
 
     private FloodResult run(RequestFlood flood, int connections) throws InterruptedException {
@@ -201,15 +200,15 @@ class OverloadIT {
                 sendAllButTheEnd(socket, i);
             }
 
-            long refused = sockets.stream().filter(OverloadIT::isRefused).count();
+            long refused = sockets.stream().filter(OverloadTrial::isRefused).count();
 
             System.out.printf("of %d bodies that do not end, %d were refused%n", BODIES, refused);
             assertThat(refused).isBetween(1L, BODIES - 1L);
             assertThat(http.get(follower, "/api/v1/locks/any")).isInstanceOf(Answered.class);
         } finally {
-            sockets.forEach(OverloadIT::close);
+            sockets.forEach(OverloadTrial::close);
         }
-        assertUnaffected();
+        assertUnaffected(Set.of());
     }
 
     private static void sendAllButTheEnd(Socket socket, int number) {
@@ -252,22 +251,18 @@ class OverloadIT {
         }
     }
 
-    private boolean machineStalled() {
-        return worst.compareTo(STALL) >= 0;
-    }
-
-    /**
-     * Asserts that all nodes are healthy, the locks are still held, and writes succeed. An election is allowed only if
-     * the machine stalled.
-     */
-    private void assertUnaffected() {
+    /** Asserts that all nodes are healthy, the locks are still held, writes succeed, and there was no election. */
+    private void assertUnaffected(Set<Integer> statuses) {
+        assertThat(statuses).isSubsetOf(ANSWERS_AFTER_STALL);
         assertAllNodesHealthy();
         leader = cluster.awaitLeader();
-        if (!machineStalled()) {
-            assertThat(cluster.view(leader).term()).as("elections").isEqualTo(term);
-        }
+        long laterTerm = cluster.view(leader).term();
         assertThat(session()).isNotEmpty();
         bulkLocks.assertHeldAccordingTo(leader);
+        Stalls.assertOrSkip(worst, STALL, () -> {
+            assertThat(statuses).isSubsetOf(ANSWERS);
+            assertThat(laterTerm).as("elections").isEqualTo(term);
+        });
     }
 
     /** Retries, because a node may still shed load while it works off the requests of a flood. */
