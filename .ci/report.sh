@@ -1,0 +1,65 @@
+# shellcheck shell=bash
+# Summarizes the reports of Surefire and Failsafe.
+
+minutes() { printf '%d:%02d' "$(($1 / 60))" "$(($1 % 60))"; }
+
+find_reports() { # the expression of find
+  find target/{surefire,failsafe}-reports clients/java/*/target/surefire-reports "$@" 2>/dev/null || true
+}
+
+delete_reports() { find_reports -type f -delete; }
+
+# Prints a line for each test class: seconds, passed, failed, skipped, name, report.
+list_classes() {
+  find_reports -name 'TEST-*.xml' -exec grep -H -m 1 '<testsuite ' {} + | awk -F : '
+    function value(name) {
+      return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : 0
+    }
+    {
+      failed = value("failures") + value("errors")
+      name = value("name")
+      sub(/.*\./, "", name)
+      sub(/\$.*/, "", name)
+      print int(value("time") + 0.5), value("tests") - failed - value("skipped"), failed, value("skipped"), name, $1
+    }'
+}
+
+print_slowest_classes() {
+  list_classes | sort -rn | awk 'NR == 1 { print "\nSlowest classes:" } NR <= 20 { printf "%5d s  %s\n", $1, $5 }'
+}
+
+repeat_command() { # class, report
+  local without_unit_tests='-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false'
+  case $2 in
+    clients/*) echo "./mvnw -f clients/java verify -Dtest=$1 -Dsurefire.failIfNoSpecifiedTests=false" ;;
+    */surefire-reports/*) echo "./mvnw test -Pfull -Dtest=$1" ;;
+    *ContainerIT.xml) echo "./mvnw verify -Pcontainers -Dit.test=$1 $without_unit_tests" ;;
+    *) echo "./mvnw verify -Pprocesses -Dit.test=$1 $without_unit_tests" ;;
+  esac
+}
+
+# Prints each failed test with its message and its frames in this project, and the commands that repeat them.
+print_failures() {
+  local failures class report
+  # shellcheck disable=SC2016 # a program for awk
+  find_reports -name '*.txt' -exec awk '
+    FNR == 1 { left = 0 }
+    /<<< (FAILURE|ERROR)!$/ { left = 20 }
+    left > 0 && (!/^\tat / || /io\.holdfast/) { print substr($0, 1, 600); left-- }' {} +
+  list_classes | while read -r _ _ failures _ class report; do
+    if [ "$failures" -gt 0 ]; then echo "Repeat the class: $(repeat_command "$class" "$report")"; fi
+  done
+}
+
+# Prints the closing count, and fails unless all is well. A stage that failed outside the tests counts as one failure.
+print_count() { # the failed stage, if any
+  touch "$CI_STATE/skipped"
+  cat "$CI_STATE/skipped"
+  list_classes | awk -v stage="$1" -v skipped="$(wc -l <"$CI_STATE/skipped")" '
+    { passed += $2; failed += $3; skipped += $4 }
+    END {
+      if (stage != "" && failed == 0) failed = 1
+      printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
+      exit (failed > 0 || passed == 0)
+    }'
+}

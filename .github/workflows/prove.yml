@@ -1,0 +1,24 @@
+name: Prove
+
+on:
+  schedule:
+    - cron: "23 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  prove:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: sudo apt-get update && sudo apt-get install -y faketime redis-server
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./holdfast prove hour
