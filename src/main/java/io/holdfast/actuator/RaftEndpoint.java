@@ -1,5 +1,6 @@
 package io.holdfast.actuator;
 
+import io.holdfast.cluster.ClusterView;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.PeerState;
@@ -41,7 +42,7 @@ class RaftEndpoint {
             @Nullable Long digestIndex,
             List<PeerRow> peers) {
 
-        static GroupState of(RaftGroupView group) {
+        static GroupState of(RaftGroupView group, ClusterView cluster) {
             var leader = group.leader();
             boolean digested = !group.stateDigest().isEmpty();
             return new GroupState(
@@ -58,7 +59,7 @@ class RaftEndpoint {
                     group.sequence(),
                     digested ? group.stateDigest() : null,
                     digested ? group.digestIndex() : null,
-                    group.peers().stream().map(PeerRow::of).toList());
+                    group.peers().stream().map(peer -> PeerRow.of(peer, cluster)).toList());
         }
     }
 
@@ -72,14 +73,14 @@ class RaftEndpoint {
             @Nullable Long lastContactMillis,
             PeerState state) {
 
-        static PeerRow of(PeerView peer) {
+        static PeerRow of(PeerView peer, ClusterView cluster) {
             return new PeerRow(
                     peer.member().node(),
                     peer.member().peer(),
                     peer.member().address(),
                     known(peer.matchIndex()),
                     known(peer.lastContactMillis()),
-                    peer.state());
+                    cluster.statusOf(peer.member()).state());
         }
 
         private static @Nullable Long known(long value) {
@@ -99,6 +100,6 @@ class RaftEndpoint {
         return new NodeState(
                 view.node(),
                 view.clusterId(),
-                view.groups().stream().map(GroupState::of).toList());
+                view.groups().stream().map(group -> GroupState.of(group, view)).toList());
     }
 }

@@ -23,7 +23,8 @@ class RaftHealthIndicator implements HealthIndicator {
 
     @Override
     public Health health() {
-        var groups = coordinationGroup.view().groups();
+        var view = coordinationGroup.view();
+        var groups = view.groups();
         boolean isSpare = coordinationGroup.isSpare();
         boolean isReady =
                 isSpare ? coordinationGroup.leader() != null : groups.stream().allMatch(RaftHealthIndicator::isReady);
@@ -34,11 +35,12 @@ class RaftHealthIndicator implements HealthIndicator {
         var coordination = groups.getFirst();
         var peers = new LinkedHashMap<String, Object>();
         for (var peer : coordination.peers()) {
+            var status = view.statusOf(peer.member());
             peers.put(
                     peer.member().node(),
-                    peer.lastContactMillis() < 0
-                            ? peer.state().name()
-                            : peer.state() + ", last contact " + peer.lastContactMillis() + " ms ago");
+                    status.lastContactMillis() < 0
+                            ? status.state().name()
+                            : status.state() + ", last contact " + status.lastContactMillis() + " ms ago");
         }
         var others = new LinkedHashMap<String, Object>();
         groups.stream().skip(1).forEach(group -> others.put(group.group(), details(group)));

@@ -47,6 +47,14 @@ public record ClusterView(
         return groups.getFirst();
     }
 
+    /** The status of the node that a member of a group runs on; all of it is unknown if the node is not listed. */
+    public NodeStatus statusOf(ClusterNode member) {
+        return nodes.stream()
+                .filter(status -> status.member().node().equals(member.node()))
+                .findFirst()
+                .orElseGet(() -> new NodeStatus(member, MembershipState.UNKNOWN, PeerState.UNKNOWN, -1, -1));
+    }
+
     /** The sorted member nodes of each group, in the order of the groups; an empty list where they are unknown. */
     public Map<String, List<String>> members() {
         var members = new LinkedHashMap<String, List<String>>();

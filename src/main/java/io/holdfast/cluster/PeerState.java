@@ -7,6 +7,6 @@ public enum PeerState {
     SUSPECT,
     /** The member has been unresponsive for so long that it is considered failed. */
     FAILED,
-    /** This node does not know: only the leader is in contact with all members. */
+    /** This node has only just learned of the member, which has not responded yet. */
     UNKNOWN
 }

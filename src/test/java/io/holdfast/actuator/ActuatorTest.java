@@ -1,5 +1,7 @@
 package io.holdfast.actuator;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.holdfast.cluster.PeerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.web.EdgeTest;
@@ -66,6 +68,25 @@ class ActuatorTest {
         assertThat(group.path("leader").asString()).isEqualTo("n2");
         assertThat(group.at("/peers/0").has("matchIndex")).isFalse();
         assertThat(group.at("/peers/0").has("lastContactMillis")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ALIVE, 1000, 'ALIVE, last contact 1000 ms ago'",
+        "SUSPECT, 3000, 'SUSPECT, last contact 3000 ms ago'",
+        "FAILED, 9000, 'FAILED, last contact 9000 ms ago'",
+        "FAILED, -1, FAILED"
+    })
+    void aFollowerReportsTheSameStateOfAnotherFollowerEverywhere(PeerState state, long silentMillis, String detail) {
+        consensus.follow(InMemoryCoordinationGroup.N2);
+        consensus.addFollower(state, silentMillis);
+
+        var health = http.get("/actuator/health");
+
+        assertThat(health.status()).isEqualTo(200);
+        assertThat(health.json().at("/components/raft/details/peers/n3").asString()).isEqualTo(detail);
+        assertThat(http.get("/actuator/raft").json().at("/groups/0/peers/2/state").asString()).isEqualTo(state.name());
+        assertThat(http.get("/api/v1/cluster").json().at("/nodes/2/state").asString()).isEqualTo(state.name());
     }
 
     @Test

@@ -14,7 +14,7 @@ class NodeFiguresTest {
     private static final ClusterNode N2 = new ClusterNode("n2", "n2", "127.0.0.1:7082", URI.create("http://n2"));
 
     private static RaftGroupView group(RaftRole role, @Nullable ClusterNode leader, long committed, long silentMillis) {
-        var peers = List.of(new PeerView(N2, PeerState.ALIVE, -1, silentMillis));
+        var peers = List.of(new PeerView(N2, -1, silentMillis));
         return new RaftGroupView("data-0", "n1", role, true, 1, leader, committed, 7, 0, 0, "", -1, peers);
     }
 

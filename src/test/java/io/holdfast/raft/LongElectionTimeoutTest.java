@@ -58,7 +58,7 @@ class LongElectionTimeoutTest {
     private static boolean areInContact() {
         var leader = cluster.awaitLeader();
         return cluster.node(leader).view().coordination().peers().stream()
-                        .allMatch(peer -> peer.state() == PeerState.ALIVE)
+                        .allMatch(peer -> peer.lastContactMillis() >= 0 && peer.lastContactMillis() < 2_000)
                 && cluster.others(leader).stream()
                         .flatMap(follower -> cluster.node(follower).view().groups().stream())
                         .noneMatch(RaftGroupView::isCutOff);

@@ -62,6 +62,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     private volatile boolean leaderIsSilent;
     private volatile boolean spare;
     private volatile boolean dataLeaderIsSilent;
+    private volatile NodeStatus thirdNode;
     private volatile int keepAlives;
     private volatile String clusterId = "0c1d2e3f";
     private volatile long passedMillis;
@@ -105,6 +106,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     public void lead() {
         dataGroupsAreLed = true;
         dataLeaderIsSilent = false;
+        thirdNode = null;
         spare = false;
         role = RaftRole.LEADER;
         leader = N1;
@@ -138,6 +140,12 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     /** Makes the leader of the data group unknown to this node. */
     public void muteDataLeader() {
         dataLeaderIsSilent = true;
+    }
+
+    /** Adds the voter n3, with which this node exchanges only the pings of the failure detector. */
+    public void addFollower(PeerState state, long lastContactMillis) {
+        var n3 = new ClusterNode("n3", "n3", "127.0.0.1:7083", URI.create("http://127.0.0.1:8083"));
+        thirdNode = new NodeStatus(n3, MembershipState.VOTER, state, -1, lastContactMillis);
     }
 
     /** Leaves the data group without a leader; the coordination group is not affected. */
@@ -284,14 +292,21 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
 
     @Override
     public ClusterView view() {
-        var peers = List.of(
-                new PeerView(N1, PeerState.ALIVE, role == RaftRole.LEADER ? 7 : -1, role == RaftRole.LEADER ? 0 : -1),
-                new PeerView(N2, PeerState.ALIVE, role == RaftRole.LEADER ? 6 : -1, role == RaftRole.LEADER ? 12 : -1));
+        var peers = new ArrayList<>(List.of(
+                new PeerView(N1, role == RaftRole.LEADER ? 7 : -1, role == RaftRole.LEADER ? 0 : -1),
+                new PeerView(N2, role == RaftRole.LEADER ? 6 : -1, role == RaftRole.LEADER ? 12 : -1)));
+        var nodes = new ArrayList<NodeStatus>();
+        peers.forEach(peer -> nodes.add(new NodeStatus(peer.member(), MembershipState.VOTER, PeerState.ALIVE, peer.matchIndex(), peer.lastContactMillis())));
+        var third = thirdNode;
+        if (third != null) {
+            peers.add(new PeerView(third.member(), -1, -1));
+            nodes.add(third);
+        }
         var group =
                 new RaftGroupView("coordination", "n1", role, leader != null, 3, leader, 7, 6, 0, 5, "cafe", 4, peers);
         var dataPeers = List.of(
-                new PeerView(N1, PeerState.ALIVE, 9, 0),
-                new PeerView(N2, PeerState.UNKNOWN, -1, dataLeaderIsSilent ? 90_000 : 12));
+                new PeerView(N1, 9, 0),
+                new PeerView(N2, -1, dataLeaderIsSilent ? 90_000 : 12));
         var dataLeader = dataGroupsAreLed && leader != null ? N2 : null;
         var data = new RaftGroupView(
                 "data-0",
@@ -307,14 +322,6 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
                 "",
                 -1,
                 dataPeers);
-        var nodes = peers.stream()
-                .map(peer -> new NodeStatus(
-                        peer.member(),
-                        MembershipState.VOTER,
-                        peer.state(),
-                        peer.matchIndex(),
-                        peer.lastContactMillis()))
-                .toList();
         return new ClusterView("n1", clusterId, List.of(group, data), nodes);
     }
 

@@ -16,8 +16,6 @@ import org.apache.ratis.server.RaftServer;
 /** Builds the status of a group, as seen by this node. */
 public final class RaftGroupStatuses {
 
-    private static final long SUSPECT_MILLIS = 2_000;
-    private static final long FAILED_MILLIS = 5_000;
 
     /** A follower that lags by no more than this many entries counts as caught up. */
     private static final long READY_LAG_MAX = 1_000;
@@ -130,21 +128,14 @@ public final class RaftGroupStatuses {
             var contact = contacts.get(peer.getId().toString());
             if (peer.getId().equals(here.getId())) {
                 peers.add(new PeerView(
-                        clusterNode, PeerState.ALIVE, here.getRaftLog().getFlushIndex(), 0));
+                        clusterNode, here.getRaftLog().getFlushIndex(), 0));
             } else if (contact == null) {
-                peers.add(new PeerView(clusterNode, PeerState.UNKNOWN, -1, -1));
+                peers.add(new PeerView(clusterNode, -1, -1));
             } else {
-                peers.add(new PeerView(clusterNode, stateOf(contact.millis()), contact.matchIndex(), contact.millis()));
+                peers.add(new PeerView(clusterNode, contact.matchIndex(), contact.millis()));
             }
         }
         peers.sort((a, b) -> a.member().node().compareTo(b.member().node()));
         return peers;
-    }
-
-    private static PeerState stateOf(long millis) {
-        if (millis < SUSPECT_MILLIS) {
-            return PeerState.ALIVE;
-        }
-        return millis < FAILED_MILLIS ? PeerState.SUSPECT : PeerState.FAILED;
     }
 }

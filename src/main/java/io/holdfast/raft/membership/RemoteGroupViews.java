@@ -94,7 +94,7 @@ final class RemoteGroupViews {
                 : led.peers().stream()
                         .map(peer -> peerDirectory.nodeOfPeer(RaftPeerId.valueOf(peer)))
                         .filter(Objects::nonNull)
-                        .map(clusterNode -> new PeerView(clusterNode, PeerState.UNKNOWN, -1, -1))
+                        .map(clusterNode -> new PeerView(clusterNode, -1, -1))
                         .toList();
     }
 }
