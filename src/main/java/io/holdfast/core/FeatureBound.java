@@ -6,7 +6,7 @@ package io.holdfast.core;
  */
 public interface FeatureBound {
 
-    /** The feature level of release 2b42174. */
+    /** The feature level of release 0.1.0-M1. */
     int FIRST = 1;
 
     /** The level that allows arbitrary text in names, and a minimum hold when a lock is extended. */

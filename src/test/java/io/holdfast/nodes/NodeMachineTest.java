@@ -162,7 +162,7 @@ class NodeMachineTest {
         assertThat(loaded.version()).isEqualTo(machine.version());
     }
 
-    /** Release 2b42174 wrote only the node registry's version and the nodes. */
+    /** Release 0.1.0-M1 wrote only the node registry's version and the nodes. */
     @Test
     void topologySurvivesASnapshotAndAddsNoRowsWhileEmpty() {
         ask(place("n1", "n1", 1));
@@ -205,7 +205,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void aSnapshotOfRelease2b42174IsReadable() {
+    void aSnapshotOfReleaseM1IsReadable() {
         ask(place("n1", "n1", 1));
         ask(place("n2", "n2", 2));
         var rows = new Rows();

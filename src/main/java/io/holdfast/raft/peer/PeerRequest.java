@@ -94,7 +94,7 @@ public sealed interface PeerRequest {
     /** Asks the leader of the coordination group to register this member in the node registry. */
     record Announce(Enlist member) implements PeerRequest {}
 
-    /** Asks which feature level the node supports. Nodes of release 2b42174 do not support this request. */
+    /** Asks which feature level the node supports. Nodes of release 0.1.0-M1 do not support this request. */
     record Features() implements PeerRequest {}
 
     /** Asks for the statistics of the node's process. Nodes of earlier versions do not support this request. */

@@ -110,7 +110,7 @@ public final class PeerPort implements AutoCloseable {
                 LOG.warn(
                         "refused a connection from {} to the peer port: {}. If that is a node, check that both"
                                 + " have the same TLS settings, and that it does not use the old peer protocol"
-                                + " (release 2b42174). Further refusals are logged at DEBUG",
+                                + " (release 0.1.0-M1). Further refusals are logged at DEBUG",
                         socket.getRemoteSocketAddress(),
                         e.getMessage());
             }
