@@ -1,0 +1,96 @@
+package io.holdfast.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code packages/release} on the project's versioned files, with stubs in place of the build tools. */
+@EnabledOnOs(OS.LINUX)
+class ReleaseScriptTest {
+
+    private ScratchRepository repository;
+
+    @BeforeEach
+    void createRepository(@TempDir Path home) throws Exception {
+        repository = new ScratchRepository(
+                home,
+                ".gitattributes .gitignore packages/release cli src/main/filtered"
+                        + " k8s/chart/Chart.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml");
+        repository.output("""
+                stub() { printf '#!/usr/bin/env bash\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
+                mkdir ~/bin
+                for tool in docker helm dpkg-deb objcopy; do stub ~/bin/$tool 'echo "${0##*/} $*" >>~/calls'; done
+                stub ~/bin/jlink 'echo 25.0.1'
+                stub packages/build 'mkdir target/packages; touch target/packages/holdfast.{tar.gz,deb}'
+                stub mvnw 'for module in clients/java/holdfast-*; do
+                    mkdir -p target $module/target
+                    touch target/holdfast.jar $module/target/${module##*/}-1.2.0-RC1{,-sources,-javadoc}.jar
+                  done'
+                git add .
+                git commit -qm stubs
+                """);
+    }
+
+    @Test
+    void versionAndCommitAreSetInTheArtifactsButNotInTheCheckout() throws Exception {
+        // In a source archive, the placeholders have been replaced already.
+        var archived = repository.output("sed -n 's/^archive=//p' src/main/filtered/META-INF/commit.properties");
+        var head = repository.output("git rev-parse HEAD");
+        var commit = archived.startsWith("$") ? head : archived;
+
+        repository.output("packages/release 1.2.0-RC1; tar -C ~ -xzf target/dist/*/*-source.tar.gz");
+
+        assertThat(repository.output("git status --porcelain")).isEmpty();
+        assertThat(repository.output("target/dist/*/holdfast version -o table"))
+                .startsWith("1.2.0-RC1 (commit " + commit);
+        assertThat(repository.output(
+                        "cd ~/holdfast-*; cat $(find . -name pom.xml -o -name Chart.yaml -o -name '*.properties')"))
+                .contains("<version>1.2.0-RC1</version>", "appVersion: 1.2.0-RC1", "archive=" + commit)
+                .doesNotContain("-SNAPSHOT");
+        assertThat(repository.output("cat ~/calls"))
+                .contains("REVISION=" + head)
+                .doesNotContain(" push ");
+        assertThat(repository.output("cd target/dist/*; sha256sum -c SHA256SUMS"))
+                .contains(
+                        "holdfast-1.2.0-RC1.jar: OK",
+                        "holdfast-clients-1.2.0-RC1.pom: OK",
+                        "holdfast-client-1.2.0-RC1-javadoc.jar: OK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1.2", "v1.2.0", "1.02.0", "1.2.0-SNAPSHOT", "1.2.0+7", "1.2.0/a", "1.2.0 --push"})
+    void invalidArgumentsAreRefused(String arguments) throws Exception {
+        var outcome = repository.run("packages/release " + arguments);
+
+        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(outcome.output()).contains("usage:");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            echo >>pom.xml                            | commit or stash
+            touch untracked                           | commit or stash
+            mv .git ..                                | not a Git checkout
+            mkdir -p target/dist/1.2.0-RC1            | delete it
+            echo false >>~/bin/docker                 | Docker engine does not respond
+            sed -i s/25/21/ ~/bin/jlink               | JDK 25 is required
+            echo >pom.xml; git commit -qam other      | cannot set the version in pom.xml
+            echo false >>mvnw; git commit -qam broken | building the Java clients
+            ln -s $(type -P bash dirname uname) ~/bin; PATH=~/bin | install these programs first: git tar
+            """)
+    void failedReleaseLeavesNoFiles(String preparation, String message) throws Exception {
+        var outcome = repository.run(preparation + "; packages/release 1.2.0-RC1");
+
+        assertThat(outcome.exitCode()).isOne();
+        assertThat(outcome.output()).contains(message);
+        assertThat(repository.output("find . -path './target/*' -type f")).isEmpty();
+    }
+}
