@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 public final class WaitProblems {
 
     /** Not 408 or 504: browsers and other clients retry after those by themselves, and would wait again. */
-    public static final ProblemType WAIT_TIMEOUT = new ProblemType("wait-timeout", 409, "The wait is over");
+    public static final ProblemType WAIT_TIMEOUT = new ProblemType("wait-timeout", 409, "The wait timed out");
 
     public static final ProblemType WAIT_CANCELLED = new ProblemType("wait-cancelled", 409, "The wait was cancelled");
     public static final ProblemType GRANT_UNCLAIMED =

@@ -86,8 +86,7 @@ class WaitGraphController {
 
     private GraphView chain(String ticket, String prefix) {
         if (!prefix.isEmpty()) {
-            throw ProblemException.badRequest(
-                    "\"ticket\" shows a chain of waits for any locks, so leave \"prefix\" out");
+            throw ProblemException.badRequest("\"ticket\" and \"prefix\" cannot be combined: omit one of them");
         }
         var id = new TicketId(RequestInput.number("ticket", ticket));
         coordinationGroup.requireLeader(); // only the leader knows when sessions expire

@@ -96,7 +96,7 @@ class MirrorConfiguration {
                             "holdfast.mirror.keeping",
                             queueMirrorControl,
                             it -> it.view().state() == QueueMirrorControl.State.KEEPING ? 1 : 0)
-                    .description("Whether the mirror follows this cluster")
+                    .description("Whether this cluster's queues are being mirrored")
                     .register(meters);
         };
     }

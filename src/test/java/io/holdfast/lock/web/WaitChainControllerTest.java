@@ -130,7 +130,7 @@ class WaitChainControllerTest {
         "ticket=999999, 404, ticket-unknown, there is no such ticket",
         "ticket=abc, 400, bad-request, must be a number from an earlier response",
         "ticket=, 400, bad-request, must be a number from an earlier response",
-        "ticket=17&prefix=a, 400, bad-request, so leave \"prefix\" out"
+        "ticket=17&prefix=a, 400, bad-request, cannot be combined"
     })
     void invalidInputIsRejectedWithAReason(String query, int status, String code, String detail) {
         var refused = http.get(GRAPH + "?" + query);
