@@ -169,7 +169,7 @@ parse_output_option() { # command and its arguments; sets REST, and OUTPUT
   REST=("$@")
   case "$1 ${2:-}" in
     status\ * | locks\ * | who\ * | why\ * | unlock\ * | semaphores\ * | elections\ *) ;;
-    deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ *) ;;
+    deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ * | version\ *) ;;
     'queue list' | 'queue stats' | 'queue describe' | 'cache list' | 'cache stats' | 'cache describe' | 'keys list') ;;
     'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume') ;;
     'backup inspect') [ $# -gt 4 ] || return 0 ;;

@@ -32,6 +32,8 @@ check_node() { # display name, URL, remedy for a wrong URL
   skew=$(printf '%s\n' "$head" | sed -n 's/^[Dd][Aa][Tt][Ee]: *//p' | skew_since "$asked")
   if [ "${skew#-}" -gt 2 ]; then
     check_failed "$1 is reachable, but its clock differs from the local clock by ${skew#-} s: synchronize both with NTP"
+  elif is_for_reading; then
+    check_ok "$1 is reachable, and its clock matches the local clock"
   else
     check_ok "$1 is reached, and its clock agrees with the one here"
   fi
@@ -77,22 +79,29 @@ skew_since() { # when the request was sent
 }
 
 check_caller() { # checks the key's principal and the server's version
-  local principal role required version rules
+  local principal role required version level rules
   call GET /me "" 5
   case $STATUS in
     200) ;;
     401) check_failed "the key was rejected ($(reason)): specify another with --key-file or HOLDFAST_KEY"; return "$DENIED" ;;
     *) check_failed "cannot determine your identity ($(reason))"; return 1 ;;
   esac
-  { read -r principal; read -r role; read -r required; read -r version; read -r rules; } < <(
-    printf '%s' "$ANSWER" | json values principal role authenticationRequired version 'rules.*'
+  { read -r principal; read -r role; read -r required; read -r version; read -r level; read -r rules; } < <(
+    printf '%s' "$ANSWER" | json values principal role authenticationRequired version featureLevel 'rules.*'
   )
   if [ "$required" = true ]; then check_ok "you are $principal, with the role $role${rules:+, restricted to $rules}"
   else check_ok "the cluster asks for no key, and lets everybody do everything"
   fi
   if [ "$version" = "$VERSION" ] || [ -z "$version" ]; then check_ok "this program has the version of the server, $VERSION"
-  else check_failed "this client is version $VERSION, but the server is $version: download the matching client from /cli/holdfast"
+  else
+    check_failed "this client is version $VERSION, but the server is $version: download the matching client from /cli/holdfast"
+    return 0
   fi
+  case $level in
+    "$FEATURE_LEVEL") ;;
+    '') say "note  the server reports no feature level: it runs release 0.1.0-M3 or an earlier one" ;;
+    *) check_failed "this client has feature level $FEATURE_LEVEL, but the server has $level: download the matching client from /cli/holdfast" ;;
+  esac
 }
 
 check_cluster() {
@@ -130,9 +139,38 @@ check_cluster() {
   done < <(rows groups group leader 'nodes.*')
   check_replicas
   check_settings
+  check_upgrade
   check_topology
   check_links
   check_load
+}
+
+# Compares the builds of the nodes with each other, and their feature levels with the one that the cluster uses.
+check_upgrade() { # of the cluster in ANSWER
+  local agreed node standing missing version commit level build first="" differs="" notes="" highest=0 silent=""
+  agreed=$(member featureLevel)
+  [ -n "$agreed" ] || return 0 # an earlier version
+  while IFS=$PART read -r node standing missing version commit level; do
+    case $standing/$missing in
+      REMOVED/*) continue ;;
+      */NO_ANSWER) silent="$silent $node"; continue ;;
+      */EARLIER_VERSION) build="an earlier release" ;;
+      *) build="${version:-an unknown version} (commit ${commit:-unknown}, feature level $level)" ;;
+    esac
+    first=${first:-$build}
+    [ "$build" = "$first" ] || differs=yes
+    [ "${level:-0}" -le "$highest" ] || highest=$level
+    notes="${notes}note  $node runs $build"$'\n'
+  done < <(rows nodes node standing figuresMissing figures.version figures.commit figures.featureLevel)
+  if [ -n "$differs" ]; then
+    check_warning "an upgrade is unfinished: the nodes run different builds, and the cluster uses feature level $agreed; upgrade the remaining nodes"
+    printf '%s' "$notes"
+  elif [ "$agreed" -lt "$highest" ]; then
+    check_warning "an upgrade is unfinished: the cluster uses feature level $agreed until all nodes confirm $highest; start or remove nodes that are down"
+  elif [ -n "$first" ]; then
+    check_ok "all ${silent:+responding }nodes run $first"
+  fi
+  [ -z "$silent" ] || say "note  these nodes did not report their version:$silent"
 }
 
 check_topology() { # of the cluster in ANSWER

@@ -216,7 +216,7 @@ Locks, queues and caches of a Holdfast cluster.
                              move the data off a node and remove it; --force: even if fewer than three voters remain
 TEXT
   usage
-  say "  holdfast version           show the version of this program"
+  say "  holdfast version           show the version of this program; on a terminal, also its feature level"
   say
   options_help
   cat <<'TEXT'

@@ -13,7 +13,10 @@ client() { # command and its arguments
   esac
 }
 
-version() { say "$VERSION"; }
+version() {
+  local commit=${BUILD_COMMIT##\$*}
+  if is_for_reading; then say "$VERSION (${commit:+commit $commit, }feature level $FEATURE_LEVEL)"; else say "$VERSION"; fi
+}
 
 client_main() {
   options "$@"

@@ -89,15 +89,24 @@ is_ambiguous() {
   esac
 }
 
-with_command_hints() { # detail of a problem; prints it with command-line advice in place of advice for HTTP clients
-  local wait='send "wait": "30s"'
+# Prints the detail of a problem with advice for the command line. The code selects the advice, because details may be reworded.
+with_command_hints() { # code, detail
   case $1 in
-    'there is no queue '*'; create it with PUT'*) say "${1%;*}; see $SELF queue list, or $SELF queue create" ;;
-    'there is no cache '*'; create it with PUT'*) say "${1%;*}; see $SELF cache list, or $SELF cache create" ;;
-    *' does not have the required version;'*) say "${1% does not have*} was changed by another client; run the command again" ;;
-    *"$wait"*) say "${1%"$wait"*}add --wait 30s${1##*"$wait"}" ;;
-    *'send force=true') say "${1%send *}add --force" ;;
-    *) say "$1" ;;
+    queue-unknown) say "${2%; create it*}; see $SELF queue list, or $SELF queue create" ;;
+    cache-unknown) say "${2%; create it*}; see $SELF cache list, or $SELF cache create" ;;
+    version-differs) say "${2/ does not have the required version;*/ was changed by another client}; run the command again" ;;
+    lock-held) replace_advice "$2" 'send "wait": "30s"' 'add --wait 30s' ;;
+    too-few-voters)
+      # The last node cannot be removed, even with --force.
+      if [ "$(member left)" = 0 ]; then say "${2%, or send force*}"; else replace_advice "$2" 'send force=true' 'add --force'; fi ;;
+    *) say "$2" ;;
+  esac
+}
+
+replace_advice() { # detail, advice for HTTP clients, replacement; appends the replacement if the detail lacks that advice
+  case $1 in
+    *"$2"*) say "${1%"$2"*}$3${1##*"$2"}" ;;
+    *) say "$1; $3" ;;
   esac
 }
 
@@ -105,7 +114,7 @@ reason() { # prints why the last call failed
   local detail
   detail=$(member detail)
   if [ -n "$detail" ]; then
-    with_command_hints "$detail"
+    with_command_hints "$(member code)" "$detail"
   elif [ "$STATUS" = 000 ]; then
     say "no node responds"
   else

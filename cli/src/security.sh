@@ -67,7 +67,7 @@ keys_revoke() {
   call DELETE "/keys/$(encoded "$1")" "" 15
   [ "$STATUS" = 200 ] || fail_request
   if print_if_json; then return; fi
-  say "The key $1 is good for nothing."
+  if is_for_reading; then say "The key $1 was revoked."; else say "The key $1 is good for nothing."; fi
 }
 
 certs() {

@@ -6,6 +6,7 @@ import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import io.holdfast.fixture.RecordingServer;
 import io.holdfast.fixture.RecordingServer.Request;
+import io.holdfast.core.FeatureBound;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command line with responses that a healthy cluster does not give; {@link CommandLineIT} uses a real one. */
@@ -291,6 +293,73 @@ class CommandLineOperationsTest {
         assertThat(node.requests())
                 .extracting(request -> request.header("If-none-match") + request.header("If-match"))
                 .containsExactly("", "*", "\"7\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            queue-unknown   | reworded | reworded; see holdfast queue list, or holdfast queue create
+            cache-unknown   | no a;b; create it with PUT | no a;b; see holdfast cache list, or holdfast cache create
+            version-differs | reworded | reworded; run the command again
+            version-differs | a does not have the required version; read | a was changed by another client; run the command again
+            lock-held       | reworded | reworded; add --wait 30s
+            too-few-voters  | add a node, or send force=true | add a node, or add --force
+            bad-request     | do not send force=true | do not send force=true
+            """)
+    void adviceIsSelectedByProblemCode(String code, String detail, String expected) {
+        node.answers(409, "{\"code\":\"%s\",\"detail\":\"%s\",\"left\":2}".formatted(code, detail));
+
+        assertThat(run("status")).isEqualTo(new Outcome(1, "holdfast: " + expected + "\n"));
+    }
+
+    @Test
+    void versionForReadingHasTheFeatureLevelOfTheServer() {
+        assertThat(run("version -o table").output())
+                .matches("\\S+ \\((commit \\p{XDigit}+, )?feature level " + FeatureBound.CURRENT + "\\)\n");
+    }
+
+    @Test
+    void forceIsNotSuggestedForTheLastNode() {
+        node.answers(409, "{\"code\":\"too-few-voters\",\"detail\":\"n1 is the last node\",\"left\":0}");
+
+        assertThat(run("node remove n1 --yes").output()).endsWith("n1 is the last node\n");
+    }
+
+    @Test
+    void revocationIsConfirmed() {
+        assertThat(run("-o table keys revoke k1")).isEqualTo(new Outcome(0, "The key k1 was revoked.\n"));
+    }
+
+    @Test
+    void doctorFailsIfTheServerHasAnotherFeatureLevel() {
+        node.answers(200, "").answers(200, "{\"featureLevel\":99}");
+
+        var checked = run("doctor");
+
+        assertThat(checked.exitCode()).isOne();
+        assertThat(checked.output()).contains("but the server has 99: download");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            5 | "figures":{"version":"1","commit":"a","featureLevel":5} | false | all nodes run 1 (commit a, feature level 5)
+            5 | "figures":{"version":"1","featureLevel":5}              | true  | n2 runs 1 (commit unknown, feature level 5)
+            4 | "figures":{"version":"1","commit":"a","featureLevel":4} | true  | n2 runs 1 (commit a, feature level 4)
+            1 | "figuresMissing":"EARLIER_VERSION"                      | true  | n2 runs an earlier release
+            4 | "figuresMissing":"NO_ANSWER"                            | true  | uses feature level 4 until all nodes confirm 5
+            5 | "figuresMissing":"NO_ANSWER"                            | false | did not report their version: n2
+            5 | "standing":"REMOVED"                                    | false | all nodes run 1
+            """)
+    void doctorWarnsOfAnUnfinishedUpgrade(int agreed, String second, boolean unfinished, String expected) {
+        node.answers(200, "").answers(200, "{}").answers(200, """
+                {"featureLevel":%s,"nodes":[
+                 {"node":"n1","state":"ALIVE","client":"%s","figures":{"version":"1","commit":"a","featureLevel":5}},
+                 {"node":"n2","state":"ALIVE","client":"%s",%s}]}""".formatted(agreed, node.url(), node.url(), second));
+
+        var checked = run("doctor");
+
+        assertThat(checked.exitCode()).as(checked.output()).isZero();
+        assertThat(checked.output()).contains(expected);
+        assertThat(checked.output().contains("warn  an upgrade is unfinished")).isEqualTo(unfinished);
     }
 
     @Test
