@@ -13,7 +13,9 @@ COPY pom.xml ./
 RUN mvn -B -ntp -q -Pquick package >/dev/null 2>&1 || true
 COPY src/main src/main
 COPY cli cli
-RUN mvn -B -ntp -q -Pquick package
+# The commit that the server reports; the build context has no .git.
+ARG REVISION=""
+RUN mvn -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast.jar extract --layers --destination layers \
     && ./trim layers/dependencies/lib
@@ -51,8 +53,7 @@ EXPOSE 8080 7080
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s --retries=3 CMD ["bin/healthy"]
 ENTRYPOINT ["bin/start"]
 
-# For an image that others get: --build-arg VERSION=0.1.0 --build-arg REVISION=COMMIT --build-arg SOURCE=URL. Last, because
-# every commit has another one.
+# packages/release sets these arguments: the version, the commit and the URL of the repository.
 ARG VERSION=""
 ARG REVISION=""
 ARG SOURCE=""

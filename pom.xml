@@ -229,6 +229,11 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
+            <!-- Records the commit; -Dholdfast.commit=... specifies it for sources outside of Git. -->
+            <resource>
+                <directory>src/main/filtered</directory>
+                <filtering>true</filtering>
+            </resource>
             <!-- The command line, which every node serves. -->
             <resource>
                 <directory>cli</directory>
@@ -597,6 +602,45 @@
                                 <goals>
                                     <goal>check</goal>
                                 </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!--
+            Reads the commit of a clone or worktree; if git is missing or fails, the commit is unknown.
+            git-commit-id-maven-plugin 9.2 would report the main checkout's commit in a linked worktree.
+        -->
+        <profile>
+            <id>git-checkout</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/.git</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>commit</id>
+                                <phase>initialize</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <exportAntProperties>true</exportAntProperties>
+                                    <target>
+                                        <exec executable="git" outputproperty="git.commit.id" errorproperty="git.error"
+                                              failifexecutionfails="false">
+                                            <arg line="rev-parse --verify HEAD"/>
+                                        </exec>
+                                    </target>
+                                </configuration>
                             </execution>
                         </executions>
                     </plugin>

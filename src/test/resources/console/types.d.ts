@@ -42,6 +42,8 @@ interface Me {
   rules: string[];
   authenticationRequired: boolean;
   version: string | null;
+  commit?: string | null;
+  featureLevel?: number;
 }
 
 interface Field {

@@ -44,7 +44,7 @@ const LINKS = [
 const overview = {
   title: () => 'Help',
   load: async () => null,
-  view: () => html`<p class="lead">Holdfast ${app.me?.version}. The manual starts at <code>docs/README.md</code> in the source repository.</p>
+  view: () => html`<p class="lead">Holdfast ${app.me?.version} (commit ${app.me?.commit?.slice(0, 7) ?? 'unknown'}, feature level ${app.me?.featureLevel ?? 'unknown'}). The manual starts at <code>docs/README.md</code> in the source repository.</p>
     <${Panel} title="Served by this node"><${Facts} of=${LINKS.map(([label, target, purpose]) => [html`<a href="../${target}">${label}</a>`, purpose])} /><//>
     <${List} title="Alerts" rows=${Object.keys(REMEDIES)} id=${String} columns=${[
   text('Alert', alert => html`<${Link} to=${['help', alert]} />`), text('Remedy', alert => REMEDIES[alert][0])]} />`,

@@ -34,6 +34,10 @@ export const membersOf = cluster => cluster.nodes.filter(({standing}) => standin
 export const margin = (cluster, group) =>
   membersOf(cluster).filter(one => one.state === 'ALIVE' && group.nodes.includes(one.node)).length - Math.floor(group.nodes.length / 2) - 1;
 
+/** The version of a node, above its commit and feature level. @param {any} figures */
+const build = ({version, commit, featureLevel}) =>
+  html`${version ?? '–'}<br />${muted([commit?.slice(0, 7), featureLevel && `level ${featureLevel}`].filter(Boolean).join(', '))}`;
+
 /** The effect of losing a node. @param {any} cluster @param {any} member */
 function impact(cluster, member) {
   const lost = cluster.groups.filter(group => group.nodes.includes(member.node) && margin(cluster, group) === 0);
@@ -50,7 +54,7 @@ export const Nodes = ({cluster}) => html`<${List} title="Nodes" get="/cluster" q
   numeric(latency)('Round trip', one => one.state === 'ALIVE' && cluster.links?.roundTripMillis[one.node]), count('Lag', lag),
   text('Heap', ({figures: of}) => of && html`<${Bar} value=${of.heapUsedBytes} max=${of.heapMaxBytes}>${bytes(of.heapUsedBytes)} of ${bytes(of.heapMaxBytes)}<//>`, one => one.figures?.heapUsedBytes),
   size('Disk free', one => one.figures?.diskFreeBytes), numeric(millis => html`<${Age} of=${millis} />`)('Uptime', one => one.figures?.uptimeMillis),
-  text('Version', one => one.figures?.version ?? muted(words(one.figuresMissing ?? '–'))),
+  text('Version', one => one.figures ? build(one.figures) : muted(words(one.figuresMissing ?? '–')), one => one.figures?.version),
   text('If it fails', one => cluster.leader && one.state === 'ALIVE' && impact(cluster, one))]} />`;
 
 /** @param {string[]} current @param {string[]} regions @returns {Question} */

@@ -2,11 +2,11 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import io.holdfast.fixture.RecordingServer;
 import io.holdfast.fixture.RecordingServer.Request;
-import io.holdfast.core.FeatureBound;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,8 @@
 package io.holdfast.actuator;
 
+import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.FeatureBound;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Properties;
@@ -8,7 +10,7 @@ import org.springframework.boot.actuate.info.Info;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.stereotype.Component;
 
-/** Adds the node's name, the cluster's id and the version of Apache Ratis to {@code /actuator/info}. */
+/** Adds the node's name, the cluster's id, the commit, the feature level and the Ratis version to {@code /actuator/info}. */
 @Component
 class NodeInfoContributor implements InfoContributor {
 
@@ -41,6 +43,8 @@ class NodeInfoContributor implements InfoContributor {
         var node = new LinkedHashMap<String, Object>();
         node.put("node", view.node());
         node.put("cluster", view.clusterId());
+        BuildCommit.current().ifPresent(commit -> node.put("commit", commit));
+        node.put("featureLevel", FeatureBound.CURRENT);
         node.put("ratis", ratisVersion);
         builder.withDetail("holdfast", node);
     }

@@ -1,7 +1,7 @@
 package io.holdfast.actuator;
 
-import io.holdfast.cluster.ClusterView;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.cluster.ClusterView;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.PeerView;
@@ -59,7 +59,9 @@ class RaftEndpoint {
                     group.sequence(),
                     digested ? group.stateDigest() : null,
                     digested ? group.digestIndex() : null,
-                    group.peers().stream().map(peer -> PeerRow.of(peer, cluster)).toList());
+                    group.peers().stream()
+                            .map(peer -> PeerRow.of(peer, cluster))
+                            .toList());
         }
     }
 

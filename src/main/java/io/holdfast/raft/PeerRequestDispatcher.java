@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NoRoomException;
@@ -104,6 +105,9 @@ final class PeerRequestDispatcher {
             case PeerRequest.AskFigures _ ->
                 new PeerResponse.Figures(
                         peerDirectory.self().node(), self.figures().get());
+            case PeerRequest.AskCommit _ ->
+                new PeerResponse.Commit(
+                        peerDirectory.self().node(), BuildCommit.current().orElse(null));
             case PeerRequest.AskLoad _ -> new PeerResponse.Load(self.load().get());
             case PeerRequest.Announce asked -> inGroup(LocalGroups.COORDINATION, _ -> announce(asked.member()));
             case PeerRequest.Register asked ->

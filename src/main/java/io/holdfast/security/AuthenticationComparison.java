@@ -48,8 +48,9 @@ final class AuthenticationComparison {
         var open = new ArrayList<String>();
         boolean anyRequires = false;
         for (var reply : new TreeMap<>(replies).entrySet()) {
-            var settings =
-                    reply.getValue() instanceof NodeSurvey.Reply.Answered(var figures) ? figures.settings() : null;
+            var settings = reply.getValue() instanceof NodeSurvey.Reply.Answered answered
+                    ? answered.figures().settings()
+                    : null;
             if (settings != null && settings.authenticationRequired()) {
                 anyRequires = true;
             } else if (settings != null) {

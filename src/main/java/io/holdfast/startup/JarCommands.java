@@ -1,5 +1,7 @@
 package io.holdfast.startup;
 
+import io.holdfast.cluster.BuildCommit;
+import io.holdfast.core.FeatureBound;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +19,7 @@ public final class JarCommands {
     private static final String HELP = """
             Usage: java -jar holdfast.jar [--PROPERTY=VALUE ...]
                    java -jar holdfast.jar backup save --from-disk DIR FILE
-                   java -jar holdfast.jar --help | --version
+                   java -jar holdfast.jar --help | --version [--verbose]
 
             Starts a Holdfast node. By default it is a cluster of its own, on loopback, without authentication.
             "backup save" instead writes a backup from the data directory of a stopped node.
@@ -47,7 +49,9 @@ public final class JarCommands {
             return OptionalInt.of(0);
         }
         if (command.equals("version") || arguments.contains("--version")) {
-            out.println("holdfast " + version());
+            // Scripts parse the short form.
+            boolean verbose = arguments.contains("--verbose") || isOnTerminal();
+            out.println("holdfast " + version() + (verbose ? buildDetails() : ""));
             return OptionalInt.of(0);
         }
         if (command.equals(DiskBackupCommand.NAME)) {
@@ -62,6 +66,15 @@ public final class JarCommands {
             }
         }
         return OptionalInt.empty();
+    }
+
+    private static boolean isOnTerminal() {
+        var console = System.console();
+        return console != null && console.isTerminal();
+    }
+
+    private static String buildDetails() {
+        return " (commit " + BuildCommit.current().orElse("unknown") + ", feature level " + FeatureBound.CURRENT + ")";
     }
 
     /** The version in the jar's manifest. */

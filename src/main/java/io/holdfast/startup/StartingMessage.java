@@ -1,6 +1,8 @@
 package io.holdfast.startup;
 
+import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.NodeDirectory;
+import io.holdfast.core.FeatureBound;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
@@ -14,10 +16,12 @@ final class StartingMessage implements ApplicationListener<ApplicationContextIni
     @Override
     public void onApplicationEvent(ApplicationContextInitializedEvent event) {
         LOG.info(
-                "starting version={} java={} pid={} data={}",
+                "starting version={} java={} pid={} commit={} featureLevel={} data={}",
                 JarCommands.version(),
                 Runtime.version(),
                 ProcessHandle.current().pid(),
+                BuildCommit.current().orElse("unknown"),
+                FeatureBound.CURRENT,
                 NodeDirectory.of(event.getApplicationContext().getEnvironment()).toAbsolutePath());
     }
 }

@@ -1,15 +1,17 @@
 package io.holdfast.actuator;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.holdfast.cluster.PeerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.BuildCommit;
+import io.holdfast.cluster.PeerState;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -84,9 +86,15 @@ class ActuatorTest {
         var health = http.get("/actuator/health");
 
         assertThat(health.status()).isEqualTo(200);
-        assertThat(health.json().at("/components/raft/details/peers/n3").asString()).isEqualTo(detail);
-        assertThat(http.get("/actuator/raft").json().at("/groups/0/peers/2/state").asString()).isEqualTo(state.name());
-        assertThat(http.get("/api/v1/cluster").json().at("/nodes/2/state").asString()).isEqualTo(state.name());
+        assertThat(health.json().at("/components/raft/details/peers/n3").asString())
+                .isEqualTo(detail);
+        assertThat(http.get("/actuator/raft")
+                        .json()
+                        .at("/groups/0/peers/2/state")
+                        .asString())
+                .isEqualTo(state.name());
+        assertThat(http.get("/api/v1/cluster").json().at("/nodes/2/state").asString())
+                .isEqualTo(state.name());
     }
 
     @Test
@@ -182,6 +190,9 @@ class ActuatorTest {
         assertThat(json.at("/holdfast/node").asString()).isEqualTo("n1");
         assertThat(json.at("/holdfast/cluster").asString()).isEqualTo("0c1d2e3f");
         assertThat(json.at("/holdfast/ratis").asString()).matches("\\d+\\.\\d+\\.\\d+.*");
+        assertThat(json.at("/holdfast/commit").asString(""))
+                .isEqualTo(BuildCommit.current().orElse(""));
+        assertThat(json.at("/holdfast/featureLevel").asInt()).isEqualTo(FeatureBound.CURRENT);
         assertThat(json.at("/build/version").asString()).isNotEmpty();
     }
 

@@ -2,7 +2,6 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.testing.Slow;
 import java.io.IOException;

@@ -2,11 +2,13 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeFigures.GroupLag;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey.Reply;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerMessages;
@@ -43,7 +45,7 @@ class PeerSurveyTest {
     private final PeerMessages messages = new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS)));
     private final PeerClients peerClients = new PeerClients(messages);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile Function<PeerRequest, PeerResponse> answers = _ -> new PeerResponse.Figures("n2", FIGURES);
+    private volatile Function<PeerRequest, PeerResponse> answers = request -> response("n2", request);
     private PeerServer server;
 
     @BeforeEach
@@ -59,6 +61,14 @@ class PeerSurveyTest {
         threads.shutdownNow();
     }
 
+    private static PeerResponse response(String node, PeerRequest request) {
+        return switch (request) {
+            case PeerRequest.Features _ -> new PeerResponse.Features(node, 4, 3);
+            case PeerRequest.AskCommit _ -> new PeerResponse.Commit(node, "3f9c1a5");
+            default -> new PeerResponse.Figures(node, FIGURES);
+        };
+    }
+
     private Map<String, Reply> ask() {
         var n2 = new ClusterNode("n2", "n2", "127.0.0.1:" + server.port(), URI.create("http://127.0.0.1:8082"));
         return new PeerSurvey("n1", () -> FIGURES, peerClients).ask(List.of(n2));
@@ -66,7 +76,19 @@ class PeerSurveyTest {
 
     @Test
     void nodeStatisticsAreTransmittedUnchanged() {
-        Eventually.until(() -> ask().get("n2").equals(new Reply.Answered(FIGURES)));
+        Eventually.until(() -> ask().get("n2").equals(new Reply.Answered(FIGURES, "3f9c1a5", 4)));
+    }
+
+    @Test
+    void aNodeOfReleaseM3ReportsEverythingButItsCommit() {
+        answers = request -> {
+            if (request instanceof PeerRequest.AskCommit) {
+                throw new IllegalStateException("unknown message between nodes");
+            }
+            return response("n2", request);
+        };
+
+        Eventually.until(() -> ask().get("n2").equals(new Reply.Answered(FIGURES, null, 4)));
     }
 
     /** A node of an earlier version cannot decode the request. */
@@ -82,7 +104,7 @@ class PeerSurveyTest {
     @Test
     void aResponseFromTheWrongNodeCountsAsMissing() {
         Eventually.until(() -> ask().get("n2") instanceof Reply.Answered);
-        answers = _ -> new PeerResponse.Figures("n3", FIGURES);
+        answers = request -> response("n3", request);
 
         assertThat(ask()).containsExactly(Map.entry("n2", new Reply.NoAnswer()));
     }
@@ -91,13 +113,13 @@ class PeerSurveyTest {
     void aHangingNodeDoesNotBlockTheSurvey() {
         Eventually.until(() -> ask().get("n2") instanceof Reply.Answered);
         var end = new CountDownLatch(1);
-        answers = _ -> {
+        answers = request -> {
             try {
                 end.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            return new PeerResponse.Figures("n2", FIGURES);
+            return response("n2", request);
         };
 
         assertThat(ask()).containsExactly(Map.entry("n2", new Reply.NoAnswer()));
@@ -118,6 +140,9 @@ class PeerSurveyTest {
             assertThat(replies).hasSize(3);
             replies.forEach((node, reply) -> {
                 var figures = ((Reply.Answered) reply).figures();
+                assertThat(reply)
+                        .isEqualTo(new Reply.Answered(
+                                figures, BuildCommit.current().orElse(null), FeatureBound.CURRENT));
                 assertThat(figures.version()).isEqualTo("1.2-" + node);
                 assertThat(figures.uptimeMillis()).isPositive();
                 assertThat(figures.heapUsedBytes()).isPositive().isLessThanOrEqualTo(figures.heapMaxBytes());
@@ -133,8 +158,8 @@ class PeerSurveyTest {
     }
 
     private static boolean knowsItsLag(Reply reply) {
-        return reply instanceof Reply.Answered(var figures)
-                && figures.groups().stream().allMatch(group -> group.lag() >= 0);
+        return reply instanceof Reply.Answered answered
+                && answered.figures().groups().stream().allMatch(group -> group.lag() >= 0);
     }
 
     private static Map<String, Reply> survey(LocalCluster cluster) {

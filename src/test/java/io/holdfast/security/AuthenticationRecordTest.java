@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeSurvey;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.AccessProperties;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +60,8 @@ class AuthenticationRecordTest {
 
     private static NodeSurvey.Reply reply(boolean required) {
         return new NodeSurvey.Reply.Answered(
-                new NodeFigures("", 0, 0, 0, 0, 0, List.of(), new NodeFigures.Settings(required, List.of())));
+                new NodeFigures("", 0, 0, 0, 0, 0, List.of(), new NodeFigures.Settings(required, List.of())),
+                null,
+                FeatureBound.CURRENT);
     }
 }

@@ -2,6 +2,8 @@ package io.holdfast.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.BuildCommit;
+import io.holdfast.core.FeatureBound;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +43,17 @@ class JarCommandsTest {
     @ValueSource(strings = {"", "--debug", "--server.port=1 --holdfast.cluster.join="})
     void propertiesStartANode(String line) {
         assertThat(run(line)).isEmpty();
+    }
+
+    @Test
+    void pipedVersionHasCommitAndFeatureLevelOnlyIfVerbose() {
+        run("version");
+        run("version --verbose");
+
+        var plain = "holdfast " + JarCommands.version();
+        var details = " (commit %s, feature level %s)"
+                .formatted(BuildCommit.current().orElse("unknown"), FeatureBound.CURRENT);
+        assertThat(output.toString(StandardCharsets.UTF_8).lines()).containsExactly(plain, plain + details);
     }
 
     @Test

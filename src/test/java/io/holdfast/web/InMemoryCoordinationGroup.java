@@ -296,7 +296,8 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
                 new PeerView(N1, role == RaftRole.LEADER ? 7 : -1, role == RaftRole.LEADER ? 0 : -1),
                 new PeerView(N2, role == RaftRole.LEADER ? 6 : -1, role == RaftRole.LEADER ? 12 : -1)));
         var nodes = new ArrayList<NodeStatus>();
-        peers.forEach(peer -> nodes.add(new NodeStatus(peer.member(), MembershipState.VOTER, PeerState.ALIVE, peer.matchIndex(), peer.lastContactMillis())));
+        peers.forEach(peer -> nodes.add(new NodeStatus(
+                peer.member(), MembershipState.VOTER, PeerState.ALIVE, peer.matchIndex(), peer.lastContactMillis())));
         var third = thirdNode;
         if (third != null) {
             peers.add(new PeerView(third.member(), -1, -1));
@@ -304,9 +305,7 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
         }
         var group =
                 new RaftGroupView("coordination", "n1", role, leader != null, 3, leader, 7, 6, 0, 5, "cafe", 4, peers);
-        var dataPeers = List.of(
-                new PeerView(N1, 9, 0),
-                new PeerView(N2, -1, dataLeaderIsSilent ? 90_000 : 12));
+        var dataPeers = List.of(new PeerView(N1, 9, 0), new PeerView(N2, -1, dataLeaderIsSilent ? 90_000 : 12));
         var dataLeader = dataGroupsAreLed && leader != null ? N2 : null;
         var data = new RaftGroupView(
                 "data-0",

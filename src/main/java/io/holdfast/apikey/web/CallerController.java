@@ -1,5 +1,7 @@
 package io.holdfast.apikey.web;
 
+import io.holdfast.cluster.BuildCommit;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
@@ -35,7 +37,13 @@ class CallerController {
             boolean authenticationRequired,
 
             @Schema(description = "The version of the responding node; null if unknown") @Nullable
-            String version) {}
+            String version,
+
+            @Schema(description = "The commit that the responding node was built from; null if unknown") @Nullable
+            String commit,
+
+            @Schema(description = "The highest feature level that the responding node supports")
+            int featureLevel) {}
 
     private final AccessProperties access;
     private final ServerVersion version;
@@ -56,6 +64,8 @@ class CallerController {
                 caller.access().roleName(),
                 caller.access().ruleTexts(),
                 access.isRequired(),
-                version.text());
+                version.text(),
+                BuildCommit.current().orElse(null),
+                FeatureBound.CURRENT);
     }
 }

@@ -1,6 +1,5 @@
 package io.holdfast.raft.group;
 
-import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.PeerView;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
@@ -15,7 +14,6 @@ import org.apache.ratis.server.RaftServer;
 
 /** Builds the status of a group, as seen by this node. */
 public final class RaftGroupStatuses {
-
 
     /** A follower that lags by no more than this many entries counts as caught up. */
     private static final long READY_LAG_MAX = 1_000;
@@ -127,8 +125,7 @@ public final class RaftGroupStatuses {
             }
             var contact = contacts.get(peer.getId().toString());
             if (peer.getId().equals(here.getId())) {
-                peers.add(new PeerView(
-                        clusterNode, here.getRaftLog().getFlushIndex(), 0));
+                peers.add(new PeerView(clusterNode, here.getRaftLog().getFlushIndex(), 0));
             } else if (contact == null) {
                 peers.add(new PeerView(clusterNode, -1, -1));
             } else {

@@ -1,6 +1,5 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.PeerView;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;

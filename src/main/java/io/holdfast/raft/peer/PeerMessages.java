@@ -63,7 +63,9 @@ public final class PeerMessages {
             PeerRequest.FetchMetadata.class,
             PeerResponse.Metadata.class,
             PeerRequest.CheckGuard.class,
-            PeerResponse.GuardChecked.class);
+            PeerResponse.GuardChecked.class,
+            PeerRequest.AskCommit.class,
+            PeerResponse.Commit.class);
 
     private final Codec codec;
 

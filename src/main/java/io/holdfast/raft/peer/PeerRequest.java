@@ -100,6 +100,9 @@ public sealed interface PeerRequest {
     /** Asks for the statistics of the node's process. Nodes of earlier versions do not support this request. */
     record AskFigures() implements PeerRequest {}
 
+    /** Asks which commit the node was built from. Releases up to 0.1.0-M3 do not support this request. */
+    record AskCommit() implements PeerRequest {}
+
     /** Asks for the node's request counts. Nodes of earlier versions do not support this request. */
     record AskLoad() implements PeerRequest {}
 

@@ -119,6 +119,9 @@ public sealed interface PeerResponse {
 
     record Figures(String node, NodeFigures figures) implements PeerResponse {}
 
+    /** The commit that the node was built from; null if unknown. */
+    record Commit(String node, @Nullable String commit) implements PeerResponse {}
+
     record Load(NodeLoad load) implements PeerResponse {}
 
     /**

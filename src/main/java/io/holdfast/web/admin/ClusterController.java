@@ -3,6 +3,7 @@ package io.holdfast.web.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.ClusterView;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.NodeSurvey;
@@ -62,7 +63,10 @@ class ClusterController {
             List<String> leaderRegions,
             @Nullable SurvivalView survives,
             RebalancingView rebalancing,
-            @Nullable LinksView links) {}
+            @Nullable LinksView links,
+
+            @Schema(description = "The feature level in use: the highest that all nodes are known to support")
+            int featureLevel) {}
 
     /**
      * A Raft group: one for coordination, such as locks and sessions, and others for the data of queues and caches.
@@ -136,6 +140,7 @@ class ClusterController {
 
     private final CoordinationGroup coordinationGroup;
     private final NodeSurvey survey;
+    private final FeatureLevel featureLevel;
     private final ReplicaVerification verification;
     private final @Nullable LinkMonitor links;
     private final ClusterName name;
@@ -143,11 +148,13 @@ class ClusterController {
     ClusterController(
             CoordinationGroup coordinationGroup,
             NodeSurvey survey,
+            FeatureLevel featureLevel,
             ReplicaVerification verification,
             @Nullable LinkMonitor links,
             @Value("${holdfast.cluster.name:holdfast}") String name) {
         this.coordinationGroup = coordinationGroup;
         this.survey = survey;
+        this.featureLevel = featureLevel;
         this.verification = verification;
         this.links = links;
         this.name = new ClusterName(name);
@@ -187,7 +194,8 @@ class ClusterController {
                 view.layout().leaderRegions(),
                 SurvivalView.of(view),
                 RebalancingView.of(view),
-                links == null ? null : LinksView.of(links.status()));
+                links == null ? null : LinksView.of(links.status()),
+                featureLevel.agreed());
     }
 
     private static NodeView node(ClusterView view, NodeStatus node, @Nullable Reply reply) {
@@ -203,7 +211,7 @@ class ClusterController {
                 node.state().name(),
                 known(node.matchIndex()),
                 known(node.lastContactMillis()),
-                reply instanceof Reply.Answered(var figures) ? FiguresView.of(figures) : null,
+                reply instanceof Reply.Answered answered ? FiguresView.of(answered) : null,
                 missing(reply),
                 labels.zone().isEmpty() ? null : labels.zone(),
                 labels.region().isEmpty() ? null : labels.region(),

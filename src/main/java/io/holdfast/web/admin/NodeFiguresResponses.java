@@ -1,6 +1,7 @@
 package io.holdfast.web.admin;
 
 import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.NodeSurvey;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,13 @@ final class NodeFiguresResponses {
     record FiguresView(
             @Schema(description = "The version of the server; null if the build has no version information") @Nullable
             String version,
+
+            @Schema(description = "The commit that the server was built from; null if unknown, as up to 0.1.0-M3")
+            @Nullable
+            String commit,
+
+            @Schema(description = "The highest feature level that the node supports")
+            int featureLevel,
 
             long uptimeMillis,
 
@@ -38,10 +46,13 @@ final class NodeFiguresResponses {
             @Schema(description = "Unrecognised settings, each with a suggested fix")
             List<String> settingErrors) {
 
-        static FiguresView of(NodeFigures figures) {
+        static FiguresView of(NodeSurvey.Reply.Answered reply) {
+            var figures = reply.figures();
             var settings = figures.settings();
             return new FiguresView(
                     figures.version().isEmpty() ? null : figures.version(),
+                    reply.commit(),
+                    reply.featureLevel(),
                     figures.uptimeMillis(),
                     figures.heapUsedBytes(),
                     figures.heapMaxBytes(),

@@ -2,6 +2,8 @@ package io.holdfast.apikey.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.BuildCommit;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -41,6 +43,8 @@ class CallerControllerTest {
         assertThat(me.json().path("rules").size()).isZero();
         assertThat(me.json().path("authenticationRequired").asBoolean(true)).isFalse();
         assertThat(me.string("version")).isEqualTo(build.getVersion());
+        assertThat(me.json().path("commit").stringValueOpt()).isEqualTo(BuildCommit.current());
+        assertThat(me.json().path("featureLevel").asInt()).isEqualTo(FeatureBound.CURRENT);
     }
 
     @Test

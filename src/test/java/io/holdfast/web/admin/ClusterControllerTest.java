@@ -10,11 +10,13 @@ import io.holdfast.cluster.ReplicaVerification.FullCheckReport;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.holdfast.cluster.ReplicaVerification.QuarantineReport;
 import io.holdfast.cluster.ReplicaVerification.ReplicaReport;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.SettableSurvey;
 import io.holdfast.web.SettableVerification;
+import io.holdfast.web.SwitchableFeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -44,21 +46,39 @@ class ClusterControllerTest {
     @Test
     void eachNodeIsListedWithItsStatistics() {
         var groups = List.of(new GroupLag("coordination", 0), new GroupLag("data-0", NodeFigures.UNKNOWN));
-        survey.set("n1", new Reply.Answered(new NodeFigures("0.1.0", 812_345, 120, 512, 48_000, 50_000, groups, null)));
+        survey.set(
+                "n1",
+                new Reply.Answered(
+                        new NodeFigures("0.1.0", 812_345, 120, 512, 48_000, 50_000, groups, null), "3f9c1a5", 6));
         survey.set(
                 "n2",
                 new Reply.Answered(
-                        new NodeFigures("", 1, 2, 3, NodeFigures.UNKNOWN, NodeFigures.UNKNOWN, List.of(), null)));
+                        new NodeFigures("", 1, 2, 3, NodeFigures.UNKNOWN, NodeFigures.UNKNOWN, List.of(), null),
+                        null,
+                        5));
 
         var nodes = http.get(CLUSTER + "?figures=true").json().path("nodes");
 
         assertThat(nodes.path(0).path("figures")).isEqualTo(JsonMapper.shared().readTree("""
                 {"version": "0.1.0", "uptimeMillis": 812345, "heapUsedBytes": 120, "heapMaxBytes": 512,
+                 "commit": "3f9c1a5", "featureLevel": 6,
                  "diskFreeBytes": 48000, "diskTotalBytes": 50000, "authenticationRequired": null, "settingErrors": [],
                  "groups": [{"group": "coordination", "lag": 0}, {"group": "data-0", "lag": null}]}"""));
         assertThat(nodes.path(1).path("figures").path("version").isNull()).isTrue();
+        assertThat(nodes.path(1).path("figures").path("commit").isNull()).isTrue();
         assertThat(nodes.path(1).path("figures").path("diskFreeBytes").isNull()).isTrue();
         assertThat(nodes.path(1).has("figuresMissing")).isFalse();
+    }
+
+    @Test
+    void clusterReportsTheAgreedFeatureLevel(@Autowired SwitchableFeatureLevel level) {
+        level.set(false);
+        try {
+            assertThat(http.get(CLUSTER).json().path("featureLevel").asInt()).isEqualTo(FeatureBound.FIRST);
+        } finally {
+            level.set(true);
+        }
+        assertThat(http.get(CLUSTER).json().path("featureLevel").asInt()).isEqualTo(FeatureBound.CURRENT);
     }
 
     @Test
