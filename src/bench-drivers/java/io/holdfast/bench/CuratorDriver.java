@@ -1,9 +1,11 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,10 +28,12 @@ final class CuratorDriver implements Driver {
     private static final String ENTRIES = "/client-entries/";
 
     private final List<Endpoint> servers;
+    private final Optional<Duration> sessionTtl;
     private final Map<Integer, CuratorFramework> sessions = new HashMap<>();
 
-    CuratorDriver(Cluster cluster) throws IOException {
-        servers = Endpoint.withLast(ZooKeeper.leader(cluster.endpoints()), cluster.endpoints());
+    CuratorDriver(Settings settings) throws IOException {
+        servers = Endpoint.withLast(ZooKeeper.leader(settings.nodes()), settings.nodes());
+        sessionTtl = settings.sessionTtl();
     }
 
     @Override
@@ -64,11 +68,12 @@ final class CuratorDriver implements Driver {
     }
 
     private CuratorFramework open(int number) {
-        var session = CuratorFrameworkFactory.builder()
+        var builder = CuratorFrameworkFactory.builder()
                 .connectString(servers.get(number % servers.size()).authority())
                 .ensembleTracker(false)
-                .retryPolicy(new ExponentialBackoffRetry(100, 3))
-                .build();
+                .retryPolicy(new ExponentialBackoffRetry(100, 3));
+        sessionTtl.ifPresent(ttl -> builder.sessionTimeoutMs(Math.toIntExact(ttl.toMillis())));
+        var session = builder.build();
         session.start();
         return session;
     }

@@ -18,19 +18,19 @@ final class HazelcastDriver implements Driver {
 
     private final HazelcastInstance client;
 
-    HazelcastDriver(Cluster cluster) {
+    HazelcastDriver(Settings settings) {
         var nearCache = new NearCacheConfig(WITH_COPIES).setInMemoryFormat(InMemoryFormat.OBJECT);
         nearCache.getEvictionConfig().setSize(2 * CacheFixture.KEYS);
-        var settings = new ClientConfig()
+        var config = new ClientConfig()
                 .setClusterName(Hazelcast.CLUSTER_NAME)
                 .setProperty("hazelcast.logging.type", "none")
                 .addNearCacheConfig(nearCache);
-        settings.getConnectionStrategyConfig()
+        config.getConnectionStrategyConfig()
                 .getConnectionRetryConfig()
                 .setClusterConnectTimeoutMillis(TimeUnit.MINUTES.toMillis(1));
-        settings.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
-        cluster.endpoints().forEach(member -> settings.getNetworkConfig().addAddress(member.authority()));
-        client = HazelcastClient.newHazelcastClient(settings);
+        config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
+        settings.nodes().forEach(member -> config.getNetworkConfig().addAddress(member.authority()));
+        client = HazelcastClient.newHazelcastClient(config);
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/** Holdfast through one instance of its Java client, with default settings and the leader listed last. */
+/** Holdfast through one instance of its Java client, with the leader listed last. */
 final class HoldfastDriver implements Driver {
 
     private static final String CONTENT_TYPE = "application/octet-stream";
@@ -29,10 +29,12 @@ final class HoldfastDriver implements Driver {
 
     private final Holdfast client;
 
-    HoldfastDriver(Cluster cluster) throws IOException {
-        var nodes = Endpoint.withLast(HoldfastRequests.leader(cluster.endpoints()), cluster.endpoints());
-        client = Holdfast.connect(
-                nodes.stream().map(node -> "http://" + node.authority()).toArray(String[]::new));
+    HoldfastDriver(Settings settings) throws IOException {
+        var nodes = Endpoint.withLast(HoldfastRequests.leader(settings.nodes()), settings.nodes());
+        var builder = Holdfast.builder()
+                .nodes(nodes.stream().map(node -> "http://" + node.authority()).toArray(String[]::new));
+        settings.sessionTtl().ifPresent(builder::sessionTtl);
+        client = builder.build();
     }
 
     @Override

@@ -21,14 +21,17 @@ import java.util.concurrent.TimeoutException;
 final class RabbitMqDriver implements Driver {
 
     private static final long CONFIRM_MILLIS = 30_000;
+    private static final int UNLIMITED = 0;
+    private static final String PROBE_QUEUE = "probe";
 
     private final Map<Endpoint, Connection> connections = new HashMap<>();
 
-    RabbitMqDriver(Cluster cluster) throws IOException, TimeoutException {
-        for (var node : cluster.endpoints()) {
+    RabbitMqDriver(Settings settings) throws IOException, TimeoutException {
+        for (var node : settings.nodes()) {
             var factory = new ConnectionFactory();
             factory.setHost(node.host());
             factory.setPort(node.port());
+            factory.setRequestedChannelMax(UNLIMITED);
             connections.put(node, factory.newConnection());
         }
     }
@@ -36,6 +39,20 @@ final class RabbitMqDriver implements Driver {
     @Override
     public QueueClient queue(Endpoint node, String name, int batch) throws IOException {
         return new Messages(connections.get(node).createChannel(), node, name, batch);
+    }
+
+    /** Declares a queue at one node, and looks it up at all of them. */
+    @Override
+    public String probe() throws IOException {
+        var node = connections.keySet().iterator().next();
+        try (var owner = queue(node, PROBE_QUEUE, 1)) {
+            owner.create();
+            for (var connection : connections.values()) {
+                connection.createChannel().queueDeclarePassive(PROBE_QUEUE);
+            }
+            owner.delete();
+        }
+        return String.valueOf(connections.get(node).getServerProperties().get("version"));
     }
 
     @Override

@@ -60,10 +60,11 @@ final class Bench {
         var wanted = Comparison.of(options);
         wanted.stream()
                 .flatMap(it -> it.sides().stream())
-                .forEach(side -> side.contender().missing().ifPresent(why -> skipped.put(side.name(), why)));
+                .map(Comparison.Side::contender)
+                .forEach(system -> system.missing().ifPresent(why -> skipped.put(system.name(), why)));
         skipped.forEach((name, why) -> out.println("skipped " + name + ": " + why));
         var comparisons = wanted.stream()
-                .map(Comparison::installed)
+                .map(it -> it.without(skipped.keySet()))
                 .filter(it -> !it.sides().isEmpty())
                 .toList();
         if (comparisons.isEmpty()) {

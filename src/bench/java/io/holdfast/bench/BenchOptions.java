@@ -43,7 +43,8 @@ final class BenchOptions {
 
             Acquires and releases locks, one per client, on fresh three-node clusters on loopback, and prints
             cycles per second, latencies and the servers' CPU time. Needs nothing installed to measure Holdfast;
-            the peers are measured where they are installed.
+            the peers are measured where they are installed. ZooKeeper and RabbitMQ are called through their Java
+            clients, and compared with Holdfast's Java client, which has the additional row holdfast-java.
 
               --clients 1,16,64,256   numbers of concurrent clients
               --warmup 8s             unmeasured time before each measurement
@@ -72,7 +73,7 @@ final class BenchOptions {
                                       messages, batches; default: all
               --batch 1               messages per request, with --workload queue or backlog
               --messages 5000000      the queue length, with --workload backlog
-              --implicit              Holdfast: a session per acquire instead of one per client
+              --implicit              Holdfast over raw sockets: a session per acquire instead of one per client
               --ttl 30s               the TTL of sessions, leases and keys
               --separately            only one cluster runs at a time (default: all run, one is measured)
               --url URL[,URL...]      measure this running cluster (then no peers unless named)

@@ -44,7 +44,7 @@ final class Campaign implements AutoCloseable {
     /** Reuses the clusters of earlier comparisons, and stops those that this one does not need. */
     List<Run> run(Comparison comparison) throws InterruptedException {
         var sides = comparison.sides();
-        stopAllBut(sides.stream().map(Comparison.Side::name).toList());
+        stopAllBut(sides);
         failures.clear();
         if (!options.separately()) {
             for (var side : sides) {
@@ -63,8 +63,7 @@ final class Campaign implements AutoCloseable {
                 turn++;
             }
         }
-        loads.values().forEach(Comparison.Load::close);
-        loads.clear();
+        closeLoads();
         return runs;
     }
 
@@ -93,7 +92,7 @@ final class Campaign implements AutoCloseable {
             throws InterruptedException {
         String name = side.name();
         if (!loads.containsKey(name) && !failures.containsKey(name)) {
-            stopAllBut(List.of(name));
+            stopAllBut(List.of(side));
             prepare(comparison, side);
         }
         if (failures.containsKey(name)) {
@@ -114,13 +113,15 @@ final class Campaign implements AutoCloseable {
 
     private void prepare(Comparison comparison, Comparison.Side side) throws InterruptedException {
         String name = side.name();
+        String system = side.contender().name();
         try {
-            var load = side.preparation().on(clusters.containsKey(name) ? clusters.get(name) : start(side.contender()));
+            var cluster = clusters.containsKey(system) ? clusters.get(system) : start(side.contender());
+            var load = side.preparation().on(cluster);
             if (comparison.coldStart() && name.equals("holdfast")) {
                 remarks.accept("measuring the first minute of " + name);
                 coldStart = Optional.of(measure(name, load, 0, comparison.burnInClients(), Duration.ZERO, COLD_START));
             }
-            remarks.accept("burning in " + name + " " + versions.get(name));
+            remarks.accept("burning in " + name + " " + cluster.version());
             burnIn(load, comparison, side.contender().burnIn(options.burnIn().dividedBy(comparison.burnInDivisor())));
             loads.put(name, load);
         } catch (IOException e) {
@@ -169,9 +170,16 @@ final class Campaign implements AutoCloseable {
         });
     }
 
-    private void stopAllBut(List<String> names) {
+    private void closeLoads() {
+        loads.values().forEach(Comparison.Load::close);
+        loads.clear();
+    }
+
+    /** Closes the loads first, because a Java client would keep reconnecting to a stopped cluster. */
+    private void stopAllBut(List<Comparison.Side> sides) {
+        closeLoads();
+        var names = sides.stream().map(side -> side.contender().name()).toList();
         clusters.keySet().retainAll(names);
-        loads.keySet().retainAll(names);
         nodes.forEach((name, processes) -> {
             if (!names.contains(name)) {
                 processes.close();

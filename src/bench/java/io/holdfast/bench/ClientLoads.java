@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
-/** Creates the loads of the workload "client" for one system. They check each result, and a single error fails a run. */
+/** Creates the loads that run through a Java client. They check each result, and a single error fails a run. */
 record ClientLoads(Driver driver, Cluster cluster) {
 
     /** Local reads are timed in groups, because reading the clock takes about as long as one of them. */

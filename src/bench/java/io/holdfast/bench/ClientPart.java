@@ -1,10 +1,10 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,11 +49,9 @@ enum ClientPart {
 
     Comparison comparison(BenchOptions options) {
         var counts = options.clientsOr(threads.toArray(Integer[]::new));
-        var holdfast = new DrivenSystem(
-                options.holdfast(), "HoldfastDriver", "one client with its defaults; a follower is listed first.");
-        var sides = Stream.of(holdfast, peer(options))
+        var sides = Stream.of(DrivenSystem.holdfast(options), peer())
                 .filter(system -> options.wants(system.name()))
-                .map(system -> new Comparison.Side(system, system.cycle(), cluster -> prepare(system, cluster)))
+                .map(system -> system.side(Optional.empty(), this::load))
                 .toList();
         // the first minute is compared with warm runs, so the burn-in uses one of the measured thread counts
         int burnInThreads = counts.contains(BURN_IN_THREADS) ? BURN_IN_THREADS : counts.getLast();
@@ -62,36 +60,12 @@ enum ClientPart {
         return new Comparison(title, unit, counts, burnInThreads, burnInDivisor, coldStart, sides);
     }
 
-    private DrivenSystem peer(BenchOptions options) {
+    private DrivenSystem peer() {
         return switch (this) {
-            case LOCKS, CONTENDED, MIX, MIX_COPIES ->
-                new DrivenSystem(
-                        new ZooKeeper(options.ttlSeconds()),
-                        "CuratorDriver",
-                        "Curator, with a session for each 16 threads but at least one for each server; "
-                                + "InterProcessMutex, and a sync with each read.");
-            case READS ->
-                new DrivenSystem(
-                        new Hazelcast(),
-                        "HazelcastDriver",
-                        "one client with a near cache of objects, which is eventually consistent.");
-            case MESSAGES, BATCHES ->
-                new DrivenSystem(
-                        new RabbitMq(),
-                        "RabbitMqDriver",
-                        "amqp-client, with a connection to each node and a channel for each thread; a quorum queue "
-                                + "with confirms.");
+            case LOCKS, CONTENDED, MIX, MIX_COPIES -> DrivenSystem.ZOOKEEPER;
+            case READS -> DrivenSystem.HAZELCAST;
+            case MESSAGES, BATCHES -> DrivenSystem.RABBITMQ;
         };
-    }
-
-    private Comparison.Load prepare(DrivenSystem system, Cluster cluster) throws IOException {
-        var driver = system.connect(cluster);
-        try {
-            return new DriverLoad(driver, load(new ClientLoads(driver, cluster)));
-        } catch (IOException | RuntimeException e) {
-            driver.close();
-            throw new IOException(e);
-        }
     }
 
     private Comparison.Load load(ClientLoads loads) throws IOException {
@@ -104,24 +78,5 @@ enum ClientPart {
             case MESSAGES -> loads.messages(1);
             case BATCHES -> loads.messages(100);
         };
-    }
-
-    /** A load that owns its driver, and turns the unchecked exceptions of a client into a failed run. */
-    private record DriverLoad(Driver driver, Comparison.Load load) implements Comparison.Load {
-
-        @Override
-        public ClosedLoop.Outcome run(int threads, Duration warmup, Duration measure)
-                throws IOException, InterruptedException {
-            try {
-                return load.run(threads, warmup, measure);
-            } catch (RuntimeException e) {
-                throw new IOException(e);
-            }
-        }
-
-        @Override
-        public void close() {
-            driver.close();
-        }
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.Function;
  *
  * @param version the version that the system reports
  * @param pids the server process ids; empty if they are remote or unknown
- * @param endpoints the node addresses; not needed for the lock workload
+ * @param endpoints the node addresses; may be empty if only {@code clients} connect to them
  * @param clients creates a client for a given lock name
  */
 record Cluster(String version, List<Long> pids, List<Endpoint> endpoints, Function<String, LockClient> clients) {
@@ -18,10 +18,10 @@ record Cluster(String version, List<Long> pids, List<Endpoint> endpoints, Functi
         this(version, pids, List.of(), clients);
     }
 
-    /** A cluster of a system that has no locks. */
+    /** A cluster of a system that has no {@link LockClient}. */
     Cluster(String version, List<Long> pids, List<Endpoint> endpoints) {
         this(version, pids, endpoints, lock -> {
-            throw new UnsupportedOperationException("this system has no locks");
+            throw new UnsupportedOperationException("this system has no raw lock client");
         });
     }
 

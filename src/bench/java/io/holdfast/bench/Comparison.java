@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -22,6 +24,9 @@ record Comparison(
         int burnInDivisor,
         boolean coldStart,
         List<Side> sides) {
+
+    /** The name of Holdfast's Java client in a comparison that also measures Holdfast over raw sockets. */
+    static final String HOLDFAST_JAVA = "holdfast-java";
 
     private static final int BURN_IN_CLIENTS = 64;
 
@@ -42,15 +47,24 @@ record Comparison(
         Load on(Cluster cluster) throws IOException, InterruptedException;
     }
 
-    /** @param method what the clients of this system do, and what its acknowledgements guarantee */
-    record Side(Contender contender, String method, Preparation preparation) {
+    /**
+     * A system with one kind of client. Sides whose contenders have the same name share a cluster.
+     *
+     * @param name the name in the results
+     * @param method what the clients of this system do, and what its acknowledgements guarantee
+     */
+    record Side(String name, Contender contender, String method, Preparation preparation) {
 
-        String name() {
-            return contender.name();
+        Side(Contender contender, String method, Preparation preparation) {
+            this(contender.name(), contender, method, preparation);
+        }
+
+        Side named(String other) {
+            return new Side(other, contender, method, preparation);
         }
     }
 
-    /** The workload's comparisons. Those with the same peers are adjacent, so that each peer starts only once. */
+    /** The workload's comparisons, if any. Those with the same peers are adjacent, so that a peer starts only once. */
     static List<Comparison> of(BenchOptions options) {
         return switch (options.workload()) {
             case "queue" -> List.of(messages(options, options.batch(), options.clients()));
@@ -62,20 +76,24 @@ record Comparison(
                         mix(options, options.clientsOr(64)),
                         messages(options, 1, options.clientsOr(1, 16, 64)),
                         messages(options, 100, options.clientsOr(16)));
-            default -> List.of(locks(options));
+            case "locks" -> List.of(locks(options));
+            default -> List.of();
         };
     }
 
-    /** This comparison without the systems that are not installed. */
-    Comparison installed() {
-        var installed = sides.stream().filter(side -> side.contender().missing().isEmpty());
-        return new Comparison(name, unit, clients, burnInClients, burnInDivisor, coldStart, installed.toList());
+    /** This comparison without the given systems, and without {@link #HOLDFAST_JAVA} if it then has no peer. */
+    Comparison without(Set<String> systems) {
+        var left = new ArrayList<>(sides);
+        left.removeIf(side -> systems.contains(side.contender().name()));
+        if (left.stream().map(Side::name).noneMatch(DrivenSystem::isPeer)) {
+            left.removeIf(side -> side.name().equals(HOLDFAST_JAVA));
+        }
+        return new Comparison(name, unit, clients, burnInClients, burnInDivisor, coldStart, List.copyOf(left));
     }
 
     private static Comparison locks(BenchOptions options) {
         int ttl = options.ttlSeconds();
-        var contenders = new ArrayList<Contender>(
-                List.of(options.holdfast(), new Etcd(ttl), new ZooKeeper(ttl), new Redis(ttl)));
+        var contenders = new ArrayList<Contender>(List.of(options.holdfast(), new Etcd(ttl), new Redis(ttl)));
         contenders.removeIf(contender -> !options.wants(contender.name()));
         if (options.measuresSecured()) {
             contenders.addAll(options.secured());
@@ -85,23 +103,24 @@ record Comparison(
         }
         Preparation cycles =
                 cluster -> loop(cluster, count -> LockCycle.clients(cluster, count, Duration.ofSeconds(ttl)));
-        var sides = contenders.stream().map(it -> new Side(it, it.cycle(), cycles));
+        var sides = Stream.concat(
+                contenders.stream().map(it -> new Side(it, it.cycle(), cycles)),
+                javaClients(options, DrivenSystem.ZOOKEEPER, loads -> loads.locks(false)));
         return new Comparison("locks", "cycles", options.clients(), BURN_IN_CLIENTS, sides.toList());
     }
 
     private static Comparison messages(BenchOptions options, int batch, List<Integer> clients) {
         var method = "a queue over HTTP; one request acks and receives. Sends and acks are answered when a majority "
                 + "has them on disk.";
-        var rabbitMq = new RabbitMq();
         var nats = new Nats();
-        var sides = wanted(
+        var raw = wanted(
                 options,
                 new Side(options.holdfast(), method, flow(HoldfastQueueClient::new, batch)),
-                new Side(rabbitMq, rabbitMq.cycle(), flow(RabbitMqClient::new, batch)),
                 new Side(nats, nats.cycle(), flow(NatsClient::new, batch)));
+        var sides = Stream.concat(raw, javaClients(options, DrivenSystem.RABBITMQ, loads -> loads.messages(batch)));
         var name = batch == 1 ? "messages one by one" : "messages by " + batch;
         // each client consists of one producer and one consumer
-        return new Comparison(name, "messages", clients, BURN_IN_CLIENTS / (batch == 1 ? 2 : 4), sides);
+        return new Comparison(name, "messages", clients, BURN_IN_CLIENTS / (batch == 1 ? 2 : 4), sides.toList());
     }
 
     private static Comparison mix(BenchOptions options, List<Integer> clients) {
@@ -109,19 +128,20 @@ record Comparison(
             var source = new CacheClients(CacheFixture.filled(cluster), EntryMix.POPULARITY);
             return loop(cluster, count -> source.mixing(count, EntryMix.WRITE_PERCENT));
         };
-        Preparation tree = cluster -> {
-            ZooKeeperStore.fill(cluster);
-            return loop(cluster, count -> ZooKeeperStore.mixing(cluster, count));
-        };
-        var sides = wanted(
-                options,
-                new Side(options.holdfast(), "GET and PUT of cache entries, at all nodes.", cache),
-                new Side(new ZooKeeper(options.ttlSeconds()), "sync with getData, and setData, at all servers.", tree));
-        return new Comparison("90/10 mix of a cache", "requests", clients, BURN_IN_CLIENTS, sides);
+        var raw = wanted(options, new Side(options.holdfast(), "GET and PUT of cache entries, at all nodes.", cache));
+        var sides = Stream.concat(raw, javaClients(options, DrivenSystem.ZOOKEEPER, loads -> loads.mix(false)));
+        return new Comparison("90/10 mix of a cache", "requests", clients, BURN_IN_CLIENTS, sides.toList());
     }
 
-    private static List<Side> wanted(BenchOptions options, Side... sides) {
-        return Stream.of(sides).filter(side -> options.wants(side.name())).toList();
+    /** Holdfast and a peer, both through their Java clients; empty unless the peer is to be measured. */
+    private static Stream<Side> javaClients(BenchOptions options, DrivenSystem peer, DrivenSystem.LoadSelector load) {
+        var ttl = Optional.of(Duration.ofSeconds(options.ttlSeconds()));
+        var holdfast = DrivenSystem.holdfast(options).side(ttl, load).named(HOLDFAST_JAVA);
+        return options.wants(peer.name()) ? wanted(options, holdfast, peer.side(ttl, load)) : Stream.empty();
+    }
+
+    private static Stream<Side> wanted(BenchOptions options, Side... sides) {
+        return Stream.of(sides).filter(side -> options.wants(side.contender().name()));
     }
 
     private static Load loop(Cluster cluster, IntFunction<List<? extends ClosedLoop.Client>> clients) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A system that is measured through its Java client.
@@ -20,8 +21,32 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
     /** The directory into which bench/fetch-clients downloads. */
     static final Path PEER_CLIENTS = Path.of("target/peer-clients");
 
+    static final DrivenSystem ZOOKEEPER = peer(new ZooKeeper(), "CuratorDriver");
+    static final DrivenSystem RABBITMQ = peer(new RabbitMq(), "RabbitMqDriver");
+    static final DrivenSystem HAZELCAST = peer(new Hazelcast(), "HazelcastDriver");
+
     /** Enough for the JIT compilation of a client alone. */
     private static final Duration CLIENT_BURN_IN = Duration.ofSeconds(20);
+
+    /** Selects one of the loads of a connected client. */
+    interface LoadSelector {
+        Comparison.Load from(ClientLoads loads) throws IOException;
+    }
+
+    static DrivenSystem holdfast(BenchOptions options) {
+        return new DrivenSystem(
+                options.holdfast(), "HoldfastDriver", "one Java client with one session; a follower is listed first.");
+    }
+
+    private static DrivenSystem peer(Contender server, String driver) {
+        return new DrivenSystem(server, driver, server.cycle());
+    }
+
+    /** Whether the system of this name is a peer that is measured through its Java client. */
+    static boolean isPeer(String name) {
+        return Stream.of(ZOOKEEPER, RABBITMQ, HAZELCAST)
+                .anyMatch(peer -> peer.name().equals(name));
+    }
 
     @Override
     public String name() {
@@ -49,16 +74,47 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
         return server.start(nodes);
     }
 
-    Driver connect(Cluster cluster) throws IOException {
+    Comparison.Side side(Optional<Duration> sessionTtl, LoadSelector load) {
+        return new Comparison.Side(this, cycle, cluster -> {
+            var client = connect(new Driver.Settings(cluster.endpoints(), sessionTtl));
+            try {
+                return new DriverLoad(client, load.from(new ClientLoads(client, cluster)));
+            } catch (IOException | RuntimeException e) {
+                client.close();
+                throw new IOException(e);
+            }
+        });
+    }
+
+    Driver connect(Driver.Settings settings) throws IOException {
         try {
             return Class.forName(Driver.class.getPackageName() + "." + driver)
                     .asSubclass(Driver.class)
-                    .getDeclaredConstructor(Cluster.class)
-                    .newInstance(cluster);
+                    .getDeclaredConstructor(Driver.Settings.class)
+                    .newInstance(settings);
         } catch (InvocationTargetException e) {
             throw new IOException("the client cannot connect: " + e.getCause(), e);
         } catch (ReflectiveOperationException e) {
             throw new IOException(driver + " has not been compiled: start the benchmark with bench/run", e);
+        }
+    }
+
+    /** A load that owns its driver, and turns the unchecked exceptions of a client into a failed run. */
+    private record DriverLoad(Driver driver, Comparison.Load load) implements Comparison.Load {
+
+        @Override
+        public ClosedLoop.Outcome run(int threads, Duration warmup, Duration measure)
+                throws IOException, InterruptedException {
+            try {
+                return load.run(threads, warmup, measure);
+            } catch (RuntimeException e) {
+                throw new IOException(e);
+            }
+        }
+
+        @Override
+        public void close() {
+            driver.close();
         }
     }
 }

@@ -1,16 +1,25 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs operations through the Java client of one system. All threads of a part share one driver.
  *
  * <p>The implementations are in {@code src/bench-drivers}, which only {@code bench/run} compiles, so that the build
- * does not depend on the clients. Each has a constructor that takes the {@link Cluster}, and overrides the methods for
+ * does not depend on the clients. Each has a constructor that takes the {@link Settings}, and overrides the methods for
  * the parts in which its system takes part.
  */
 interface Driver extends AutoCloseable {
+
+    /**
+     * How a driver connects.
+     *
+     * @param sessionTtl the TTL of sessions, if the system has any; empty for the client's default
+     */
+    record Settings(List<Endpoint> nodes, Optional<Duration> sessionTtl) {}
 
     /** An exclusive lock, used by one thread. */
     interface Mutex {
@@ -50,6 +59,11 @@ interface Driver extends AutoCloseable {
     /** See {@link QueueClient.Connector}. A client that chooses nodes itself ignores the given one. */
     default QueueClient queue(Endpoint node, String name, int batch) throws IOException {
         throw new UnsupportedOperationException("this driver has no queues");
+    }
+
+    /** Checks that the nodes form one cluster, and returns the version that they report. */
+    default String probe() throws IOException {
+        throw new UnsupportedOperationException("this driver has no probe");
     }
 
     @Override

@@ -18,8 +18,6 @@ final class EntryMix implements ClosedLoop.Client {
     /** A connection to the entries of one system. */
     interface Store {
 
-        default void open() throws IOException {}
-
         void read(int key) throws IOException;
 
         void write(int key) throws IOException;
@@ -38,11 +36,6 @@ final class EntryMix implements ClosedLoop.Client {
             keys[draw] = zipf.next();
             writes[draw] = zipf.percent(writePercent);
         }
-    }
-
-    @Override
-    public void open() throws IOException {
-        store.open();
     }
 
     @Override

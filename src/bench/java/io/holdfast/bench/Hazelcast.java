@@ -24,7 +24,7 @@ record Hazelcast() implements Contender {
 
     @Override
     public String cycle() {
-        return "a map in memory, with one backup.";
+        return "one client with a near cache of objects, which is eventually consistent.";
     }
 
     @Override

@@ -24,8 +24,8 @@ record RabbitMq() implements Contender {
 
     @Override
     public String cycle() {
-        return "a quorum queue over AMQP 0-9-1: persistent messages, publisher confirms, manual acks, a prefetch of "
-                + "one batch. A send is confirmed when a majority has it on disk; an ack gets no answer.";
+        return "amqp-client, with a connection to each node and a channel for each thread; a quorum queue. A send is "
+                + "confirmed when a majority has it on disk; an ack is not confirmed.";
     }
 
     @Override
@@ -62,28 +62,22 @@ record RabbitMq() implements Contender {
             nodes.awaitSuccess(
                     "RabbitMQ at " + endpoint.authority(),
                     READY_SECONDS,
-                    () -> probe(endpoint).close());
+                    () -> connect(List.of(endpoint)).close());
         }
-        try (var first = probe(endpoints.getFirst())) {
-            first.create();
-            for (var endpoint : endpoints) {
-                try (var member = probe(endpoint)) {
-                    member.expectQueue();
-                }
-            }
-            first.delete();
-            return new Cluster(first.version(), nodes.pids(), endpoints);
+        try (var driver = connect(endpoints)) {
+            return new Cluster(driver.probe(), nodes.pids(), endpoints);
         }
     }
 
-    private static RabbitMqClient probe(Endpoint endpoint) throws IOException {
-        return new RabbitMqClient(endpoint, "probe", 1);
+    private static Driver connect(List<Endpoint> endpoints) throws IOException {
+        return DrivenSystem.RABBITMQ.connect(new Driver.Settings(endpoints, Optional.empty()));
     }
 
     private static List<String> command(Nodes nodes, int node, Endpoint endpoint, int mapperPort) throws IOException {
         Path directory = nodes.directoryOf("n" + node).toAbsolutePath();
         var settings = """
                 listeners.tcp.default = %s
+                channel_max = 0
                 log.console.level = error
                 cluster_formation.peer_discovery_backend = classic_config
                 cluster_formation.classic_config.nodes.1 = n1@localhost

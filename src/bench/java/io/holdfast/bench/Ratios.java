@@ -43,9 +43,16 @@ record Ratios(List<Run> runs) {
         }
     }
 
+    /** The name of Holdfast's runs that used the same kind of client as the peer. */
+    private String baselineOf(String peer) {
+        boolean hasBothKinds = runs.stream().map(Run::contender).anyMatch(Comparison.HOLDFAST_JAVA::equals);
+        return hasBothKinds && DrivenSystem.isPeer(peer) ? Comparison.HOLDFAST_JAVA : "holdfast";
+    }
+
     Optional<Ratio> holdfastTo(String peer, int clients, Figure figure) {
+        String baseline = baselineOf(peer);
         double[] ratios = runs.stream()
-                .filter(run -> run.contender().equals("holdfast") && run.clients() == clients && run.isValid())
+                .filter(run -> run.contender().equals(baseline) && run.clients() == clients && run.isValid())
                 .flatMapToDouble(run -> ratio(run, peer, figure))
                 .sorted()
                 .toArray();

@@ -91,7 +91,7 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
     private static Map<String, Object> system(Comparison.Side side, Map<String, String> versions) {
         var content = new LinkedHashMap<String, Object>();
         content.put("name", side.name());
-        content.put("version", versions.getOrDefault(side.name(), "did not start"));
+        content.put("version", versions.getOrDefault(side.contender().name(), "did not start"));
         content.put("consensus", side.contender().consensus());
         content.put("cycle", side.method());
         return content;

@@ -13,7 +13,7 @@ final class ResultTable {
     private ResultTable() {}
 
     static String head(String unit) {
-        return "%-10s %7s %10s %9s %9s %9s %9s %12s %8s %8s %7s"
+        return "%-13s %7s %10s %9s %9s %9s %9s %12s %8s %8s %7s"
                 .formatted(
                         "system",
                         "clients",
@@ -31,11 +31,11 @@ final class ResultTable {
     static String row(Run run) {
         if (!run.failure().isEmpty()) {
             return String.format(
-                    Locale.ROOT, "%-10s %7d  INVALID: %s", run.contender(), run.clients(), run.complaint());
+                    Locale.ROOT, "%-13s %7d  INVALID: %s", run.contender(), run.clients(), run.complaint());
         }
         String row = String.format(
                 Locale.ROOT,
-                "%-10s %7d %10.0f %9.2f %9.2f %9.2f %9.1f %12s %8s %8d %7s",
+                "%-13s %7d %10.0f %9.2f %9.2f %9.2f %9.1f %12s %8s %8d %7s",
                 run.contender(),
                 run.clients(),
                 run.cyclesPerSecond(),
@@ -65,7 +65,7 @@ final class ResultTable {
             for (int clients : clientCounts(runs)) {
                 text.append(ratios.typical(contender, clients)
                                 .map(run -> row(run) + range(runs, run))
-                                .orElse(String.format(Locale.ROOT, "%-10s %7d  no valid run", contender, clients)))
+                                .orElse(String.format(Locale.ROOT, "%-13s %7d  no valid run", contender, clients)))
                         .append('\n');
             }
         }
@@ -85,7 +85,7 @@ final class ResultTable {
             return "";
         }
         var head = new StringBuilder("""
-                Holdfast / peer, of runs made one after the other
+                Holdfast / peer, of runs made one after the other with the same kind of client
                 (cycles/s: above 1 is better for Holdfast; the others: below 1 is better for Holdfast)
                 """);
         head.append(String.format(Locale.ROOT, "%-10s %-14s", "peer", "clients:"));
@@ -127,7 +127,7 @@ final class ResultTable {
     static List<String> peers(List<Run> runs) {
         return runs.stream()
                 .map(Run::contender)
-                .filter(name -> !name.equals("holdfast"))
+                .filter(name -> !name.equals("holdfast") && !name.equals(Comparison.HOLDFAST_JAVA))
                 .distinct()
                 .toList();
     }

@@ -44,6 +44,32 @@ class ResultTest {
     }
 
     @Test
+    void eachPeerIsComparedWithTheSameKindOfClient() {
+        var runs = List.of(
+                run("holdfast", 1, 16, 3_000, 0),
+                run("etcd", 1, 16, 1_000, 0),
+                run("holdfast-java", 1, 16, 2_000, 0),
+                run("zookeeper", 1, 16, 1_000, 0));
+
+        assertThat(ResultTable.peers(runs)).containsExactly("etcd", "zookeeper");
+        assertThat(rateRatio(runs, "etcd")).contains(3.0);
+        assertThat(rateRatio(runs, "zookeeper")).contains(2.0);
+        // the workload "client" has only one row for Holdfast
+        assertThat(rateRatio(List.of(runs.getFirst(), runs.getLast()), "zookeeper"))
+                .contains(3.0);
+    }
+
+    @Test
+    void rawRunDoesNotReplaceAFailedRunOfTheJavaClient() {
+        var runs = List.of(
+                run("holdfast", 1, 16, 3_000, 0),
+                Run.failed("holdfast-java", 1, 16, "timed out"),
+                run("rabbitmq", 1, 16, 1_000, 0));
+
+        assertThat(rateRatio(runs, "rabbitmq")).isEmpty();
+    }
+
+    @Test
     void invalidRunIsExcludedFromRatios() {
         var runs = List.of(run("holdfast", 1, 16, 3_000, 300), run("etcd", 1, 16, 2_000, 0));
 
@@ -158,6 +184,10 @@ class ResultTest {
         assertThat(list.get(1).asDouble()).isEqualTo(0.1235);
         assertThat(list.get(2).asInt()).isEqualTo(7);
         assertThat(list.get(3).asBoolean()).isTrue();
+    }
+
+    private static Optional<Double> rateRatio(List<Run> runs, String peer) {
+        return new Ratios(runs).holdfastTo(peer, 16, Ratios.Figure.CYCLES).map(Ratios.Ratio::median);
     }
 
     private static Run run(String contender, int round, int clients, long cycles, long errors) {

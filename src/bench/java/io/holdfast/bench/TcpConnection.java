@@ -35,14 +35,6 @@ final class TcpConnection implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
     }
 
-    Endpoint endpoint() {
-        return endpoint;
-    }
-
-    boolean isOpen() {
-        return socket.isConnected() && !socket.isClosed();
-    }
-
     DataInputStream in() {
         return in;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * <p>Debian 12 has 3.8.0, which may delay a single client's request until another request arrives (ZOOKEEPER-4537);
  * such a run is invalid. Newer releases do not have this bug.
  */
-record ZooKeeper(int ttlSeconds) implements Contender {
+record ZooKeeper() implements Contender {
 
     private static final int NODES = 3;
     private static final int READY_SECONDS = 60;
@@ -34,9 +34,8 @@ record ZooKeeper(int ttlSeconds) implements Contender {
 
     @Override
     public String cycle() {
-        return "the lock recipe over ZooKeeper's own binary protocol, sent to the leader: create an ephemeral sequential "
-                + "node below the lock, getChildren to see that it is the lowest, then delete it; one session per "
-                + "client. Acknowledged when a majority has it on disk.";
+        return "Curator, with a session for each 16 threads but at least one for each server; InterProcessMutex, and "
+                + "a sync with each read. A write is acknowledged when a majority has it on disk.";
     }
 
     @Override
@@ -68,12 +67,8 @@ record ZooKeeper(int ttlSeconds) implements Contender {
                     READY_SECONDS,
                     () -> !report(endpoint, "Mode: ").isEmpty());
         }
-        Endpoint leader = leader(endpoints);
-        return new Cluster(
-                report(leader, "Zookeeper version: ").replaceFirst("[-,].*", ""),
-                nodes.pids(),
-                endpoints,
-                lock -> new ZooKeeperClient(leader, lock, ttlSeconds));
+        String version = report(leader(endpoints), "Zookeeper version: ").replaceFirst("[-,].*", "");
+        return new Cluster(version, nodes.pids(), endpoints);
     }
 
     static Endpoint leader(List<Endpoint> endpoints) throws IOException {
