@@ -140,7 +140,7 @@
     <profiles>
         <!--
             Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
-            module's jar from release 0c8af37. To record a new release, run "package" on its commit and copy each
+            module's jar from release 0.1.0-M3. To record a new release, run "package" on its commit and copy each
             library's jar to src/api/baseline.jar.
         -->
         <profile>
@@ -167,10 +167,6 @@
                                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                                <excludes>
-                                    <!-- japicmp mistakes a new annotation element with a default for an abstract method. -->
-                                    <exclude>io.holdfast.spring.QueueListener#id()</exclude>
-                                </excludes>
                             </parameter>
                         </configuration>
                         <executions>

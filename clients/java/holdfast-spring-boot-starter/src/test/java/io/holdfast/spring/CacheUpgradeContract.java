@@ -28,7 +28,7 @@ import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 
-/** Tests a cache shared with the starter of release 0c8af37, which is represented by its keys, its mapper and its tag. */
+/** Tests a cache shared with the starter of release 0.1.0-M2, which is represented by its keys, its mapper and its tag. */
 abstract class CacheUpgradeContract {
 
     /** Keys, each with the text that the release derives from it. */
