@@ -138,6 +138,53 @@
     </build>
 
     <profiles>
+        <!-- Attaches source and Javadoc jars to the libraries, which are the modules with an API baseline. -->
+        <profile>
+            <id>sources-and-javadoc</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/api</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>3.4.0</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>3.12.0</version>
+                        <configuration>
+                            <doclint>all,-missing</doclint>
+                            <quiet>true</quiet>
+                            <notimestamp>true</notimestamp>
+                            <!-- The build fetches nothing from the documentation of other libraries. -->
+                            <detectJavaApiLink>false</detectJavaApiLink>
+                            <detectOfflineLinks>false</detectOfflineLinks>
+                            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
         <!--
             Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
             module's jar from release 0.1.0-M3. To record a new release, run "package" on its commit and copy each

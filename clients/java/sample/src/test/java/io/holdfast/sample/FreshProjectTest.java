@@ -32,7 +32,12 @@ class FreshProjectTest {
         }
         copy(ROOT.resolve("clients/java/sample/src/test/fresh"), directory.resolve("fresh"));
 
-        maven("clients", "install", "-DskipTests", "-Dspotless.check.skip=true", "-P!api-compatibility");
+        maven(
+                "clients",
+                "install",
+                "-DskipTests",
+                "-Dspotless.check.skip=true",
+                "-P!api-compatibility,!sources-and-javadoc");
         try (var node = new ServerCluster(1)) {
             maven("fresh", "test", "-Dholdfast.client.nodes=" + node.addresses()[0]);
         }
