@@ -37,6 +37,26 @@
         <junit.version>6.0.3</junit.version>
         <spotless.version>3.11.0</spotless.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
+        <errorprone.version>2.50.0</errorprone.version>
+        <nullaway.version>0.14.3</nullaway.version>
+        <jspecify.version>1.0.1</jspecify.version>
+
+        <!-- The same checks as in the server's pom.xml. Each value stays on one line. -->
+        <errorprone.arithmetic>-Xep:IntLongMath:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:OperatorPrecedence:ERROR -Xep:BoxedPrimitiveConstructor:ERROR</errorprone.arithmetic>
+        <errorprone.equality>-Xep:EqualsUnsafeCast:ERROR -Xep:NonOverridingEquals:ERROR -Xep:ReferenceEquality:ERROR</errorprone.equality>
+        <errorprone.flow>-Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR</errorprone.flow>
+        <errorprone.locking>-Xep:DoubleCheckedLocking:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:WaitNotInLoop:ERROR</errorprone.locking>
+        <errorprone.synchronizing>-Xep:SynchronizeOnNonFinalField:ERROR -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:StaticAssignmentInConstructor:ERROR</errorprone.synchronizing>
+        <errorprone.io>-Xep:ByteBufferBackingArray:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:DefaultCharset:ERROR -Xep:StreamResourceLeak:ERROR</errorprone.io>
+        <errorprone.tidiness>-Xep:ClassCanBeStatic:ERROR -Xep:InconsistentCapitalization:ERROR -Xep:MissingOverride:ERROR</errorprone.tidiness>
+        <errorprone.unused>-Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR</errorprone.unused>
+        <errorprone.bugs>${errorprone.arithmetic} ${errorprone.equality} ${errorprone.flow} ${errorprone.locking}</errorprone.bugs>
+        <errorprone.habits>${errorprone.synchronizing} ${errorprone.io} ${errorprone.tidiness} ${errorprone.unused}</errorprone.habits>
+        <errorprone.checks>-XepDisableAllWarnings ${errorprone.bugs} ${errorprone.habits}</errorprone.checks>
+        <nullaway.checks>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.holdfast -XepOpt:NullAway:JSpecifyMode=true</nullaway.checks>
+        <!-- Every file is checked unless its module names it in these properties. -->
+        <errorprone.exempt>none</errorprone.exempt>
+        <nullaway.exempt>none</nullaway.exempt>
     </properties>
 
     <dependencyManagement>
@@ -138,6 +158,109 @@
     </build>
 
     <profiles>
+        <!-- Error Prone for all code, and NullAway for main code. They use javac's internals, so other JDKs omit them. -->
+        <profile>
+            <id>static-checks</id>
+            <activation>
+                <jdk>[25,26)</jdk>
+            </activation>
+            <properties>
+                <errorprone.plugin>-Xplugin:ErrorProne ${errorprone.checks} -XepExcludedPaths:${errorprone.exempt-pattern}</errorprone.plugin>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>build-helper-maven-plugin</artifactId>
+                        <version>3.6.1</version>
+                        <executions>
+                            <execution>
+                                <id>errorprone-exemptions</id>
+                                <goals>
+                                    <goal>regex-property</goal>
+                                </goals>
+                                <configuration>
+                                    <name>errorprone.exempt-pattern</name>
+                                    <value>.*/(${errorprone.exempt})[.]java</value>
+                                    <regex>\s+</regex>
+                                    <replacement>|</replacement>
+                                    <failIfNoMatch>false</failIfNoMatch>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>nullaway-exemptions</id>
+                                <goals>
+                                    <goal>regex-property</goal>
+                                </goals>
+                                <configuration>
+                                    <name>nullaway.exempt-pattern</name>
+                                    <value>io.holdfast.[a-z]+.(${nullaway.exempt})</value>
+                                    <regex>\s+</regex>
+                                    <replacement>|</replacement>
+                                    <failIfNoMatch>false</failIfNoMatch>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <fork>true</fork>
+                            <compilerArgs combine.children="append">
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                                <arg>-J-XX:+UseSerialGC</arg>
+                            </compilerArgs>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${errorprone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <!-- This option matches whole class names. UnannotatedClasses matches prefixes. -->
+                                        <arg>${errorprone.plugin} ${nullaway.checks} -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.exempt-pattern}</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>${errorprone.plugin} -Xep:NullAway:OFF</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
         <!-- Attaches source and Javadoc jars to the libraries, which are the modules with an API baseline. -->
         <profile>
             <id>sources-and-javadoc</id>

@@ -13,7 +13,38 @@
     <name>Holdfast client</name>
     <description>Locks, queues and coherent caches of a Holdfast cluster, without any dependency</description>
 
+    <properties>
+        <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
+        <nullaway.exempt>
+            Acquisition BackgroundLoop BackgroundTasks Batch BatchException BatchedTickets ByteStream
+            CacheCircuitBreaker CacheEntry CacheLookup CacheRequests CacheSettings Caches Candidacy Change
+            ClaimedTickets Cleanups ClientClosedException ClientContext ClientCounters ClientSession ClientStatistics
+            ClusterClient ClusterStatus ClusterUnavailableException Coalescer Content CopyLease CopyTable
+            DeadlockException Election EntryOptions EntryReads EntryWrites FillLease FillWaits Grant GrantLoss
+            GrantLostException Guard Hold Holdfast HoldfastBuilder HoldfastException HoldfastLock HttpConnection
+            HttpTransport IdleReceivers Inboxes InterruptibleTask Json JsonObject JsonReader JsonWriter Leadership
+            LeadershipListener LockBatches LockHeldException LockMode LockObstacle LockOptions LockOwner LockRequests
+            Locks MemberGroup Membership Message MessageQueue NodeProbe Nodes NotAllowedException
+            OutcomeUnknownException Permits QueueEndpoint QueueSettings Queues ReadOnlyEntry ReceivedMessage Receiver
+            Renewal Reply Request ResponseReader SendInterceptor SessionEventFeed Sessions Settings Settlement
+            SharedBatch SharedCache SharedReceives SharedSemaphore SharedSends SharedSettlements SocketPoller ThreadHold
+            ThreadHolds TicketProtocol TimedSocket TlsStream Wait Watch
+        </nullaway.exempt>
+        <!-- Files with accepted findings, which Error Prone skips. Do not add to this list. -->
+        <errorprone.exempt>
+            BackgroundLoop ClientSession CloseTest ClusterTest Coalescer Examples Grant IdleReceivers LeaseTest
+            LockCostTest LockLoad LockWaitContract LocksTest OutageTest RingMember
+        </errorprone.exempt>
+    </properties>
+
     <dependencies>
+        <!-- Nullness annotations. Applications do not need them. -->
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <version>${jspecify.version}</version>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>

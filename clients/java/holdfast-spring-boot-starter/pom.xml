@@ -16,6 +16,25 @@
     <properties>
         <!-- The last published version of the test kit. It runs against shedlock.version. -->
         <shedlock-tests.version>6.6.1</shedlock-tests.version>
+        <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
+        <nullaway.exempt>
+            ApplicationValueTypes BuiltInValueTypes CacheCodec CacheEntryFormat CacheExecutors CacheKey CacheLoads
+            CacheMeters CacheOptions CacheStore CacheTransaction CacheWriteQueue CachedReturnTypes ClientFactory
+            ClientMeters ClientTemplate ComposeConnectionDetailsFactory DefaultCacheCodec HealthDetails
+            HoldfastAutoConfiguration HoldfastBoot3HealthAutoConfiguration HoldfastCache HoldfastCacheAutoConfiguration
+            HoldfastCacheManager HoldfastCacheProperties HoldfastClientProperties HoldfastConnectionDetails
+            HoldfastHealthAutoConfiguration HoldfastHealthIndicator HoldfastLockProvider HoldfastLockRegistry
+            HoldfastLockRegistryAutoConfiguration HoldfastQueueAutoConfiguration HoldfastShedLockAutoConfiguration
+            HoldfastTemplate Integration6LockRegistry JobExecution ListenerEndpoint ListenerMethod ListenerScanner
+            LockNames MessageMapper PropertiesConnectionDetails QueueDeclaration QueueListener QueueListenerRegistry
+            QueueListeners QueueProperties QueueResolver QueueWorker RegistryLock RetryLaterException SendObservations
+            SpringDataValueTypes UnprocessableMessageException ValueType
+        </nullaway.exempt>
+        <!-- Files with accepted findings, which Error Prone skips. Do not add to this list. -->
+        <errorprone.exempt>
+            BuiltInValueTypes CacheExecutors CachedResultsContract HoldfastCacheTest HoldfastLockRegistryTest
+            JobExecution LockRegistryContract QueueWorker RegistryLock RunningJobsTest
+        </errorprone.exempt>
     </properties>
 
     <dependencyManagement>
@@ -140,7 +159,7 @@
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
                     <!-- Generates property metadata for IDEs. -->
-                    <annotationProcessorPaths>
+                    <annotationProcessorPaths combine.children="append">
                         <path>
                             <groupId>org.springframework.boot</groupId>
                             <artifactId>spring-boot-configuration-processor</artifactId>

@@ -18,6 +18,10 @@
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <!-- Classes without nullness annotations, which NullAway skips. Do not add to this list. -->
+        <nullaway.exempt>
+            Billing BillingApplication Customers Invoice Ledger MaintenanceWindow
+        </nullaway.exempt>
     </properties>
 
     <dependencyManagement>

@@ -25,7 +25,6 @@ public final class ServerCluster implements AutoCloseable {
     private final Map<String, Process> processes = new TreeMap<>();
     private final List<String> addresses = new ArrayList<>();
     private final Path directory;
-    private final int size;
     private final ClusterClient requests;
 
     /** Starts three nodes. */
@@ -34,7 +33,6 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     public ServerCluster(int size) throws IOException {
-        this.size = size;
         var jar = Path.of(System.getProperty("holdfast.jar", "../../../target/holdfast.jar"));
         if (!Files.isRegularFile(jar)) {
             throw new IllegalStateException("these tests need the server, and there is no " + jar

@@ -37,7 +37,7 @@ class FreshProjectTest {
                 "install",
                 "-DskipTests",
                 "-Dspotless.check.skip=true",
-                "-P!api-compatibility,!sources-and-javadoc");
+                "-P!api-compatibility,!sources-and-javadoc,!static-checks");
         try (var node = new ServerCluster(1)) {
             maven("fresh", "test", "-Dholdfast.client.nodes=" + node.addresses()[0]);
         }
