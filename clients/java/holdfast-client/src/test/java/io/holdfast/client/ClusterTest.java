@@ -334,12 +334,19 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
     /** No lock is lost, the tokens stay the same, and every waiter is served. No message is lost either. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void locksAndWaitsSurviveTheLeadersDeath() throws Exception {
+    void locksAndWaitsSurviveTheLeadersDeathWithDefaultSettings() throws Exception {
+        try (var client = Holdfast.connect(servers.addresses())) {
+            freezeAndKillLeadersUnderLoad(client);
+            assertEquals(0, client.statistics().sessionsLost());
+        }
+    }
+
+    private static void freezeAndKillLeadersUnderLoad(Holdfast client) throws Exception {
         var held = new CountDownLatch(THREADS);
         var killed = new CountDownLatch(1);
         var holders = new ArrayList<Future<Long>>();
         for (int number = 0; number < THREADS; number++) {
-            var lock = holdfast.locks().lock("outlives-" + number);
+            var lock = client.locks().lock("outlives-" + number);
             holders.add(threads.submit(() -> {
                 lock.lock();
                 long token = lock.token();
@@ -354,7 +361,7 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
         held.await();
         var waiters = new ArrayList<Future<Long>>();
         for (int number = 0; number < THREADS; number++) {
-            var lock = holdfast.locks().lock("outlives-" + number);
+            var lock = client.locks().lock("outlives-" + number);
             waiters.add(threads.submit(() -> {
                 lock.lock();
                 long token = lock.token();
@@ -365,14 +372,14 @@ class ClusterTest implements ApiContract, CacheSharingContract, LockWaitContract
         for (int number = 0; number < THREADS; number++) {
             servers.awaitWaiters("outlives-" + number, 1);
         }
-        var load = new LockLoad(holdfast);
+        var load = new LockLoad(client);
         load.awaitProgress();
         var frozen = servers.process(servers.leader());
         Signals.send(frozen, "STOP");
         load.awaitProgress();
         Signals.send(frozen, "CONT");
         load.awaitProgress();
-        var traffic = new QueueTraffic(holdfast.queue("outlives"));
+        var traffic = new QueueTraffic(client.queue("outlives"));
         servers.process(servers.leader()).destroyForcibly().onExit().join();
         killed.countDown();
         traffic.finish();
