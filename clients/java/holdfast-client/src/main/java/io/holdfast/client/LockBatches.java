@@ -126,7 +126,7 @@ final class LockBatches {
                 return;
             }
             for (int i = 0; i < calls.size(); i++) {
-                // Sent alone, an operation above the rate limit is retried like any other request.
+                // A rate-limited call is left incomplete, so that its caller resends it alone, with the usual retries.
                 if (!results.get(i).object("problem").text("code").equals("rate-limit")) {
                     calls.get(i).complete(results.get(i));
                 }
