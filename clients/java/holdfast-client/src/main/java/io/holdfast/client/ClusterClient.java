@@ -188,6 +188,7 @@ final class ClusterClient implements AutoCloseable {
                 cause = e;
                 lastFailure = node + (isUnsent ? " cannot be reached" : " did not respond");
                 isUncertain |= !isUnsent;
+                request.hasTimedOut |= HttpTransport.isTimeout(e);
             }
             return null;
         }

@@ -28,6 +28,7 @@ public final class Holdfast implements AutoCloseable {
     private final BackgroundTasks background = new BackgroundTasks();
     private final ClientCounters counters = new ClientCounters();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean isFirstStatus = new AtomicBoolean(true);
     private final ClusterClient cluster;
     private final ClientContext context;
     private final Locks locks;
@@ -99,12 +100,27 @@ public final class Holdfast implements AutoCloseable {
     /**
      * Returns the state of the cluster as one node sees it.
      *
-     * @throws ClusterUnavailableException if no attempt succeeds within three seconds; each attempt has one second
+     * <p>A call has three seconds, and each attempt one second. A first TLS handshake can take longer, so if an attempt of
+     * this client's first call times out, that call continues for the {@linkplain HoldfastBuilder#requestLimit request
+     * limit}.
+     *
+     * @throws ClusterUnavailableException if no attempt succeeds in time
      */
     public ClusterStatus status() {
-        return ClusterStatus.of(
-                cluster.send(Request.get(Request.path("cluster")).within(STATUS_LIMIT))
-                        .json());
+        boolean isFirst = isFirstStatus.getAndSet(false);
+        var request = Request.get(Request.path("cluster"));
+        try {
+            return status(request.within(STATUS_LIMIT));
+        } catch (ClusterUnavailableException e) {
+            if (isFirst && request.hasTimedOut) {
+                return status(request.within(cluster.limit));
+            }
+            throw e;
+        }
+    }
+
+    private ClusterStatus status(Request request) {
+        return ClusterStatus.of(cluster.send(request).json());
     }
 
     /** Returns this client's lock and session statistics. No request is sent. */

@@ -68,6 +68,11 @@ final class HttpTransport implements AutoCloseable {
         return exchange(new HttpConnection(node, new TimedSocket(poller)), true, request, end, wait);
     }
 
+    /** Returns whether {@link #send} failed because the connection, the handshake or the response took too long. */
+    static boolean isTimeout(Throwable failure) {
+        return failure instanceof HttpTimeoutException || failure.getCause() instanceof HttpTimeoutException;
+    }
+
     private Reply exchange(HttpConnection connection, boolean isNew, Request request, long endNanos, Wait wait)
             throws IOException, InterruptedException {
         connection.isLongPoll = !request.hold.isZero();

@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 
 /**
@@ -40,8 +39,7 @@ final class NodeProbe implements InterruptibleTask {
             nodes.onProbe(node, transport.send(node.base, Request.get("/readyz"), TIMEOUT.toNanos(), Wait.of(TIMEOUT)));
         } catch (IOException | OutOfMemoryError e) { // the error: no thread could be created
             node.health = Nodes.Health.UNREACHABLE;
-            boolean isSilent = e instanceof HttpTimeoutException || e.getCause() instanceof HttpTimeoutException;
-            if (isSilent && !nodes.haveAllFailed()) {
+            if (HttpTransport.isTimeout(e) && !nodes.haveAllFailed()) {
                 transport.abortLongPolls(node.base);
             }
         }

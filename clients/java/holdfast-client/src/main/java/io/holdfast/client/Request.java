@@ -46,6 +46,9 @@ final class Request {
     /** Whether an attempt has ended without a definite response, so that a later rejection proves nothing. */
     boolean isUncertain;
 
+    /** Whether an attempt has run out of time, while connecting or while waiting for the response. */
+    boolean hasTimedOut;
+
     private Request(String method, String target) {
         this.method = method;
         this.target = target;

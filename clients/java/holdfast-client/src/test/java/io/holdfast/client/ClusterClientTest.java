@@ -70,7 +70,7 @@ class ClusterClientTest {
     void statusReportsTheLeaderWithoutOpeningASession() throws Exception {
         first.close();
         try (var holdfast = Holdfast.connect(first.address(), second.address())) {
-            assertEquals(new ClusterStatus("n2", "n1"), Waits.whenAvailable(holdfast::status));
+            assertEquals(new ClusterStatus("n2", "n1"), holdfast.status());
             second.on("/cluster", call -> Answer.json(200, Map.of("node", "n2")));
             assertFalse(Waits.whenAvailable(holdfast::status).hasLeader());
             assertEquals(0, second.calls("POST /api/v1/sessions").size(), "a status request needs no session");

@@ -331,6 +331,18 @@ class HttpTransportTest {
         }
     }
 
+    @Test
+    void firstStatusWaitsForASlowTlsHandshake() throws Exception {
+        try (var secured = new FakeNode(tls);
+                var relay = new TcpRelay(secured.address(), 1_200);
+                var holdfast = secured.client()
+                        .nodes(relay.address().replace("http:", "https:"))
+                        .tls(tls)
+                        .build()) {
+            assertEquals(new ClusterStatus("n2", "n1"), holdfast.status());
+        }
+    }
+
     private void useServerAsProxy() {
         var original = ProxySelector.getDefault();
         ProxySelector.setDefault(

@@ -16,17 +16,25 @@ final class TcpRelay implements AutoCloseable {
     private volatile boolean isCut;
 
     TcpRelay(String node) throws IOException {
+        this(node, 0);
+    }
+
+    /** @param delayMillis how long each new connection waits before its first bytes are relayed */
+    TcpRelay(String node, long delayMillis) throws IOException {
         int port = URI.create(node).getPort();
         Waits.async(() -> {
             while (true) {
-                relay(listener.accept(), new Socket(InetAddress.getLoopbackAddress(), port));
+                relay(listener.accept(), new Socket(InetAddress.getLoopbackAddress(), port), delayMillis);
             }
         });
     }
 
-    private void relay(Socket client, Socket node) {
+    private void relay(Socket client, Socket node, long delayMillis) {
         sockets.addAll(List.of(client, node));
-        Waits.async(() -> copy(client, node));
+        Waits.async(() -> {
+            Waits.sleep(delayMillis);
+            return copy(client, node);
+        });
         Waits.async(() -> copy(node, client));
     }
 

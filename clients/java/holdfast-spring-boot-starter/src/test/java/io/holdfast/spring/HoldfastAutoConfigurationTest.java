@@ -45,10 +45,8 @@ class HoldfastAutoConfigurationTest {
         node.close();
     }
 
-    /** Avoids a status request, whose fixed limit may be too short for the first TLS handshake of a JVM. */
     private static void assertConnects(ApplicationContext context) {
-        assertThat(context.getBean(Holdfast.class).locks().lock("demo").tryLock())
-                .isTrue();
+        assertThat(context.getBean(Holdfast.class).status().hasLeader()).isTrue();
     }
 
     private String nodes() {
@@ -161,7 +159,7 @@ class HoldfastAutoConfigurationTest {
                 .withPropertyValues("holdfast.client.nodes=http://127.0.0.1:1", "holdfast.client.key=hf_1_x")
                 .withBean(HoldfastConnectionDetails.class, () -> () -> List.of(node.address()))
                 .run(HoldfastAutoConfigurationTest::assertConnects);
-        assertThat(node.calls("/acquire").get(0).header("Authorization")).isEmpty();
+        assertThat(node.calls("/cluster").get(0).header("Authorization")).isEmpty();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.holdfast.boot3;
 
-import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.ReceivedMessage;
@@ -147,7 +146,6 @@ class SpringBoot3Test {
     @Test
     void healthEndpointReportsTheCluster() {
         var endpoint = context.getBean(HealthEndpoint.class);
-        // A node's first status response may take longer than a health check waits.
-        eventually(() -> endpoint.healthForPath("holdfast").getStatus().equals(Status.UP));
+        assertThat(endpoint.healthForPath("holdfast").getStatus()).isEqualTo(Status.UP);
     }
 }
