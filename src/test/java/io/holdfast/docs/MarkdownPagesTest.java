@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,15 +22,23 @@ class MarkdownPagesTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern DOCS_PATH = Pattern.compile("(?<!\\w[/-])\\b(docs/[\\w/-]+\\.\\w+)#?([\\w-]*)");
+    private static final Pattern JAVA_NAME = Pattern.compile("`@?([A-Z]\\w*[a-z]\\w*(?:[.#]\\w+)*)(?:\\([^`]*\\))?`");
+
+    /** Headers, files and a field of Porcupine that look like Java names. */
+    private static final Set<String> NOT_JAVA =
+            Set.of("Authorization", "Forwarded", "Prefer", "Chart.yaml", "Dockerfile", "Return");
 
     private static List<Path> files;
     private static List<Path> pages;
+    private static JavaNames javaNames;
 
     @BeforeAll
     static void findFiles() throws IOException {
         files = ProjectFiles.under(
                 "README.md",
+                "CHANGELOG.md",
                 "CONTRIBUTING.md",
+                "SECURITY.md",
                 "Dockerfile",
                 "pom.xml",
                 "holdfast",
@@ -46,6 +55,7 @@ class MarkdownPagesTest {
                 "src");
         pages = files.stream().filter(file -> file.toString().endsWith(".md")).toList();
         assertThat(pages).contains(Path.of("docs/start/tutorial.md"));
+        javaNames = new JavaNames(files);
     }
 
     @Test
@@ -88,6 +98,33 @@ class MarkdownPagesTest {
             }
         }
         assertThat(tooLong).isEmpty();
+    }
+
+    @Test
+    void javaNamesInInternalsExist() throws IOException {
+        var unknown = new ArrayList<String>();
+        for (var page : pages) {
+            if (page.startsWith("docs/internals")) {
+                unknownJavaNames(withoutCodeBlocks(page)).forEach(name -> unknown.add(page + ": " + name));
+            }
+        }
+        assertThat(unknown).isEmpty();
+    }
+
+    @Test
+    void missingTypesAndMembersAreReported() {
+        var text = "`LockTable.grant`, `LockTable.donate()`, `Shown`, `RaftServer#start`, `RaftServer#fly`, `Thread`";
+
+        assertThat(unknownJavaNames(text)).containsExactly("LockTable.donate", "Shown", "RaftServer#fly");
+    }
+
+    private static List<String> unknownJavaNames(String text) {
+        return JAVA_NAME
+                .matcher(text)
+                .results()
+                .map(name -> name.group(1))
+                .filter(name -> !NOT_JAVA.contains(name) && !javaNames.contains(name))
+                .toList();
     }
 
     private static boolean resolves(Path target, String anchor) throws IOException {
