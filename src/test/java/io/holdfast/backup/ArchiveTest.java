@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.backup.ArchiveReader.Archive;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -15,11 +17,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Randomized
 class ArchiveTest {
 
     private static final ArchiveDescription DESCRIPTION =
@@ -34,8 +39,8 @@ class ArchiveTest {
         FILES.put("data-1/snapshot", "x".repeat(1_300).getBytes(StandardCharsets.UTF_8));
     }
 
-    static long[] seeds() {
-        return SeededRandom.seeds(300, 20_000).toArray();
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(300).soak(20_000).arguments();
     }
 
     private static byte[] written(ArchiveDescription description) {

@@ -3,8 +3,10 @@ package io.holdfast.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Rows;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -15,12 +17,12 @@ import org.junit.jupiter.api.Test;
  * Compares a catalog's results, events and views with those of a reference model after each random operation and each
  * snapshot. Subclasses supply the commands and results of a specific catalog.
  */
+@Randomized
 public abstract class CatalogModel<
         C extends Command, K extends ResourceName<K>, D extends Record & CatalogMachine.Definition> {
 
     private static final int MOVES = 200;
-    private static final int CASES = 300;
-    private static final int CASES_SOAKING = 50_000;
+    private static final Seeds SEEDS = Seeds.count(50).thorough(300).soak(50_000);
     private static final List<String> NAMES = List.of("a", "a.b", "a.c", "b");
 
     /**
@@ -176,9 +178,8 @@ public abstract class CatalogModel<
 
     @Test
     void theMachineAgreesWithTheReferenceModel() {
-        SeededRandom.seeds(CASES, CASES_SOAKING)
-                .forEach(seed -> CommandShrinker.run(
-                        seed, draw(new SeededRandom(seed)), moves -> moves.forEach(new Run()::play)));
+        SEEDS.forEach(
+                seed -> CommandShrinker.run(draw(new SeededRandom(seed)), moves -> moves.forEach(new Run()::play)));
     }
 
     private static List<Move> draw(SeededRandom seededRandom) {

@@ -7,8 +7,10 @@ import io.holdfast.core.Stamp;
 import io.holdfast.group.MemberGroupCommand.Join;
 import io.holdfast.group.MemberGroupCommand.Leave;
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Rows;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +22,11 @@ import org.junit.jupiter.api.Test;
  * Model test: the state machine agrees with a naive implementation in results, events and views, after each of many random
  * commands and after each snapshot. A failure reports its seed and a minimal sequence of commands.
  */
+@Randomized
 class GroupModelTest {
 
     private static final int MOVES = 500;
-    private static final int CASES = 200;
-    private static final int CASES_SOAKING = 100_000;
+    private static final Seeds SEEDS = Seeds.count(20).thorough(200).soak(100_000);
 
     private static final List<MemberGroupName> GROUPS = List.of(new MemberGroupName("a"), new MemberGroupName("b"));
     private static final List<MemberName> MEMBERS =
@@ -44,9 +46,7 @@ class GroupModelTest {
 
     @Test
     void machineMatchesTheReferenceModel() {
-        SeededRandom.seeds(CASES, CASES_SOAKING)
-                .forEach(seed ->
-                        CommandShrinker.run(seed, draw(new SeededRandom(seed)), moves -> new Run().play(moves)));
+        SEEDS.forEach(seed -> CommandShrinker.run(draw(new SeededRandom(seed)), moves -> new Run().play(moves)));
     }
 
     private static List<Move> draw(SeededRandom seededRandom) {

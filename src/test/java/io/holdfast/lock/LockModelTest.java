@@ -15,7 +15,9 @@ import io.holdfast.lock.LockMove.ReleaseMove;
 import io.holdfast.lock.LockMove.Reload;
 import io.holdfast.lock.LockMove.RevokeMove;
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -23,17 +25,15 @@ import org.junit.jupiter.api.Test;
  * Compares the lock state machine's results, events and views with those of a naive implementation after each random
  * operation. A failure reports its seed and a minimal failing sequence.
  */
+@Randomized
 class LockModelTest {
 
     private static final int MOVES = 500;
-    private static final int CASES = 200;
-    private static final int CASES_SOAKING = 200_000;
+    private static final Seeds SEEDS = Seeds.count(20).thorough(200).soak(200_000);
 
     @Test
     void machineMatchesTheReferenceModel() {
-        SeededRandom.seeds(CASES, CASES_SOAKING)
-                .forEach(
-                        seed -> CommandShrinker.run(seed, LockMove.draw(new SeededRandom(seed), MOVES), LockRun::play));
+        SEEDS.forEach(seed -> CommandShrinker.run(LockMove.draw(new SeededRandom(seed), MOVES), LockRun::play));
     }
 
     @Test

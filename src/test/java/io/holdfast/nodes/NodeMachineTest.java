@@ -18,12 +18,15 @@ import io.holdfast.nodes.NodeResult.Reason;
 import io.holdfast.nodes.NodeResult.Refused;
 import io.holdfast.nodes.NodeResult.Removed;
 import io.holdfast.nodes.NodeResult.Retiring;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Rows;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Randomized
 class NodeMachineTest {
 
     private final NodeMachine machine = new NodeMachine();
@@ -239,7 +242,7 @@ class NodeMachineTest {
     /** Checks both invariants on random command sequences. */
     @Test
     void atMostOneNodeIsRetiringAndRemovedPeersStayRemoved() {
-        SeededRandom.seeds(200, 20_000).forEach(seed -> {
+        Seeds.count(200).soak(20_000).forEach(seed -> {
             var random = new SeededRandom(seed);
             var tried = new NodeMachine();
             for (int step = 1; step <= 200; step++) {

@@ -3,7 +3,9 @@ package io.holdfast.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests rebalancing an existing assignment of groups to nodes. */
+@Randomized
 class BalancedReplicasTest {
 
     @ParameterizedTest
@@ -64,7 +67,7 @@ class BalancedReplicasTest {
     /** Groups are moved one at a time, and the assignment is computed again after each. */
     @Test
     void movingOneGroupAtATimeConvergesWithFewExtraMoves() {
-        for (int seed = 0; seed < 50; seed++) {
+        Seeds.count(50).from(0).forEach(seed -> {
             var random = new SeededRandom(seed);
             int groups = 1 + random.below(16);
             var actual = new ArrayList<List<String>>(
@@ -84,14 +87,14 @@ class BalancedReplicasTest {
                 if (next < 0) {
                     break;
                 }
-                assertThat(step).as("seed " + seed).isLessThan(2 * groups);
+                assertThat(step).isLessThan(2 * groups);
                 moved += moved(List.of(actual.get(next)), List.of(wanted.get(next)));
                 actual.set(next, wanted.get(next));
             }
 
-            assertThat(moved).as("seed " + seed).isLessThanOrEqualTo(3 * foreseen / 2);
+            assertThat(moved).isLessThanOrEqualTo(3 * foreseen / 2);
             isEven(Placement.among(actual), nodes, copies);
-        }
+        });
     }
 
     @ParameterizedTest

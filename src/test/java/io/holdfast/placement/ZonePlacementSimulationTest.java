@@ -2,19 +2,23 @@ package io.holdfast.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Simulates clusters of up to 100 nodes that move one group at a time. Nodes are named REGION/ZONE/NUMBER. */
+@Randomized
 class ZonePlacementSimulationTest {
 
     private static final int GROUPS = 16;
@@ -39,8 +43,8 @@ class ZonePlacementSimulationTest {
         }
     }
 
-    static LongStream seeds() {
-        return SeededRandom.seeds(30, 1_000);
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(8).thorough(30).soak(1_000).arguments();
     }
 
     @ParameterizedTest

@@ -2,7 +2,10 @@ package io.holdfast.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
+import io.holdfast.testing.Speed;
 import io.holdfast.web.ApiAnswers;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
@@ -32,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Malformed, endless and silent requests: the node rejects them and stays responsive. */
 @SecuredTest
+@Randomized
 class HostileRequestsTest {
 
     private static final int REQUESTS_EACH = Integer.getInteger("holdfast.fuzz", 25);
@@ -41,7 +45,7 @@ class HostileRequestsTest {
     private static final int ROUNDS_MAX = 30;
     private static final long NOISE_NANOS = 3_000_000;
     private static final long TWO_GIGABYTES = 2L << 30;
-    private static final long SEED = Long.getLong("seed", 20_260_101);
+    private static final Seeds SEEDS = Seeds.count(1).from(20_260_101);
 
     private static final List<String> FRAGMENTS = List.of(
             "",
@@ -90,7 +94,17 @@ class HostileRequestsTest {
     }
 
     private void fuzz(JsonNode document, String path, String method, JsonNode operation) {
-        var random = new SplittableRandom(SEED ^ path.hashCode() ^ method.hashCode());
+        var statuses = new TreeSet<Integer>();
+        SEEDS.forEach(seed -> statuses.addAll(sendRandomRequests(seed, document, path, method, operation)));
+        assertThat(statuses)
+                .as("some request must be executed or fail validation")
+                .anyMatch(status -> status / 100 == 2 || status == 400);
+    }
+
+    /** Returns the statuses of the responses. */
+    private Set<Integer> sendRandomRequests(
+            long seed, JsonNode document, String path, String method, JsonNode operation) {
+        var random = new SplittableRandom(seed ^ path.hashCode() ^ method.hashCode());
         var statuses = new TreeSet<Integer>();
         for (int i = 0; i < REQUESTS_EACH; i++) {
             var target = target(random, path, ApiAnswers.parameters(document, operation));
@@ -107,18 +121,15 @@ class HostileRequestsTest {
                     method.toUpperCase(Locale.ROOT),
                     method.equals("get") ? BodyPublishers.noBody() : BodyPublishers.ofString(body)));
 
-            var what =
-                    "seed %d: %s %s %s -> %d %s".formatted(SEED, method, target, body, answer.status(), answer.text());
+            var what = "%s %s %s -> %d %s".formatted(method, target, body, answer.status(), answer.text());
             assertThat(answer.status() < 500 || Set.of(503, 504).contains(answer.status()))
                     .as(what)
                     .isTrue();
             assertThat(answer.text()).as(what).doesNotContain("\tat ").doesNotContain("Exception");
+            assertThat(answer.status()).as(what).isNotEqualTo(401);
             statuses.add(answer.status());
         }
-        assertThat(statuses)
-                .as("seed %d: some request must be executed or fail validation", SEED)
-                .doesNotContain(401)
-                .anyMatch(status -> status / 100 == 2 || status == 400);
+        return statuses;
     }
 
     private static String target(SplittableRandom random, String path, List<JsonNode> parameters) {
@@ -253,17 +264,28 @@ class HostileRequestsTest {
 
     @Test
     @Slow
+    void aThousandIdleConnectionsDoNotLockOthersOut() throws IOException {
+        var open = new ArrayList<Socket>();
+        try {
+            openIdleConnections(open);
+
+            assertThat(admin.get("/api/v1/cluster").status()).isEqualTo(200);
+        } finally {
+            for (var socket : open) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    @Slow
+    @Speed
     void aThousandIdleConnectionsDoNotSlowOthersDown() throws IOException {
         best();
         long alone = best();
         var open = new ArrayList<Socket>();
         try {
-            for (int i = 0; i < HALF_OPEN; i++) {
-                var socket = connect();
-                open.add(socket);
-                socket.getOutputStream()
-                        .write("POST /api/v1/sessions HTTP/1.1\r\nHo".getBytes(StandardCharsets.US_ASCII));
-            }
+            openIdleConnections(open);
 
             // Other load on the machine affects every measurement, so take the best of several.
             long limit = 2 * alone + NOISE_NANOS;
@@ -281,6 +303,14 @@ class HostileRequestsTest {
             for (var socket : open) {
                 socket.close();
             }
+        }
+    }
+
+    private void openIdleConnections(List<Socket> open) throws IOException {
+        for (int i = 0; i < HALF_OPEN; i++) {
+            var socket = connect();
+            open.add(socket);
+            socket.getOutputStream().write("POST /api/v1/sessions HTTP/1.1\r\nHo".getBytes(StandardCharsets.US_ASCII));
         }
     }
 

@@ -3,7 +3,9 @@ package io.holdfast.semaphore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -11,17 +13,16 @@ import org.junit.jupiter.api.Test;
  * Compares the semaphore state machine's results, events and views with those of a naive implementation after each
  * random operation and each snapshot. A failure reports its seed and a minimal failing sequence.
  */
+@Randomized
 class SemaphoreModelTest {
 
     private static final int MOVES = 500;
-    private static final int CASES = 200;
-    private static final int CASES_SOAKING = 100_000;
+    private static final Seeds SEEDS = Seeds.count(20).thorough(200).soak(100_000);
 
     @Test
     void machineMatchesTheReferenceModel() {
-        SeededRandom.seeds(CASES, CASES_SOAKING)
-                .forEach(seed -> CommandShrinker.run(
-                        seed, SemaphoreMove.draw(new SeededRandom(seed), MOVES), SemaphoreRun::play));
+        SEEDS.forEach(
+                seed -> CommandShrinker.run(SemaphoreMove.draw(new SeededRandom(seed), MOVES), SemaphoreRun::play));
     }
 
     @Test

@@ -6,25 +6,34 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.session.IdempotencyTable.Answered;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Replicas;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the queue with a plain map of the same results. */
+@Randomized
 class AnswerQueueTest {
 
     private final AnswerQueue queue = new AnswerQueue(Replicas.codec(List.of(QueuePrimitive.QUEUES)));
     private final LinkedHashMap<IdempotencyKey, Answered> model = new LinkedHashMap<>();
     private long sequence;
 
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(3).arguments();
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void queueAgreesWithAMap(long seed) {
         var random = new Random(seed);
         for (int phase = 0; phase < 12; phase++) {

@@ -1,6 +1,5 @@
 package io.holdfast.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.core.CommandOutcome;
@@ -46,8 +45,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 class SimulationBugDetectionTest {
 
-    private static final int SEEDS = 30;
-    private static final int TURNS = 1_000;
+    private static final int SEARCH_LIMIT = 100;
 
     @Test
     void correctMachineInAWrapperPasses() {
@@ -267,17 +265,13 @@ class SimulationBugDetectionTest {
         return ((Acquire) command).session();
     }
 
-    /** Checks that the run of some seed violates exactly this invariant; a single run may pass by chance. */
+    /** Checks that a seed of {@link SimulationTest} violates exactly this invariant. */
     private static void assertSeen(Class<? extends Invariant> promise, Build build) {
-        var others = new ArrayList<String>();
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            var violation = violation(seed, build);
-            if (violation.startsWith(promise.getSimpleName() + ":")) {
-                return;
-            }
-            others.add(violation);
-        }
-        assertThat(others).as("no run broke it").contains(promise.getSimpleName());
+        var name = promise.getSimpleName();
+        SimulationTest.SEEDS.assertDetects(
+                "a violation of " + name,
+                SEARCH_LIMIT,
+                seed -> violation(seed, build).startsWith(name + ":"));
     }
 
     private static String violation(long seed, Build build) {
@@ -292,7 +286,7 @@ class SimulationBugDetectionTest {
     }
 
     private static void run(long seed, Build build) {
-        var schedule = Schedule.draw(seed, TURNS);
+        var schedule = Schedule.draw(seed, SimulationTest.TURNS);
         SimulatedCluster.run(schedule, schedule.turns(), build);
     }
 }

@@ -3,7 +3,8 @@ package io.holdfast.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
-import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
 import org.junit.jupiter.api.Test;
 
@@ -11,25 +12,27 @@ import org.junit.jupiter.api.Test;
  * Checks all invariants under random clients and faults. A failure reports its seed and the shortest sequence of turns
  * that fails; {@code -Dseed=} runs one seed again, and {@code -Dholdfast.soak=true} runs many more.
  */
+@Randomized
 class SimulationTest {
 
-    private static final int TURNS = 2_000;
-    private static final int SEEDS = 100;
-    private static final int SEEDS_SOAKING = 10_000;
+    static final int TURNS = 2_000;
+
+    /** {@link SimulationBugDetectionTest} checks that these seeds detect its bugs. */
+    static final Seeds SEEDS = Seeds.count(5).thorough(100).soak(10_000).including(6, 9, 11);
 
     @Test
     void everyInvariantHoldsUnderRandomFaults() {
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> run(seed, Build.SOUND));
+        SEEDS.forEach(seed -> run(seed, Build.SOUND));
     }
 
     @Test
     void everyInvariantHoldsWithEncodedEntriesAndSnapshots() {
-        SeededRandom.seeds(SEEDS / 20, SEEDS_SOAKING / 20).forEach(seed -> run(seed, Build.WIRED));
+        Seeds.count(1).thorough(5).soak(500).forEach(seed -> run(seed, Build.WIRED));
     }
 
     private static void run(long seed, Build build) {
         var schedule = Schedule.draw(seed, TURNS);
-        CommandShrinker.run(seed, schedule.turns(), turns -> SimulatedCluster.run(schedule, turns, build));
+        CommandShrinker.run(schedule.turns(), turns -> SimulatedCluster.run(schedule, turns, build));
     }
 
     @Test

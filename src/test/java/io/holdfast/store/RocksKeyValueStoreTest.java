@@ -6,23 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.concurrent.FutureTask;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The store on disk behaves like the one on the heap. */
+@Randomized
 class RocksKeyValueStoreTest {
 
     private static final int KEYS = 300;
@@ -45,8 +49,8 @@ class RocksKeyValueStoreTest {
         group.close();
     }
 
-    static LongStream seeds() {
-        return SeededRandom.seeds(12, 300);
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(3).thorough(12).soak(300).arguments();
     }
 
     @Test

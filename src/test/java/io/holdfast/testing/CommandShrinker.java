@@ -14,15 +14,15 @@ public final class CommandShrinker {
 
     private CommandShrinker() {}
 
-    /** Runs the commands; if they fail, throws an error with the seed and a minimal sequence that fails too. */
-    public static <T> void run(long seed, List<T> commands, Consumer<List<T>> story) {
+    /** Runs the commands; if they fail, throws an error with a minimal sequence that fails too. */
+    public static <T> void run(List<T> commands, Consumer<List<T>> story) {
         if (failureOf(story, commands) == null) {
             return;
         }
         var fewest = fewest(commands, fewer -> failureOf(story, fewer) != null);
         var failure = failureOf(story, fewest);
-        var message = new StringBuilder("-Dseed=" + seed + " fails")
-                .append(failure == null ? " once and not again" : ": " + failure.getMessage())
+        var message = new StringBuilder()
+                .append(failure == null ? "the failure did not recur" : failure.getMessage())
                 .append("\n" + fewest.size() + " of " + commands.size() + " commands suffice:");
         fewest.forEach(command -> message.append("\n    ").append(command));
         throw new AssertionError(message.toString(), failure);

@@ -34,21 +34,21 @@ class ShrinkTest {
     }
 
     @Test
-    void theFailureMessageContainsTheSeedAndTheCommands() {
-        assertThatThrownBy(() -> CommandShrinker.run(42, HUNDRED, commands -> {
+    void theFailureMessageContainsTheCauseAndTheCommands() {
+        assertThatThrownBy(() -> CommandShrinker.run(HUNDRED, commands -> {
                     if (commands.contains(13)) {
                         throw new IllegalStateException("thirteen");
                     }
                 }))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage("-Dseed=42 fails: thirteen\n1 of 100 commands suffice:\n    13")
+                .hasMessage("thirteen\n1 of 100 commands suffice:\n    13")
                 .hasCauseInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void passingCommandsAreNotShrunk() {
         assertThatCode(() -> CommandShrinker.run(
-                        42, HUNDRED, commands -> assertThat(commands).hasSize(100)))
+                        HUNDRED, commands -> assertThat(commands).hasSize(100)))
                 .doesNotThrowAnyException();
     }
 }

@@ -3,7 +3,9 @@ package io.holdfast.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -11,13 +13,15 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Randomized
 class DurationsTest {
 
     @ParameterizedTest
@@ -112,8 +116,8 @@ class DurationsTest {
         }
     }
 
-    static LongStream seeds() {
-        return SeededRandom.seeds(3, 300);
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(3).soak(300).arguments();
     }
 
     private static Long naive(String text) {

@@ -3,18 +3,22 @@ package io.holdfast.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Randomized
 class InstantsTest {
 
     @ParameterizedTest
@@ -86,7 +90,7 @@ class InstantsTest {
         }
     }
 
-    static LongStream seeds() {
-        return SeededRandom.seeds(3, 300);
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(3).soak(300).arguments();
     }
 }

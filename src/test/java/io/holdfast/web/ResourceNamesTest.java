@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.NameSyntax;
 import io.holdfast.core.Text;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import io.holdfast.web.Http.Answer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Resources with any valid text as a name are found by that name in all operations. */
 @EdgeTest
+@Randomized
 class ResourceNamesTest {
 
     private static final String V1 = "/api/v1";
@@ -109,8 +113,13 @@ class ResourceNamesTest {
         consensus.lead();
     }
 
-    static Stream<String> names() {
-        return Stream.concat(COMMON.stream(), SeededRandom.seeds(30, 3_000).mapToObj(ResourceNamesTest::drawn));
+    static Stream<Named<String>> names() {
+        var drawn = Seeds.count(5)
+                .thorough(30)
+                .soak(3_000)
+                .arguments()
+                .map(seed -> Named.of(seed.getName(), drawn(seed.getPayload())));
+        return Stream.concat(COMMON.stream().map(name -> Named.of(name, name)), drawn);
     }
 
     private static String drawn(long seed) {

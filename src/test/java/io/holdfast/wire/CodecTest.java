@@ -20,7 +20,8 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult;
 import io.holdfast.replica.LogEntry;
-import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import io.holdfast.testing.counter.CounterPrimitive;
 import io.holdfast.testing.counter.CounterQuery;
 import io.holdfast.testing.counter.CounterQueryResult;
@@ -42,10 +43,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Randomized
 class CodecTest {
 
-    private static final long SEED = Long.getLong("seed", 20_260_711);
-    private static final int DRAWS = SeededRandom.repetitions(100, 20_000);
+    private static final Seeds SEEDS = Seeds.count(1).from(20_260_711);
+    private static final int DRAWS = Seeds.count(8).thorough(100).soak(20_000).draws();
 
     private static final SessionId ALICE = new SessionId(0x0123456789abcdefL, -2);
     private static final LockName PRINTER = new LockName("printer");
@@ -65,15 +67,16 @@ class CodecTest {
     @ParameterizedTest
     @MethodSource("frozen")
     void recordsRoundTrip(Frozen frozen) {
-        var random = new RandomRecords(SEED);
+        SEEDS.forEach(seed -> {
+            var random = new RandomRecords(seed);
 
-        for (int i = 0; i < DRAWS; i++) {
-            var value = frozen.wrap(random.next(frozen.type()));
+            for (int i = 0; i < DRAWS; i++) {
+                var value = frozen.wrap(random.next(frozen.type()));
 
-            assertThat(codec.decodeRecord(frozen.wrapper(), codec.encodeRecord(value)))
-                    .as("seed %d", SEED)
-                    .isEqualTo(value);
-        }
+                assertThat(codec.decodeRecord(frozen.wrapper(), codec.encodeRecord(value)))
+                        .isEqualTo(value);
+            }
+        });
     }
 
     @Test
@@ -85,13 +88,15 @@ class CodecTest {
 
     @Test
     void randomEntriesRoundTrip() {
-        var random = new RandomRecords(SEED);
+        SEEDS.forEach(seed -> {
+            var random = new RandomRecords(seed);
 
-        for (int i = 0; i < DRAWS; i++) {
-            var entry = random.next(LogEntry.class);
+            for (int i = 0; i < DRAWS; i++) {
+                var entry = random.next(LogEntry.class);
 
-            assertThat(codec.decode(codec.encode(entry))).as("seed %d", SEED).isEqualTo(entry);
-        }
+                assertThat(codec.decode(codec.encode(entry))).isEqualTo(entry);
+            }
+        });
     }
 
     @Test
@@ -159,33 +164,37 @@ class CodecTest {
     @ParameterizedTest
     @MethodSource("frozen")
     void truncatedRecordIsRejected(Frozen frozen) {
-        var bytes = codec.encodeRecord(frozen.wrap(new RandomRecords(SEED).next(frozen.type())));
+        SEEDS.forEach(seed -> {
+            var bytes = codec.encodeRecord(frozen.wrap(new RandomRecords(seed).next(frozen.type())));
 
-        for (int length = 0; length < bytes.length; length++) {
-            var part = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> codec.decodeRecord(frozen.wrapper(), part))
-                    .isInstanceOf(UnreadableEntryException.class);
-        }
+            for (int length = 0; length < bytes.length; length++) {
+                var part = Arrays.copyOf(bytes, length);
+                assertThatThrownBy(() -> codec.decodeRecord(frozen.wrapper(), part))
+                        .isInstanceOf(UnreadableEntryException.class);
+            }
+        });
     }
 
     @Test
     void flippedBitYieldsADifferentEntryOrADecodingError() {
-        var random = new RandomRecords(SEED);
-        var entries = Stream.concat(
-                        Stream.of(ENTRY), IntStream.range(0, DRAWS / 4).mapToObj(_ -> random.next(LogEntry.class)))
-                .toList();
+        SEEDS.forEach(seed -> {
+            var random = new RandomRecords(seed);
+            var entries = Stream.concat(
+                            Stream.of(ENTRY), IntStream.range(0, DRAWS / 4).mapToObj(_ -> random.next(LogEntry.class)))
+                    .toList();
 
-        for (var entry : entries) {
-            var bytes = codec.encode(entry);
-            for (int bit = 0; bit < bytes.length * 8; bit++) {
-                bytes[bit / 8] ^= (byte) (1 << bit % 8);
-                var read = readOrNull(bytes);
-                if (read != null) {
-                    assertThat(codec.decode(codec.encode(read))).isEqualTo(read);
+            for (var entry : entries) {
+                var bytes = codec.encode(entry);
+                for (int bit = 0; bit < bytes.length * 8; bit++) {
+                    bytes[bit / 8] ^= (byte) (1 << bit % 8);
+                    var read = readOrNull(bytes);
+                    if (read != null) {
+                        assertThat(codec.decode(codec.encode(read))).isEqualTo(read);
+                    }
+                    bytes[bit / 8] ^= (byte) (1 << bit % 8);
                 }
-                bytes[bit / 8] ^= (byte) (1 << bit % 8);
             }
-        }
+        });
     }
 
     private @Nullable LogEntry readOrNull(byte[] bytes) {
@@ -370,7 +379,7 @@ class CodecTest {
 
     @Test
     void resultIsDecodedOnlyIfItsTypeFamilyIsDeclared() {
-        var result = new RandomRecords(SEED).next(WireTypes.results().getFirst().type());
+        var result = new RandomRecords(1).next(WireTypes.results().getFirst().type());
         var bytes = codec.encodeRecord(new OneResult((Result) result));
         record LockResultOnly(LockResult result) {}
 

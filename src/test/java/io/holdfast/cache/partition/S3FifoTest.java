@@ -14,12 +14,18 @@ import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.CopyUse;
 import io.holdfast.cache.Freshness;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+@Randomized
 class S3FifoTest {
 
     private static final int ROOM = 100;
@@ -131,9 +137,14 @@ class S3FifoTest {
         assertThat(select(List.of()).victims()).containsExactly(clean);
     }
 
-    @Test
-    void queuesHoldExactlyTheLiveEntriesAfterRandomCommands() {
-        var random = new SplittableRandom(7);
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(1).from(7).arguments();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void queuesHoldExactlyTheLiveEntriesAfterRandomCommands(long seed) {
+        var random = new SplittableRandom(seed);
         for (int step = 0; step < 5_000; step++) {
             var key = "k" + random.nextInt(3 * ROOM);
             switch (random.nextInt(10)) {

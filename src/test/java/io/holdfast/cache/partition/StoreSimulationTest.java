@@ -5,25 +5,26 @@ import static io.holdfast.cache.partition.StoreRule.DELETES_LEAVE_A_MARK;
 import static io.holdfast.cache.partition.StoreRule.STORE_TAKES_ONLY_NEWER;
 import static io.holdfast.cache.partition.StoreRule.WRITES_NAME_THE_STEP;
 import static io.holdfast.cache.partition.StoreRule.WRITES_NAME_THE_TERM;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.cache.partition.StoreAssumptions.Assumption;
-import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Randomized
 class StoreSimulationTest {
 
-    private static final int SEEDS = 600;
-    private static final int SEEDS_SOAKING = 300_000;
-    private static final int SEEDS_WITHOUT_A_RULE = 50_000;
+    /** The included seeds detect the removal of a rule or assumption that few seeds detect. */
+    private static final Seeds SEEDS =
+            Seeds.count(600).soak(300_000).including(429, 435, 1_295, 1_750, 1_760, 2_061, 2_326, 11_965);
+
+    private static final int SEARCH_LIMIT = 50_000;
     private static final int STEPS = 300;
 
     /** Rules that are redundant as long as each write-back attempt carries its log sequence number. */
@@ -36,19 +37,13 @@ class StoreSimulationTest {
      */
     private static final Set<StoreRule> RARE = EnumSet.of(CLEAN_NAMES_LIFE);
 
-    /** The first seed to try for each rule whose removal causes a violation with only a few seeds. */
-    private static final Map<StoreRule, Integer> FIRST_SEEDS = Map.of(
-            WRITES_NAME_THE_STEP, 11_900, StoreRule.MARKS_ARE_STEPS, 1_200, StoreRule.WRITES_NAME_THE_RUN, 2_300);
-
     @Test
     void noEntryIsLostOrStaleUnderRandomFaults() {
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, StoreAssumptions.WHOLE));
+        holds(StoreAssumptions.WHOLE);
     }
 
-    private static void holds(long seed, StoreAssumptions context) {
-        assertThatCode(() -> StoreSimulation.run(seed, STEPS, context))
-                .as("seed " + seed)
-                .doesNotThrowAnyException();
+    private static void holds(StoreAssumptions context) {
+        SEEDS.forEach(seed -> StoreSimulation.run(seed, STEPS, context));
     }
 
     static Stream<StoreRule> needed() {
@@ -59,27 +54,25 @@ class StoreSimulationTest {
     @MethodSource("needed")
     @Slow
     void removingARuleViolatesAnInvariant(StoreRule rule) {
-        breaks(StoreAssumptions.without(rule), FIRST_SEEDS.getOrDefault(rule, 1));
+        breaks(StoreAssumptions.without(rule));
     }
 
-    private static void breaks(StoreAssumptions context, long firstSeed) {
-        var broken = "";
-        for (long seed = firstSeed; seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
+    private static void breaks(StoreAssumptions context) {
+        SEEDS.assertDetects("a violation with " + context, SEARCH_LIMIT, seed -> {
             try {
                 StoreSimulation.run(seed, STEPS, context);
-            } catch (StoreSimulation.Broken e) {
-                broken = "seed " + seed + ": " + e.getMessage();
+                return false;
+            } catch (StoreSimulation.Broken _) {
+                return true;
             }
-        }
-
-        assertThat(broken).as(context.toString()).isNotEmpty();
+        });
     }
 
     @Test
     void watermarkAloneRejectsLateWrites() {
         var context = StoreAssumptions.without(WRITES_NAME_THE_TERM, STORE_TAKES_ONLY_NEWER, DELETES_LEAVE_A_MARK);
 
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, context));
+        holds(context);
     }
 
     @Test
@@ -87,14 +80,14 @@ class StoreSimulationTest {
         var context = StoreAssumptions.without(WRITES_NAME_THE_STEP, WRITES_NAME_THE_TERM)
                 .assuming(Assumption.TOMBSTONES_OUTLIVE_ATTEMPTS);
 
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, context));
+        holds(context);
     }
 
     @Test
     void termRejectsLateWritesIfALeadersWritesStayInOrder() {
         var context = StoreAssumptions.without(WRITES_NAME_THE_STEP).assuming(Assumption.LEADERS_SEND_IN_ORDER);
 
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING).forEach(seed -> holds(seed, context));
+        holds(context);
     }
 
     /**
@@ -116,7 +109,6 @@ class StoreSimulationTest {
     @MethodSource("neededThen")
     @Slow
     void removingAnAssumptionViolatesAnInvariant(StoreAssumptions context) {
-        // Earlier seeds find no violation in the first and the last configuration.
-        breaks(context, 1_750);
+        breaks(context);
     }
 }

@@ -1,30 +1,32 @@
 package io.holdfast.cache.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cache.model.ClientRule;
 import io.holdfast.cache.model.Rule;
-import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Randomized
 class CacheSimulationTest {
 
-    private static final int SEEDS = 1_000;
-    private static final int SEEDS_SOAKING = 100_000;
+    /** The included seeds detect the removal of a rule that few seeds detect. */
+    private static final Seeds SEEDS =
+            Seeds.count(1_000).soak(100_000).including(101, 118, 125, 159, 220, 249, 280, 468, 594, 1_606);
+
+    private static final Seeds CLIENT_SEEDS =
+            Seeds.count(1_000).soak(100_000).including(74, 124, 156, 169, 207, 247, 1_238);
     private static final int STEPS = 600;
-    private static final int SEEDS_WITHOUT_A_RULE = 10_000;
+    private static final int SEARCH_LIMIT = 10_000;
 
     /** Rules that are redundant as long as all other rules hold, as the model checker confirms. */
     private static final Set<Rule> SPARE = EnumSet.of(Rule.ANSWER_NAMES_TERM);
@@ -46,25 +48,9 @@ class CacheSimulationTest {
             Rule.MARKS_LEAVE_A_HORIZON,
             Rule.ENDS_ARE_WRITTEN_BACK);
 
-    /** The first seed to try for each rule whose removal causes a violation with only a few seeds. */
-    private static final Map<Enum<?>, Integer> FIRST_SEEDS = Map.of(
-            Rule.OWN_DROPS_INVALIDATE, 460,
-            Rule.TERM_REPORT_NAMES_TERM, 220,
-            Rule.TERM_REPORT_NAMES_MEMBER, 1_600,
-            Rule.TERMS_ARE_KEPT, 220,
-            Rule.REPEATED_WRITES_BRING_NO_COPY, 240,
-            Rule.PURGES_INVALIDATE_WRITES, 280,
-            Rule.DUE_WAITS_FOR_THE_LOG, 590,
-            ClientRule.GRANT_PRECEDES_READ, 200,
-            ClientRule.LEASE_COUNTS_FROM_REQUEST, 1_230,
-            ClientRule.COPY_EXPIRES_WITH_ENTRY, 240);
-
     @Test
     void everyInvariantHoldsUnderRandomFaults() {
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING)
-                .forEach(seed -> assertThatCode(() -> SimulatedCaches.run(seed, STEPS, Rules.ALL))
-                        .as("seed " + seed)
-                        .doesNotThrowAnyException());
+        SEEDS.forEach(seed -> SimulatedCaches.run(seed, STEPS, Rules.ALL));
     }
 
     @Test
@@ -100,10 +86,7 @@ class CacheSimulationTest {
 
     @Test
     void clientsNeverHoldAnOutdatedCopy() {
-        SeededRandom.seeds(SEEDS, SEEDS_SOAKING)
-                .forEach(seed -> assertThatCode(() -> SimulatedCaches.runWithClients(seed, STEPS, null))
-                        .as("seed " + seed)
-                        .doesNotThrowAnyException());
+        CLIENT_SEEDS.forEach(seed -> SimulatedCaches.runWithClients(seed, STEPS, null));
     }
 
     /** No seed finds the excluded rule; {@code ClientModelTest} shows that it is needed. */
@@ -111,10 +94,11 @@ class CacheSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LEASE_WITHIN_NODE_LEASE")
     @Slow
     void removingAClientRuleLeavesAnOutdatedCopy(ClientRule rule) {
-        assertThatThrownBy(() -> LongStream.rangeClosed(FIRST_SEEDS.getOrDefault(rule, 1), SEEDS_WITHOUT_A_RULE)
-                        .forEach(seed -> SimulatedCaches.runWithClients(seed, STEPS, rule)))
-                .isInstanceOf(InvariantViolation.class)
-                .hasMessageStartingWith("client");
+        CLIENT_SEEDS.assertDetects(
+                "the removal of " + rule,
+                SEARCH_LIMIT,
+                seed -> violation(() -> SimulatedCaches.runWithClients(seed, STEPS, rule))
+                        .startsWith("client"));
     }
 
     static Stream<Rule> needed() {
@@ -126,15 +110,20 @@ class CacheSimulationTest {
     @MethodSource("needed")
     @Slow
     void removingARuleViolatesAnInvariant(Rule rule) {
-        var broken = "";
-        for (long seed = FIRST_SEEDS.getOrDefault(rule, 1); seed <= SEEDS_WITHOUT_A_RULE && broken.isEmpty(); seed++) {
-            try {
-                SimulatedCaches.run(seed, STEPS, new Rules(rule));
-            } catch (InvariantViolation e) {
-                broken = "seed " + seed + ": " + e.getMessage();
-            }
-        }
+        SEEDS.assertDetects(
+                "the removal of " + rule,
+                SEARCH_LIMIT,
+                seed -> !violation(() -> SimulatedCaches.run(seed, STEPS, new Rules(rule)))
+                        .isEmpty());
+    }
 
-        assertThat(broken).as("without " + rule).isNotEmpty();
+    /** Returns the message of the violated invariant; empty if all hold. */
+    private static String violation(Runnable simulation) {
+        try {
+            simulation.run();
+            return "";
+        } catch (InvariantViolation e) {
+            return e.getMessage();
+        }
     }
 }

@@ -23,8 +23,10 @@ import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Rows;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests paging with long backlogs, which {@link QueueModelTest} does not have. */
 @Slow
+@Randomized
 class BacklogPagingTest {
 
     private static final int BATCH = QueueLimits.BATCH_MAX;
@@ -83,7 +86,7 @@ class BacklogPagingTest {
 
     @Test
     void resultsDoNotDependOnWhatIsPagedOut() {
-        SeededRandom.seeds(6, 300).forEach(seed -> {
+        Seeds.count(1).thorough(6).soak(300).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var pair = new Pair(
                     new BacklogPaging.Size(1_000 + seededRandom.below(4_000), 300 + seededRandom.below(1_500)));

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayDeque;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+@Randomized
 class DeduplicationTest {
 
     private static final int STEPS = 20_000;
@@ -19,7 +22,7 @@ class DeduplicationTest {
 
     @Test
     void lookupsMatchAReferenceList() {
-        SeededRandom.seeds(2, 500).forEach(seed -> {
+        Seeds.count(1).thorough(2).soak(500).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var storage = new ShardStorage(new InMemoryKeyValueStore(), 7);
             var ids = new Deduplication(storage);

@@ -2,11 +2,14 @@ package io.holdfast.queue.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayList;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
+@Randomized
 class MessageIndexTest {
 
     private static final int STEPS = 20_000;
@@ -14,7 +17,7 @@ class MessageIndexTest {
     /** Fills many blocks, and then removes enough rows for blocks to be merged. */
     @Test
     void lookupsMatchASortedMap() {
-        SeededRandom.seeds(5, 500).forEach(seed -> {
+        Seeds.count(5).soak(500).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var slab = new MessageSlab();
             var index = new MessageIndex(slab);
@@ -37,7 +40,7 @@ class MessageIndexTest {
     /** Inserts rows in random order, as happens when paged-out messages are loaded again. */
     @Test
     void rowsCanBeInsertedBetweenOthers() {
-        SeededRandom.seeds(5, 500).forEach(seed -> {
+        Seeds.count(5).soak(500).forEach(seed -> {
             var seededRandom = new SeededRandom(seed);
             var slab = new MessageSlab();
             var index = new MessageIndex(slab);

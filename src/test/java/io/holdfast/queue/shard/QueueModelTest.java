@@ -3,7 +3,9 @@ package io.holdfast.queue.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -12,26 +14,28 @@ import org.junit.jupiter.api.Test;
  * Compares the state machine's results, events and views with those of {@link NaiveShard} after each random operation.
  * A failure reports its seed and a minimal failing sequence.
  */
+@Randomized
 class QueueModelTest {
 
     private static final int MOVES = 250;
-    private static final int CASES = 200;
-    private static final int CASES_SOAKING = 200_000;
+    private static final Seeds SEEDS = Seeds.count(20).thorough(200).soak(200_000);
 
     @Test
     void machineMatchesTheReferenceModel() {
-        SeededRandom.seeds(CASES, CASES_SOAKING).forEach(seed -> play(seed, BacklogPaging.Size.USUAL));
+        SEEDS.forEach(seed -> play(seed, BacklogPaging.Size.USUAL));
     }
 
     /** Keeps so few messages in memory that nearly every message is paged out at some point. */
     @Test
     void pagingDoesNotChangeResults() {
-        SeededRandom.seeds(CASES / 4, CASES_SOAKING)
+        Seeds.count(16)
+                .thorough(50)
+                .soak(200_000)
                 .forEach(seed -> play(seed, new BacklogPaging.Size((int) (seed & 3), 1 + (int) (seed >> 2 & 3))));
     }
 
     private static void play(long seed, BacklogPaging.Size paging) {
-        CommandShrinker.run(seed, QueueMove.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
+        CommandShrinker.run(QueueMove.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
     }
 
     @Test

@@ -5,16 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
+import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
+import io.holdfast.testing.Seeds;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+@Randomized
 class RecentSettlementsTest {
 
-    @Test
-    void theLastSettlementsSurviveSnapshots() {
-        var seededRandom = new SeededRandom(1);
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(1).arguments();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theLastSettlementsSurviveSnapshots(long seed) {
+        var seededRandom = new SeededRandom(seed);
         var ring = new RecentSettlements();
         var last = new ArrayDeque<Settlement>();
         for (int i = 0; i < 3 * QueueLimits.SETTLED_MAX; i++) {

@@ -12,6 +12,8 @@ import io.holdfast.core.Event;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import io.holdfast.web.ReplicaDataGroups;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,13 +22,18 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests a node without a replica against the {@link FeedSource} of a leader. */
 @Timeout(60)
+@Randomized
 class DataGroupFeedsTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -61,9 +68,14 @@ class DataGroupFeedsTest {
         assertThat(retained(copy)).hasSize(EventFeed.KEPT_MAX).isEqualTo(retained(leader));
     }
 
-    @Test
-    void lostAndConcurrentRequestsNeitherSkipNorRepeatEvents() {
-        var random = new Random(Long.getLong("seed", 1));
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(1).arguments();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void lostAndConcurrentRequestsNeitherSkipNorRepeatEvents(long seed) {
+        var random = new Random(seed);
         losesRequest = () -> random.nextInt(3) == 0;
         var copy = feeds.open(0).get();
 
