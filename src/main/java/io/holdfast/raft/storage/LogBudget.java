@@ -11,8 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * older of its last two snapshots, so only a snapshot makes it shorter.
  *
  * <p>A group is due for a snapshot when it has logged {@code snapshotBytes} since the last one. Once all logs together
- * have used half of the budget, a smaller amount is enough, so that they never use all of it, whichever groups are
- * busy.
+ * have used half of the budget, a smaller amount is enough, so that they stay within it, whichever groups are
+ * busy, as long as snapshots keep up with the writes.
+ *
+ * <p>The limit is soft. Writes do not wait for snapshots, and a follower must append whatever its leader sends, so the
+ * logs can exceed the budget while a snapshot is written. Snapshots then remain due until the logs fit again, even if
+ * no more entries arrive. {@code DiskLimit} protects the volume itself.
  */
 public final class LogBudget {
 
@@ -75,7 +79,11 @@ public final class LogBudget {
 
     /** Whether a snapshot can be postponed although it is due. */
     boolean hasRoom() {
-        return !scarce && used() < bytesMax / 4 * 3;
+        return !scarce && !isNearlyUsedUp();
+    }
+
+    private boolean isNearlyUsedUp() {
+        return used() >= bytesMax / 4 * 3;
     }
 
     private boolean isTight() {
@@ -141,7 +149,8 @@ public final class LogBudget {
 
         boolean isSnapshotDue() {
             long added = end - snapshot;
-            return added >= snapshotBytes || (added >= part && isTight());
+            // The next snapshot frees the log before the last one, however little was added since.
+            return added >= snapshotBytes || (added >= part && isTight()) || (isMuch(snapshot) && isNearlyUsedUp());
         }
 
         @Override

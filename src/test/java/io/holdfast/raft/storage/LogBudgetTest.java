@@ -3,12 +3,15 @@ package io.holdfast.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.unit.DataSize;
 
+@Randomized
 class LogBudgetTest {
 
     private static final long BYTES = 100_000;
@@ -27,6 +30,10 @@ class LogBudgetTest {
 
         private void append(int bytes) {
             log.append(bytes);
+            snapshotIfDue();
+        }
+
+        private void snapshotIfDue() {
             if (log.isSnapshotDue()) {
                 long older = snapshot;
                 snapshot = log.end();
@@ -38,7 +45,7 @@ class LogBudgetTest {
 
     @Test
     void allLogsTogetherStayWithinTheBudgetWhicheverGroupsAreBusy() {
-        for (int seed = 0; seed < 50; seed++) {
+        Seeds.count(50).from(0).forEach(seed -> {
             var random = new SplittableRandom(seed);
             var budget = new LogBudget(BYTES, BYTES, GROUPS);
             var groups = new ArrayList<Group>();
@@ -49,10 +56,34 @@ class LogBudgetTest {
                 int busy = 1 + random.nextInt(GROUPS);
                 for (int i = 0; i < 500; i++) {
                     groups.get(random.nextInt(busy)).append(random.nextInt(1_000));
-                    assertThat(budget.used()).as("seed %d", seed).isLessThan(BYTES);
+                    assertThat(budget.used()).isLessThan(BYTES);
                 }
             }
-        }
+        });
+    }
+
+    @Test
+    void logsThatOutgrewTheBudgetShrinkWithoutFurtherEntries() {
+        var budget = new LogBudget(BYTES, BYTES, GROUPS);
+        var group = new Group(budget);
+        group.append(2 * (int) BYTES);
+        assertThat(budget.used()).as("the log since the older snapshot").isEqualTo(2 * BYTES);
+
+        group.snapshotIfDue();
+
+        assertThat(budget.used()).isZero();
+        assertThat(group.log.isSnapshotDue()).isFalse();
+    }
+
+    @Test
+    void aShortLogNeedsNoSnapshotWhenAnotherExceedsTheBudget() {
+        var budget = new LogBudget(BYTES, 100, GROUPS);
+        var group = new Group(budget);
+        group.append(100);
+
+        budget.log().append(2 * BYTES);
+
+        assertThat(group.log.isSnapshotDue()).isFalse();
     }
 
     @Test
