@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Speed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -64,6 +65,19 @@ class PeerNamesTest {
     void aHangingLookupDoesNotBlockCalls() {
         assertThat(resolved()).isEqualTo("10.0.0.1");
         hangs = true;
+
+        for (int call = 0; call < 500; call++) {
+            assertThat(resolved()).isEqualTo("10.0.0.1");
+        }
+
+        Eventually.until(() -> lookups.get() == 2);
+    }
+
+    @Test
+    @Speed
+    void aHangingLookupDoesNotDelayEveryCall() {
+        assertThat(resolved()).isEqualTo("10.0.0.1");
+        hangs = true;
         long began = System.nanoTime();
 
         for (int call = 0; call < 500; call++) {
@@ -72,7 +86,6 @@ class PeerNamesTest {
 
         assertThat(Duration.ofNanos(System.nanoTime() - began))
                 .isLessThan(Duration.ofMillis(250 * PeerNames.KNOWN_WAIT_MILLIS));
-        Eventually.until(() -> lookups.get() == 2);
     }
 
     @Test

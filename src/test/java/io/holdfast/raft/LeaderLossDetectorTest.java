@@ -9,6 +9,7 @@ import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
+import io.holdfast.testing.Speed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,6 +33,7 @@ class LeaderLossDetectorTest {
 
     /** With this timeout, only the broken connection can trigger an election. */
     @Test
+    @Speed
     void aFollowerReplacesALeaderWhoseProcessHasEnded() throws IOException {
         try (var cluster = new LocalCluster(root, 3)
                 .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))
@@ -51,6 +53,7 @@ class LeaderLossDetectorTest {
 
     /** As in the loss of a zone: the others defer to a follower that then fails before it starts the election. */
     @Test
+    @Speed
     void anotherFollowerTakesOverIfTheChosenCandidateAlsoFails() throws Exception {
         try (var cluster = new LocalCluster(root, 5)
                 .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.testing.Slow;
+import io.holdfast.testing.Speed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,12 +66,14 @@ class LongElectionTimeoutTest {
 
     @Test
     @Order(1)
+    @Speed
     void aNodeThatLostItsDiskCatchesUpQuicklyFromTheLog() throws IOException {
         assertThat(timeToRejoin()).isLessThan(TIMEOUT_MAX);
     }
 
     @Test
     @Order(2)
+    @Speed
     void aNodeThatLostItsDiskCatchesUpQuicklyFromSnapshots() throws IOException {
         for (var node : cluster.running()) {
             LocalCluster.acrossElections(cluster.raftNode(node).backup()::take).close();

@@ -33,6 +33,7 @@ import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Slow;
+import io.holdfast.testing.Speed;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Operations take about as long with 9,900 items as with 99. */
 @Slow
+@Speed
 class FlatCostTest {
 
     private static final long WAIT = 60_000;
