@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Randomized
 class BalancedReplicasTest {
 
+    private static final Seeds SEEDS = Seeds.count(50).from(0);
+
     @ParameterizedTest
     @CsvSource({"3, 3, 3", "3, 4, 3", "16, 5, 3", "64, 6, 3", "256, 10, 3", "1024, 50, 3", "200, 7, 1", "16, 3, 9"})
     void replicaCountsAreBalancedWithinOne(int groups, int nodes, int copies) {
@@ -64,37 +66,54 @@ class BalancedReplicasTest {
         assertThat(Placement.moved(placed.nodes(), nodes(7), 3)).isEqualTo(placed);
     }
 
-    /** Groups are moved one at a time, and the assignment is computed again after each. */
     @Test
-    void movingOneGroupAtATimeConvergesWithFewExtraMoves() {
-        Seeds.count(50).from(0).forEach(seed -> {
-            var random = new SeededRandom(seed);
-            int groups = 1 + random.below(16);
-            var actual = new ArrayList<List<String>>(
-                    Placement.moved(nobody(groups), nodes(1 + random.below(9)), 1 + random.below(5))
-                            .nodes());
-            var nodes = nodes(1 + random.below(9));
-            int copies = 1 + random.below(5);
-            int foreseen = moved(actual, Placement.moved(actual, nodes, copies).nodes());
+    void movingOneGroupAtATimeConverges() {
+        SEEDS.forEach(BalancedReplicasTest::converge);
+    }
 
-            int moved = 0;
-            for (int step = 0; ; step++) {
-                var wanted = Placement.moved(actual, nodes, copies).nodes();
-                int next = IntStream.range(0, groups)
-                        .filter(group -> !sorted(wanted.get(group)).equals(sorted(actual.get(group))))
-                        .findFirst()
-                        .orElse(-1);
-                if (next < 0) {
-                    break;
-                }
-                assertThat(step).isLessThan(2 * groups);
-                moved += moved(List.of(actual.get(next)), List.of(wanted.get(next)));
-                actual.set(next, wanted.get(next));
-            }
+    /**
+     * The bound is typical but not guaranteed, so it is checked on fixed seeds. The assignment is greedy: lowering the
+     * number of copies can move a replica although the first plan moved none.
+     */
+    @Test
+    void movingOneGroupAtATimeNeedsFewExtraMoves() {
+        SEEDS.inEveryTier().forEach(seed -> {
+            var moves = converge(seed);
 
-            assertThat(moved).isLessThanOrEqualTo(3 * foreseen / 2);
-            isEven(Placement.among(actual), nodes, copies);
+            assertThat(moves.made()).as("seed " + seed).isLessThanOrEqualTo(3 * moves.foreseen() / 2);
         });
+    }
+
+    private record Moves(int foreseen, int made) {}
+
+    /** Groups are moved one at a time, and the assignment is computed again after each. */
+    private static Moves converge(long seed) {
+        var random = new SeededRandom(seed);
+        int groups = 1 + random.below(16);
+        var actual = new ArrayList<List<String>>(
+                Placement.moved(nobody(groups), nodes(1 + random.below(9)), 1 + random.below(5))
+                        .nodes());
+        var nodes = nodes(1 + random.below(9));
+        int copies = 1 + random.below(5);
+        int foreseen = moved(actual, Placement.moved(actual, nodes, copies).nodes());
+
+        int moved = 0;
+        for (int step = 0; ; step++) {
+            var wanted = Placement.moved(actual, nodes, copies).nodes();
+            int next = IntStream.range(0, groups)
+                    .filter(group -> !sorted(wanted.get(group)).equals(sorted(actual.get(group))))
+                    .findFirst()
+                    .orElse(-1);
+            if (next < 0) {
+                break;
+            }
+            assertThat(step).isLessThan(2 * groups);
+            moved += moved(List.of(actual.get(next)), List.of(wanted.get(next)));
+            actual.set(next, wanted.get(next));
+        }
+
+        isEven(Placement.among(actual), nodes, copies);
+        return new Moves(foreseen, moved);
     }
 
     @ParameterizedTest

@@ -96,7 +96,7 @@ public final class Seeds {
     }
 
     /** Returns the seeds that every tier runs. */
-    LongStream inEveryTier() {
+    public LongStream inEveryTier() {
         return upTo(ordinary).distinct();
     }
 
