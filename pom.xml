@@ -70,12 +70,11 @@
         <jacoco.skip>true</jacoco.skip>
         <!-- True (profile soak) makes the randomized tests run much longer. -->
         <holdfast.soak>false</holdfast.soak>
-        <!-- If true, process tests try all combinations of faults, with unthrottled clients. -->
+        <!-- If true, expensive randomized tests use more seeds, and process tests try all faults with unthrottled clients. -->
         <holdfast.thorough>false</holdfast.thorough>
         <!-- The default build is the fast tier; the profiles below add the rest. -->
         <errorprone.test-checks>-XepDisableAllChecks</errorprone.test-checks>
-        <test.excluded-tags>slow</test.excluded-tags>
-        <holdfast.few-seeds>true</holdfast.few-seeds>
+        <test.excluded-tags>slow,speed</test.excluded-tags>
         <system-tests.skip>true</system-tests.skip>
         <processes.skip>true</processes.skip>
         <containers.skip>true</containers.skip>
@@ -431,7 +430,7 @@
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <holdfast.soak>${holdfast.soak}</holdfast.soak>
-                        <holdfast.few-seeds>${holdfast.few-seeds}</holdfast.few-seeds>
+                        <holdfast.thorough>${holdfast.thorough}</holdfast.thorough>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
@@ -660,13 +659,12 @@
             </properties>
         </profile>
 
-        <!-- All tests. With -DskipITs, all but those that start nodes as processes or containers. -->
+        <!-- Adds the slow, process and container tests. -DskipITs omits the last two. -->
         <profile>
             <id>full</id>
             <properties>
                 <errorprone.test-checks>${errorprone.checks}</errorprone.test-checks>
                 <test.excluded-tags/>
-                <holdfast.few-seeds>false</holdfast.few-seeds>
                 <test.processes>${test.processes-max}</test.processes>
                 <system-tests.skip>false</system-tests.skip>
                 <processes.skip>false</processes.skip>
@@ -674,7 +672,7 @@
             </properties>
         </profile>
 
-        <!-- A test that is named with -Dtest runs even if it is slow, and with all its seeds. -->
+        <!-- A test that is named with -Dtest runs even if it is slow. -->
         <profile>
             <id>named-tests</id>
             <activation>
@@ -684,7 +682,6 @@
             </activation>
             <properties>
                 <test.excluded-tags/>
-                <holdfast.few-seeds>false</holdfast.few-seeds>
                 <test.processes>${test.processes-max}</test.processes>
             </properties>
         </profile>
