@@ -77,6 +77,11 @@ start_maven() {
   start "$1" "${MAVEN[@]}" "${required[@]}" "${@:2}"
 }
 
+# start_clients NAME ARGUMENT...: without this option, each build of the clients would compile them again.
+start_clients() {
+  start_maven "$1" -f clients/java -Dmaven.compiler.useIncrementalCompilation=false "${@:2}"
+}
+
 # start_lane LANE [ARGUMENT...]: runs the process tests of a lane in sequence; see io.holdfast.fixture.Lane.
 start_lane() {
   local tags=$1

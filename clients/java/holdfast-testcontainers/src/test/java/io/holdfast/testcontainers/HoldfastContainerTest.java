@@ -6,6 +6,7 @@ import io.holdfast.client.Content;
 import io.holdfast.client.Holdfast;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -17,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** Tests an application that is connected only through {@code @ServiceConnection}. */
+@Tag("containers")
 @EnabledIf("io.holdfast.testcontainers.ServerImage#isExpected")
 @DirtiesContext
 @SpringBootTest
