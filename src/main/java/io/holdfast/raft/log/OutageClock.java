@@ -64,7 +64,7 @@ public final class OutageClock {
         }
     }
 
-    /** Whether the clock still needs to know when the replica has {@linkplain #caughtUp caught up}. */
+    /** Whether the clock is waiting for a call of {@link #caughtUp}. */
     boolean isCatchingUp() {
         return differenceAtStart != UNKNOWN && !caughtUp;
     }

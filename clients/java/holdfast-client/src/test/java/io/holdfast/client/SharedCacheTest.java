@@ -236,7 +236,7 @@ class SharedCacheTest {
     }
 
     @Test
-    void getAllReadsValuesThatDidNotFitIndividually() {
+    void getAllReadsAValueSeparatelyIfItIsTooLargeForTheBatch() {
         node.on("/batch-get", Answer.json(200, Map.of("items", List.of(Map.of("key", "a/b", "status", 413)))));
         node.on(GET, FOUND);
         assertEquals(13, cache.getAll(List.of("a/b")).get("a/b").version());
