@@ -62,7 +62,7 @@ final class DiskBackupCommand {
         scanner.setResourcePattern("**/*Primitive.class");
         scanner.addIncludeFilter(new AssignableTypeFilter(Primitive.class));
         var found = new TreeMap<Integer, Primitive<?, ?>>();
-        for (var candidate : scanner.findCandidateComponents(DiskBackupCommand.class.getPackageName())) {
+        for (var candidate : scanner.findCandidateComponents("io.holdfast")) {
             var type = ClassUtils.resolveClassName(Objects.requireNonNull(candidate.getBeanClassName()), null);
             ReflectionUtils.doWithLocalFields(type, field -> {
                 if (Modifier.isStatic(field.getModifiers())
