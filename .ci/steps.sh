@@ -22,16 +22,17 @@ if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then test_
 export MAVEN_OPTS=${MAVEN_OPTS:-$test_jvm -XX:+UseParallelGC}
 MAVEN=(./mvnw -B -ntp "-DargLine=$test_jvm" "-Dprocesses.jvm-options=$test_jvm")
 
+# With a session for each step, Linux divides the processors evenly among concurrent steps, however many threads each has.
+SESSION=(setsid)
 steps=()
 
-# start NAME COMMAND...: runs a step in the background. It gets a session of its own, so that Linux divides the processors
-# evenly among concurrent steps, however many threads each has.
+# start NAME COMMAND...: runs a step in the background.
 start() {
   (
     log=$CI_STATE/${0##*/}-$1.log
     started=$SECONDS
     trap stop_steps EXIT
-    setsid timeout --kill-after=30 "$STEP_SECONDS" "${@:2}" </dev/null >"$log" 2>&1 &
+    "${SESSION[@]}" timeout --kill-after=30 "$STEP_SECONDS" "${@:2}" </dev/null >"$log" 2>&1 &
     if wait $!; then
       echo "$1: passed in $((SECONDS - started)) s"
     else
@@ -85,9 +86,13 @@ start_clients() {
 # start_lane LANE [ARGUMENT...]: runs the process tests of a lane in sequence; see io.holdfast.fixture.Lane.
 start_lane() {
   local tags=$1
-  if [ "$1" = untagged ]; then tags='!(sources | smoke | faults | interfaces | storage | delivery)'; fi
+  if [ "$1" = untagged ]; then tags='!(sources | smoke | faults | interfaces | storage | loaded | delivery | demo)'; fi
   start_maven "$1" -Pprocesses "-Dgroups=$tags" -DexcludedGroups=speed "-Dprocesses.summary=$1-summary" "-DtempDir=failsafe-$1" \
     "-Dholdfast.ports=$((10000 + 2500 * ${#steps[@]}))" "${@:2}" failsafe:integration-test@processes failsafe:verify@processes
+}
+
+mark_provided() { # input
+  touch "$CI_STATE/$1.provided"
 }
 
 # Waits for the inputs of a stage.

@@ -23,7 +23,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Runs {@code ./holdfast demo}, which checks the responses itself, and verifies that it always cleans up. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag(Lane.DELIVERY)
+@Tag(Lane.DEMO)
 class DemoIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

@@ -33,7 +33,6 @@ class CiScriptTest {
     void copy() throws IOException {
         launcher = new Launcher(home);
         FileSystemUtils.copyRecursively(Path.of(".ci"), home.resolve(".ci"));
-        Files.writeString(home.resolve(".ci/provide"), "#!/bin/sh\n");
         for (var stage : STAGES) {
             define(stage, report(stage, 0));
         }

@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.process.Reply.Answered;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -21,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Nodes join and leave under load, without lost writes or long outages. */
 @Timeout(7_200) // long enough for a soak run; each wait has its own timeout
+@Tag(Lane.LOADED)
 class GrowAndShrinkIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");

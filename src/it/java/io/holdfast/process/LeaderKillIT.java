@@ -1,6 +1,7 @@
 package io.holdfast.process;
 
 import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.Speed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Writes resume and locks are kept when the leader is killed or shut down. Also measures the outage. */
 @OnSharedCluster
 @Timeout(7_200) // long enough for a soak run; each wait has its own timeout
+@Speed
 class LeaderKillIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");

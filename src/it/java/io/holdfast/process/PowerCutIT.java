@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * -Dholdfast.cuts.all=5} sets the number of cuts.
  */
 @Timeout(14_400)
-@Tag(Lane.STORAGE)
+@Tag(Lane.LOADED)
 class PowerCutIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");

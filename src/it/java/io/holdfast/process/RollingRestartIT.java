@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.Speed;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 /** Restarts the nodes one at a time, as an upgrade does, with minimal impact on clients. */
 @OnSharedCluster
 @Timeout(600)
+@Speed
 class RollingRestartIT {
 
     private static final int CLIENTS = 16;

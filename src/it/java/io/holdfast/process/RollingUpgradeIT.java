@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * the release's jar.
  */
 @Timeout(900)
-@Tag(Lane.STORAGE)
+@Tag(Lane.LOADED)
 class RollingUpgradeIT {
 
     private static final Path RELEASED_JAR =
