@@ -1,4 +1,4 @@
-# What a released version answered wrongly, and what is answered now. The build sends the requests of 2b42174 and 0c8af37
+# What a released version answered wrongly, and what is answered now. The build sends the requests of each release
 # to today's server, opens their data and compares their API documents: whatever differs and is not listed here is a failure.
 # Nothing belongs here that a correct program could have relied on.
 #

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.process.PackagedJar;
+import io.holdfast.process.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,20 @@ class ReleasedDataIT {
     void dataOfAReleasedVersionSurvivesTheUpgrade(String archive, String launcher)
             throws IOException, InterruptedException {
         var data = released(archive);
-        check(data, launcher, expected(data, _ -> true), Map.of());
+        check(data, launcher, expected(data, _ -> true), clockFor(data));
+    }
+
+    /**
+     * From 0.1.0-M3 on, data directories have clock files, with which nodes count their downtime. Such data is opened
+     * at the time when it was archived, because its visibility timeouts and lifetimes have expired since.
+     */
+    private Map<String, String> clockFor(Path data) throws IOException, InterruptedException {
+        var copy = Files.createDirectory(work.resolve("archive"));
+        tar("-xzf", data.toString(), "-C", copy.toString());
+        return Files.exists(copy.resolve(".holdfast/n1/data/clock-data-0"))
+                ? WallClocks.startingAt(
+                        Files.getLastModifiedTime(copy.resolve(EXPECTED)).toInstant())
+                : Map.of();
     }
 
     /** A restore discards sessions, with their holds and waits, so only the data that outlives sessions is verified. */

@@ -18,20 +18,28 @@ import java.util.stream.Stream;
 
 /**
  * Sets the wall clocks of nodes with libfaketime. As with a clock step by NTP or an operator, the monotonic clocks are
- * unaffected.
+ * unaffected. A test is skipped if libfaketime is missing, unless {@code -Dholdfast.faketime=required}.
  */
-final class WallClocks {
+public final class WallClocks {
 
     /** The file that holds the clock offset, relative to a node's working directory. */
     private static final String FILE = "faketime";
 
     private WallClocks() {}
 
-    /**
-     * Makes the nodes' clocks adjustable. Skips the test if libfaketime is missing, unless {@code
-     * -Dholdfast.faketime=required}.
-     */
+    /** Makes the nodes' clocks adjustable. */
     static ClusterPlan adjustable(ClusterPlan plan) {
+        return plan.withEnvironment(environment("FAKETIME_TIMESTAMP_FILE", FILE));
+    }
+
+    /** Returns the environment for processes whose wall clocks run on from this instant. */
+    public static Map<String, String> startingAt(Instant instant) {
+        return environment(
+                "FAKETIME",
+                "%+d".formatted(Duration.between(Instant.now(), instant).toSeconds()));
+    }
+
+    private static Map<String, String> environment(String variable, String value) {
         var library = Stream.of("x86_64", "aarch64")
                 .map(machine -> Path.of("/usr/lib", machine + "-linux-gnu", "faketime", "libfaketimeMT.so.1"))
                 .filter(Files::exists)
@@ -39,13 +47,19 @@ final class WallClocks {
         assumeTrue(
                 library.isPresent() || "required".equals(System.getProperty("holdfast.faketime")),
                 "libfaketime is not installed");
-        return plan.withEnvironment(Map.of(
-                "LD_PRELOAD", library.orElseThrow().toString(),
-                "FAKETIME_TIMESTAMP_FILE", FILE,
-                "FAKETIME_CACHE_DURATION", "1",
-                "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX", "0",
-                "NO_FAKE_STAT", "1"));
+        return Map.of(
+                "LD_PRELOAD",
+                library.orElseThrow().toString(),
+                variable,
+                value,
+                "FAKETIME_CACHE_DURATION",
+                "1",
+                "FAKETIME_DONT_FAKE_MONOTONIC",
+                "1",
+                "FAKETIME_FORCE_MONOTONIC_FIX",
+                "0",
+                "NO_FAKE_STAT",
+                "1");
     }
 
     /** Sets the node's wall clock offset, and waits until it takes effect. */
