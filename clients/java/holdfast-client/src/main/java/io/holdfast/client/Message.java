@@ -81,6 +81,11 @@ public final class Message {
         return request;
     }
 
+    /** Returns the name of the group, or an empty string. */
+    String groupName() {
+        return (String) options.members().getOrDefault("group", "");
+    }
+
     /** Returns the approximate size in bytes. */
     int size() {
         return body.bytes().length + metadataChars();

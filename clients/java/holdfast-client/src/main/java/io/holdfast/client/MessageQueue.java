@@ -82,14 +82,15 @@ public final class MessageQueue {
     }
 
     /**
-     * Sends up to {@value #BATCH_MAX} messages in one request. Each message is accepted or rejected individually.
+     * Sends any number of messages, in consecutive requests of up to {@value #BATCH_MAX} messages and about 512 KiB. Each
+     * message is accepted or rejected individually, except that the later messages of a group fail with an earlier one.
+     * Resending the failed messages therefore preserves the order.
      *
      * @return the ids, in the order of the messages
      * @throws BatchException if some messages were not accepted
      */
     public List<String> sendAll(List<Message> messages) {
-        requireBatchSize(messages);
-        return messages.isEmpty() ? List.of() : interceptor.sendAll(this, messages, this::postAll);
+        return new BulkSend(endpoint).send(messages, (part, send) -> interceptor.sendAll(this, part, send));
     }
 
     private static void requireBatchSize(List<?> messages) {
@@ -97,15 +98,6 @@ public final class MessageQueue {
             throw new IllegalArgumentException(
                     "a batch must have at most " + BATCH_MAX + " messages, but has " + messages.size() + "; split it");
         }
-    }
-
-    private List<String> postAll(List<Message> messages) {
-        var batch = Batch.send(
-                cluster,
-                endpoint.batchRequest(messages),
-                cluster.limit,
-                sent -> endpoint.send(sent).json().objects("messages"));
-        return batch.requireSuccess().stream().map(result -> result.text("id")).toList();
     }
 
     /**

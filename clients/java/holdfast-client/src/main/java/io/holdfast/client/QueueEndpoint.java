@@ -26,6 +26,16 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
         return send(message.toRequest(path("/messages"))).json().text("id");
     }
 
+    /** Sends messages in one request, and returns their ids. */
+    List<String> sendAll(List<Message> messages) {
+        var batch = Batch.send(
+                cluster,
+                batchRequest(messages),
+                cluster.limit,
+                sent -> send(sent).json().objects("messages"));
+        return batch.requireSuccess().stream().map(result -> result.text("id")).toList();
+    }
+
     Request batchRequest(List<Message> messages) {
         var items = messages.stream().map(Message::toBatchItem).toList();
         return Request.post(path("/messages/batch"), Map.of("messages", items));

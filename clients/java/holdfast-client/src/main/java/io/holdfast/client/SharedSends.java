@@ -43,6 +43,11 @@ final class SharedSends implements Coalescer.Operation<Message, String> {
 
     @Override
     public Admission<Message> newBatch() {
+        return batchLimits();
+    }
+
+    /** Returns the limits on the count and the size of the messages in one request. */
+    static Admission<Message> batchLimits() {
         return new Admission<>() {
             private int count;
             private int bytes;

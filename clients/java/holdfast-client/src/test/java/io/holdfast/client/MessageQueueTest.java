@@ -223,9 +223,8 @@ class MessageQueueTest {
     }
 
     @Test
-    void emptyOrOversizedBatchSendsNoRequest() {
+    void emptyBatchSendsNoRequest() {
         assertEquals(List.of(), queue.sendAll(batch(0)));
-        assertThrows(IllegalArgumentException.class, () -> queue.sendAll(batch(101)));
         assertEquals(List.of(), node.calls);
     }
 
