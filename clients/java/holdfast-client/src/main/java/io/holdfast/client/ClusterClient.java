@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -34,15 +35,14 @@ final class ClusterClient implements AutoCloseable {
 
     private final HttpTransport transport;
     private final Nodes nodes;
-    private final String key;
+    private final KeySource keys;
     private final BackgroundTasks probes = new BackgroundTasks();
     private final AtomicBoolean isProbing = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** @param key the API key, or null */
-    ClusterClient(Nodes nodes, String key, SSLContext tls, Duration limit) {
+    ClusterClient(Nodes nodes, KeySource keys, Supplier<SSLContext> tls, Duration limit) {
         this.nodes = nodes;
-        this.key = key;
+        this.keys = keys;
         this.limit = limit;
         transport = new HttpTransport(tls);
     }
@@ -124,6 +124,7 @@ final class ClusterClient implements AutoCloseable {
         private long backoffNanos = BACKOFF_MIN_NANOS;
         private long retryAfterNanos;
         private boolean isUncertain;
+        private boolean hasRefreshedKey;
         private String lastFailure = "there was no time to send it";
         private Exception cause;
 
@@ -166,11 +167,8 @@ final class ClusterClient implements AutoCloseable {
 
         /** Returns the response, or null if the request should be retried. */
         private Reply attempt(Nodes.Node node, long nanos) throws InterruptedException {
-            if (key != null) {
-                request.header("Authorization", "Bearer " + key);
-            }
             try {
-                var reply = transport.send(node.base, request, nanos, wait);
+                var reply = exchange(node, nanos);
                 nodes.onReply(node, request, reply);
                 if (reply.status() < 400 || reply.status() == request.accepted) {
                     return reply;
@@ -191,6 +189,30 @@ final class ClusterClient implements AutoCloseable {
                 request.hasTimedOut |= HttpTransport.isTimeout(e);
             }
             return null;
+        }
+
+        /** Sends the request, and once more if the key was rotated just before it was rejected. */
+        private Reply exchange(Nodes.Node node, long nanos) throws IOException, InterruptedException {
+            long end = System.nanoTime() + nanos;
+            var key = currentKey();
+            var reply = transport.send(node.base, request.authorizedBy(key), nanos, wait);
+            if (reply.status() != 401 || hasRefreshedKey) {
+                return reply;
+            }
+            hasRefreshedKey = true;
+            keys.refresh();
+            var next = currentKey();
+            return Objects.equals(key, next)
+                    ? reply
+                    : transport.send(node.base, request.authorizedBy(next), end - System.nanoTime(), wait);
+        }
+
+        private String currentKey() throws ConnectException {
+            try {
+                return keys.current();
+            } catch (RuntimeException e) {
+                throw (ConnectException) new ConnectException("the source of the key failed: " + e).initCause(e);
+            }
         }
 
         private void backOff(Wait timeout) throws InterruptedException {

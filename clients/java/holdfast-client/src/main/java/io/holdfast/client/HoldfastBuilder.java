@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Configures and creates a {@link Holdfast} client. Only the nodes are required. */
@@ -20,8 +21,8 @@ public final class HoldfastBuilder {
     private static final System.Logger LOG = System.getLogger(HoldfastBuilder.class.getName());
 
     private Collection<URI> nodes = Set.of();
-    private String key;
-    private SSLContext tls;
+    private KeySource keys;
+    private Supplier<SSLContext> tls = () -> null;
     private String sessionName = "java";
     private Duration sessionTtl = Duration.ofSeconds(15);
     private Duration lockDelay = Duration.ZERO;
@@ -67,13 +68,48 @@ public final class HoldfastBuilder {
 
     /** Sets the API key. It is sent only to the configured nodes. */
     public HoldfastBuilder key(String key) {
-        this.key = key == null || key.isBlank() ? null : key.strip();
+        var fixed = stripped(key);
+        keys = fixed == null ? null : () -> fixed;
         return this;
+    }
+
+    /**
+     * Sets the source of an API key or token that changes. It is called for every request, so it must be thread-safe and
+     * should cache its result. A request that is rejected with status 401 is retried once if the key has changed
+     * meanwhile. If the source throws an exception, the request is retried as during an outage.
+     */
+    public HoldfastBuilder key(Supplier<String> source) {
+        Objects.requireNonNull(source, "source");
+        keys = () -> stripped(source.get());
+        return this;
+    }
+
+    /**
+     * Reads the API key or token from a file, such as a projected service account token. The file is reread every second
+     * while requests are sent, and after status 401. While it is unreadable or empty, the previous key is used.
+     *
+     * @throws IllegalArgumentException if the file cannot be read now, or does not contain exactly one line
+     */
+    public HoldfastBuilder keyFile(Path file) {
+        keys = new KeyFile(file);
+        return this;
+    }
+
+    private static String stripped(String key) {
+        return key == null || key.isBlank() ? null : key.strip();
     }
 
     /** Sets the TLS context for trust and client certificates. The default is the JVM's context. */
     public HoldfastBuilder tls(SSLContext context) {
-        tls = context;
+        return tls(() -> context);
+    }
+
+    /**
+     * Sets the source of a TLS context that changes when certificates are rotated. It is called for every new connection,
+     * so it must be thread-safe and should cache its result. Established connections stay open.
+     */
+    public HoldfastBuilder tls(Supplier<SSLContext> source) {
+        tls = Objects.requireNonNull(source, "source");
         return this;
     }
 
@@ -149,7 +185,7 @@ public final class HoldfastBuilder {
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("at least one node address is required, such as http://127.0.0.1:8081");
         }
-        if (key != null) {
+        if (keys != null) {
             nodes.stream()
                     .filter(HoldfastBuilder::isExposed)
                     .findFirst()
@@ -168,7 +204,8 @@ public final class HoldfastBuilder {
                         host,
                         "pid",
                         Long.toString(ProcessHandle.current().pid())));
-        var cluster = new ClusterClient(new Nodes(nodes), key, tls, requestLimit);
+        var cluster = new ClusterClient(
+                new Nodes(nodes), Objects.requireNonNullElse(keys, KeySource.NONE), tls, requestLimit);
         return new Holdfast(
                 cluster,
                 session,

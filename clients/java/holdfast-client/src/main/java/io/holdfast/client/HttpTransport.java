@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -30,7 +31,7 @@ final class HttpTransport implements AutoCloseable {
     /** Half the time after which a node closes an idle connection. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final SSLContext tls;
+    private final Supplier<SSLContext> tls;
     private final ProxySelector proxies = ProxySelector.getDefault();
     private final SocketPoller poller = new SocketPoller();
     private final Set<HttpConnection> busy = ConcurrentHashMap.newKeySet();
@@ -40,8 +41,8 @@ final class HttpTransport implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /** @param tls null for the JVM's default */
-    HttpTransport(SSLContext tls) {
+    /** @param tls returns null for the JVM's default */
+    HttpTransport(Supplier<SSLContext> tls) {
         this.tls = tls;
     }
 
@@ -144,7 +145,10 @@ final class HttpTransport implements AutoCloseable {
 
     private SSLContext tlsContext() throws IOException {
         try {
-            return tls == null ? SSLContext.getDefault() : tls;
+            var context = tls.get();
+            return context == null ? SSLContext.getDefault() : context;
+        } catch (RuntimeException e) {
+            throw new IOException("the source of the TLS context failed: " + e, e);
         } catch (NoSuchAlgorithmException e) {
             throw new IOException("the JVM has no default TLS context; check the javax.net.ssl properties", e);
         }

@@ -117,6 +117,12 @@ final class Request {
         return this;
     }
 
+    /** @param key null to send none */
+    Request authorizedBy(String key) {
+        headers.compute("Authorization", (name, previous) -> key == null ? null : "Bearer " + key);
+        return this;
+    }
+
     Request guardedBy(Guard guard) {
         return guard == null ? this : header("If-Fence", guard.header());
     }

@@ -171,6 +171,9 @@ interface CacheSharingContract {
 
     private ClusterClient at(int node) {
         return new ClusterClient(
-                new Nodes(List.of(URI.create(servers().addresses()[node]))), null, null, Duration.ofMinutes(1));
+                new Nodes(List.of(URI.create(servers().addresses()[node]))),
+                KeySource.NONE,
+                () -> null,
+                Duration.ofMinutes(1));
     }
 }

@@ -45,7 +45,10 @@ class ClusterClientTest {
 
     private static ClusterClient client(String... nodes) {
         return new ClusterClient(
-                new Nodes(Arrays.stream(nodes).map(URI::create).toList()), "hf_1_x", null, Duration.ofMinutes(1));
+                new Nodes(Arrays.stream(nodes).map(URI::create).toList()),
+                () -> "hf_1_x",
+                () -> null,
+                Duration.ofMinutes(1));
     }
 
     private static Request change() {

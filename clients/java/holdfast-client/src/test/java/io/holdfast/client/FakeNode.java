@@ -119,8 +119,8 @@ public final class FakeNode implements AutoCloseable {
     /** The first requests of a JVM load many classes, which can take longer than the deadlines in tests. */
     private static synchronized void warmUp(String address) {
         if (!isWarm) {
-            try (var client =
-                    new ClusterClient(new Nodes(List.of(URI.create(address))), null, null, Duration.ofMinutes(3))) {
+            try (var client = new ClusterClient(
+                    new Nodes(List.of(URI.create(address))), KeySource.NONE, () -> null, Duration.ofMinutes(3))) {
                 client.send(Request.post("/readyz", Map.of())).json();
                 client.send(Request.get("/readyz").held(Duration.ofSeconds(1)));
             }

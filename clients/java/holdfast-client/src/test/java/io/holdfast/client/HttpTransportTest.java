@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -60,7 +61,7 @@ class HttpTransportTest {
     private final List<Socket> accepted = new ArrayList<>();
     private ServerSocket server;
     private URI node;
-    private HttpTransport transport = new HttpTransport(tls);
+    private HttpTransport transport = new HttpTransport(() -> tls);
 
     @BeforeAll
     static void createCertificate(@TempDir Path directory) throws Exception {
@@ -321,13 +322,25 @@ class HttpTransportTest {
     @Test
     void certificateMustBeTrustedAndMatchTheHost() throws Exception {
         try (var secured = new FakeNode(tls);
-                var withDefaultTrust = new HttpTransport(null)) {
+                var withDefaultTrust = new HttpTransport(() -> null)) {
             assertThrows(
                     SSLHandshakeException.class,
                     () -> withDefaultTrust.send(URI.create(secured.address()), change(), LONG, Wait.NONE));
             node = URI.create(secured.address().replace("127.0.0.1", "localhost"));
             assertInstanceOf(SSLHandshakeException.class, failure(send(change())));
             assertEquals(List.of(), secured.calls);
+        }
+    }
+
+    @Test
+    void newConnectionUsesTheCurrentTlsContext() throws Exception {
+        var context = new AtomicReference<>(SSLContext.getDefault());
+        try (var secured = new FakeNode(tls)) {
+            transport = new HttpTransport(context::get);
+            node = URI.create(secured.address());
+            assertInstanceOf(SSLHandshakeException.class, failure(send(change())));
+            context.set(tls);
+            assertEquals(200, send(change()).get().status());
         }
     }
 
@@ -348,7 +361,7 @@ class HttpTransportTest {
         ProxySelector.setDefault(
                 ProxySelector.of(InetSocketAddress.createUnresolved("127.0.0.1", server.getLocalPort())));
         try {
-            transport = new HttpTransport(tls);
+            transport = new HttpTransport(() -> tls);
         } finally {
             ProxySelector.setDefault(original);
         }

@@ -32,7 +32,7 @@ class RoutingTest {
         follower = new FakeNode();
         leader = new FakeNode();
         nodes = new Nodes(List.of(URI.create(follower.address()), URI.create(leader.address())));
-        cluster = new ClusterClient(nodes, null, null, Duration.ofMinutes(5));
+        cluster = new ClusterClient(nodes, KeySource.NONE, () -> null, Duration.ofMinutes(5));
         cluster.send(Request.get("/start"));
         eventually(() -> nodes.all.stream().allMatch(node -> node.health == Nodes.Health.READY));
     }

@@ -48,7 +48,10 @@ public final class ServerCluster implements AutoCloseable {
             members.add("n" + (node + 1) + "/127.0.0.1:" + Ports.next() + "/" + addresses.get(node));
         }
         requests = new ClusterClient(
-                new Nodes(addresses.stream().map(URI::create).toList()), null, null, Duration.ofSeconds(30));
+                new Nodes(addresses.stream().map(URI::create).toList()),
+                KeySource.NONE,
+                () -> null,
+                Duration.ofSeconds(30));
         var java = java25();
         for (int node = 0; node < size; node++) {
             processes.put("n" + (node + 1), start(java, jar, "n" + (node + 1), ports.get(node), members));
