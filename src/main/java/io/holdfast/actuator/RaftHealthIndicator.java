@@ -2,22 +2,23 @@ package io.holdfast.actuator;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.cluster.ReplicaVerification;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/**
- * Readiness: up if, in each of its groups, this node is the leader or has caught up with a known leader. A spare has
- * no groups and forwards requests, so it is ready if it knows the leader.
- */
+/** Reports {@link NodeReadiness}. A spare has no groups and forwards requests, so it is ready if it knows the leader. */
 @Component
 class RaftHealthIndicator implements HealthIndicator {
 
     private final CoordinationGroup coordinationGroup;
+    private final ReplicaVerification verification;
+    private final NodeReadiness readiness = new NodeReadiness();
 
-    RaftHealthIndicator(CoordinationGroup coordinationGroup) {
+    RaftHealthIndicator(CoordinationGroup coordinationGroup, ReplicaVerification verification) {
+        this.verification = verification;
         this.coordinationGroup = coordinationGroup;
     }
 
@@ -26,8 +27,9 @@ class RaftHealthIndicator implements HealthIndicator {
         var view = coordinationGroup.view();
         var groups = view.groups();
         boolean isSpare = coordinationGroup.isSpare();
-        boolean isReady =
-                isSpare ? coordinationGroup.leader() != null : groups.stream().allMatch(RaftHealthIndicator::isReady);
+        boolean isReady = isSpare
+                ? coordinationGroup.leader() != null
+                : readiness.isReady(view, verification.own(), System.nanoTime());
         var health = isReady ? Health.up() : Health.down();
         if (isSpare) {
             health.withDetail("spare", true);
@@ -50,15 +52,11 @@ class RaftHealthIndicator implements HealthIndicator {
                 .build();
     }
 
-    private static boolean isReady(RaftGroupView group) {
-        return group.leader() != null && group.ready() && !group.isCutOff();
-    }
-
     private static Map<String, Object> details(RaftGroupView group) {
         var leader = group.leader();
         var details = new LinkedHashMap<String, Object>();
         details.put("role", group.role().name());
-        details.put("ready", isReady(group));
+        details.put("ready", NodeReadiness.isReady(group));
         details.put("term", group.term());
         details.put("leader", leader == null ? "none" : leader.node());
         details.put("commitIndex", group.commitIndex());

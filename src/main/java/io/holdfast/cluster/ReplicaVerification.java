@@ -36,7 +36,21 @@ public interface ReplicaVerification {
     record QuarantineReport(String name, ReplicaVerdict cause) {}
 
     /** The replicas of one node, and the data that it keeps in quarantine. */
-    record NodeReport(String node, List<ReplicaReport> replicas, List<QuarantineReport> quarantined) {}
+    record NodeReport(String node, List<ReplicaReport> replicas, List<QuarantineReport> quarantined) {
+
+        /** The verdict on the node's replica of the group; {@code UNVERIFIED} if it reports none. */
+        public ReplicaVerdict verdictIn(String group) {
+            return replicas.stream()
+                    .filter(replica -> replica.group().equals(group))
+                    .map(ReplicaReport::verdict)
+                    .findFirst()
+                    .orElse(ReplicaVerdict.UNVERIFIED);
+        }
+
+        public ReplicaStanding standingIn(String group) {
+            return ReplicaStanding.of(verdictIn(group));
+        }
+    }
 
     /** This node's own report. */
     NodeReport own();

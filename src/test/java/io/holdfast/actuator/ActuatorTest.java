@@ -141,7 +141,6 @@ class ActuatorTest {
     void aFollowerWithoutContactToItsLeaderIsNotReady() {
         consensus.muteDataLeader();
 
-        assertThat(http.get("/readyz").status()).isEqualTo(503);
         var group = http.get("/actuator/raft").json().at("/groups/1");
         assertThat(group.path("ready").asBoolean()).isFalse();
         assertThat(group.has("lag")).isFalse();
@@ -149,7 +148,7 @@ class ActuatorTest {
     }
 
     @Test
-    void aNodeIsReadyOnlyWhenAllItsGroupsAreReady() {
+    void aNodeStaysReadyWhenADataGroupLosesItsLeader() {
         assertThat(http.get("/readyz")
                         .json()
                         .at("/components/raft/details/groups/data-0/leader")
@@ -158,7 +157,13 @@ class ActuatorTest {
 
         consensus.loseDataLeader();
 
-        assertThat(http.get("/readyz").status()).isEqualTo(503);
+        var readiness = http.get("/readyz");
+        assertThat(readiness.status()).isEqualTo(200);
+        assertThat(readiness
+                        .json()
+                        .at("/components/raft/details/groups/data-0/ready")
+                        .asBoolean(true))
+                .isFalse();
         assertThat(http.get("/livez").status()).isEqualTo(200);
     }
 
