@@ -3,6 +3,7 @@ package io.holdfast.web;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.HexFormat;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -21,6 +22,9 @@ public record Caller(String principal, String keyId, Access access, String addre
 
     /** The request attribute with the resources that the body names, for the audit log. */
     public static final String OBJECTS = Caller.class.getName() + ".objects";
+
+    /** The prefix of {@link #keyId} for callers with a JWT. */
+    public static final String JWT = "jwt";
 
     private static final int SHOWN_MAX = 64;
     private static final String ATTRIBUTE = Caller.class.getName();
@@ -47,6 +51,19 @@ public record Caller(String principal, String keyId, Access access, String addre
     /** Stores this caller on the request. */
     public void make(HttpServletRequest request) {
         request.setAttribute(ATTRIBUTE, this);
+    }
+
+    /**
+     * Identifies the principal's interchangeable credentials: one API key, or all JWTs with the same permissions, because
+     * clients renew those routinely.
+     */
+    public String credentialScope() {
+        if (!keyId.startsWith(JWT)) {
+            return keyId;
+        }
+        var permissions = access.roleName()
+                + access.ruleTexts().stream().map(Caller::noted).sorted().toList();
+        return HexFormat.of().formatHex(Sha256.of(permissions));
     }
 
     public Caller at(String from) {

@@ -159,7 +159,7 @@ public final class ClientDirectory {
     /** Ends a lease whose client has dropped all its copies. */
     public void close(String id, ClientIdentity client) {
         var lease = leases.get(id);
-        if (lease != null && lease.client.equals(client)) {
+        if (lease != null && lease.client.isSameProcess(client)) {
             end(lease);
         }
     }

@@ -52,7 +52,7 @@ public final class ClientLeaseOperations {
         return RequestInput.name(
                 name -> {
                     NameSyntax.check("a client's name", name);
-                    return new ClientIdentity(name, caller.principal(), caller.keyId());
+                    return new ClientIdentity(name, caller.principal(), caller.credentialScope());
                 },
                 client);
     }

@@ -189,13 +189,24 @@ class ClientDirectoryTest implements ClientDirectory.Node {
         var other = new ClientIdentity("client", "app", "another key");
         change(A);
 
-        directory.close(client.lease, other);
+        directory.close(client.lease, new ClientIdentity("client", "another principal", "key"));
 
         assertThat(directory.confirm(client.lease, other, 1, now)).isEqualTo(Refusal.GONE);
         assertThat(directory.renew(client.lease, other, now, now).refusal()).isEqualTo(Refusal.GONE);
         assertThat(directory.grant(client.lease, other, B, 0, List.of(), now)).isFalse();
         assertThat(directory.confirm(client.lease, client.identity, 2, now)).isEqualTo(Refusal.UNKNOWN_SEQUENCE);
         assertThat(acknowledged).hasValue(0);
+    }
+
+    @Test
+    void leaseCanBeClosedWithAnyCredentialOfItsPrincipal() {
+        var client = holderOf(A, "client");
+        change(A);
+
+        directory.close(client.lease, new ClientIdentity("client", "app", "another key"));
+
+        assertThat(acknowledged).hasValue(1);
+        assertThat(directory.leaseCount()).isZero();
     }
 
     @Test
