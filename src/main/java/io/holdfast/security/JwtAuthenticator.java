@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.oauth2.jwt.BadJwtException;
-import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
 
@@ -41,7 +40,7 @@ final class JwtAuthenticator implements TokenAuthenticator {
         this.unnamed = unnamed;
     }
 
-    /** @throws BadCredentialsException with the reason, if the signature is valid but the claims are not acceptable */
+    /** @throws BadCredentialsException with the reason, if the issuer is unknown or the claims are not acceptable */
     @Override
     public @Nullable Caller of(String token, String address) {
         if (token.chars().filter(c -> c == '.').count() != 2) {
@@ -60,7 +59,7 @@ final class JwtAuthenticator implements TokenAuthenticator {
             throw new BadCredentialsException(String.valueOf(e.getMessage()), e);
         } catch (BadJwtException _) {
             return null;
-        } catch (JwtException | JwtDecoderInitializationException e) {
+        } catch (JwtException e) {
             // The token may be valid: it cannot be verified without the issuer's keys.
             warn(e);
             throw new ProblemException(Problem.of(
@@ -86,12 +85,17 @@ final class JwtAuthenticator implements TokenAuthenticator {
         if (byUri.isEmpty()) {
             return unnamed;
         }
+        String uri;
         try {
-            var uri = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
-            return uri != null && byUri.containsKey(uri) ? byUri.get(uri) : unnamed;
+            uri = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
         } catch (ParseException | RuntimeException _) {
             // The parser reports some malformed headers with unchecked exceptions.
             return null;
         }
+        var issuer = uri != null && byUri.containsKey(uri) ? byUri.get(uri) : unnamed;
+        if (issuer == null) {
+            throw new BadCredentialsException(TokenDecoders.unknownIssuer(uri));
+        }
+        return issuer;
     }
 }

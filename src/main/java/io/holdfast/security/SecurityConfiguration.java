@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
+import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -28,7 +28,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
-import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.security.config.observation.SecurityObservationSettings;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtTypeValidator;
@@ -44,7 +43,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  * it needs, because every filter costs time in every request, and there are no logins or browser sessions.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({SecurityProperties.class, IssuerProperties.class})
+@EnableConfigurationProperties({SecurityProperties.class, IssuerProperties.class, SigningKeyProperties.class})
 class SecurityConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SecurityConfiguration.class);
@@ -65,21 +64,38 @@ class SecurityConfiguration {
         return new CallerFilterHolder(new AuthenticationFilter(credentials, audit, access.isRequired()));
     }
 
+    @Bean
+    TokenDecoders tokenDecoders(SigningKeyProperties settings, SslBundles bundles) {
+        return new TokenDecoders(settings, bundles);
+    }
+
+    /** Null if no tokens are verified. */
+    @Bean
+    @Nullable
+    PeriodicTask signingKeyRefresh(
+            AccessProperties access, TokenDecoders decoders, ObjectProvider<TokenAuthenticator> authenticators) {
+        return access.isRequired() && authenticators.stream().anyMatch(JwtAuthenticator.class::isInstance)
+                ? new PeriodicTask("signing-keys", SigningKeyProperties.REFRESH_INTERVAL_MIN, decoders::refreshKeys)
+                : null;
+    }
+
     /** Null if no issuer is configured. */
     @Bean
     @Nullable
     TokenAuthenticator jwtAuthenticator(
             Environment environment,
             IssuerProperties properties,
-            SslBundles bundles,
-            ObjectProvider<JwtDecoder> unnamed) {
+            TokenDecoders decoders,
+            OAuth2ResourceServerProperties unnamed,
+            ObjectProvider<JwtDecoder> fixedKeyDecoder) {
         IssuerProperties.checkNames(environment);
-        var decoder = unnamed.getIfAvailable();
+        var remote = decoders.unnamed(unnamed.getJwt());
+        var decoder = remote == null ? fixedKeyDecoder.getIfAvailable() : remote;
         if (decoder == null && properties.issuers().isEmpty()) {
             return null;
         }
         return new JwtAuthenticator(
-                TrustedIssuer.named(properties, bundles), decoder == null ? null : TrustedIssuer.unnamed(decoder));
+                TrustedIssuer.named(properties, decoders), decoder == null ? null : TrustedIssuer.unnamed(decoder));
     }
 
     @Bean
@@ -111,13 +127,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    JwkSetUriJwtDecoderBuilderCustomizer jwksFetchLimits() {
-        return builder -> builder.restOperations(JwksFetchLimit.operations(new SimpleClientHttpRequestFactory()));
-    }
-
-    @Bean
     JwtTypeValidator tokenTypes() {
-        return TrustedIssuer.tokenTypes();
+        return TokenDecoders.tokenTypes();
     }
 
     /**

@@ -17,9 +17,14 @@ public final class StatusProblems {
             case 400 ->
                 Problem.of(
                         ProblemType.BAD_REQUEST,
-                        "the request is not HTTP/1.1, or its headers have more than 8 KB, or its path is not percent-encoded"
+                        "the request is not HTTP/1.1, or its URL has more than 8 KB, or its path is not percent-encoded"
                                 + " UTF-8: write a space as %20 and ü as %C3%BC");
             case 415 -> Problem.of(ProblemType.UNSUPPORTED_MEDIA_TYPE, "send JSON with Content-Type: application/json");
+            case 431 ->
+                Problem.of(
+                        ProblemType.BAD_REQUEST.withStatus(status),
+                        "the headers are too large: send a smaller token or fewer headers, or raise"
+                                + " server.max-http-request-header-size (8 KB by default) on all nodes");
             case 429, 503 -> CapacityProblems.overloaded("the node cannot take more requests; try again shortly");
             case 500 -> internal();
             default ->

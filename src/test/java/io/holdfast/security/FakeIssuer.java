@@ -27,6 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A token issuer on loopback that serves its discovery document and its signing keys while it runs. */
 final class FakeIssuer {
 
+    private static final String METADATA = "/.well-known/openid-configuration";
+
     private final int port = Ports.free();
     private final AtomicInteger requests = new AtomicInteger();
     private final List<RSAKey> keys = new ArrayList<>();
@@ -47,14 +49,24 @@ final class FakeIssuer {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        server.createContext(
-                "/.well-known/openid-configuration", exchange -> answer(exchange, """
-                        {"issuer": "%s", "jwks_uri": "%s/keys", "id_token_signing_alg_values_supported": ["RS256"]}""".formatted(uri(), uri())));
+        serveMetadata(METADATA, uri());
         server.createContext("/keys", exchange -> {
             requests.incrementAndGet();
             answer(exchange, keySet());
         });
         server.start();
+    }
+
+    /** Serves the discovery document at another path, with the given issuer. */
+    synchronized void moveMetadata(String path, String issuer) {
+        server.removeContext(METADATA);
+        serveMetadata(path, issuer);
+    }
+
+    private void serveMetadata(String path, String issuer) {
+        var json = """
+                {"issuer": "%s", "jwks_uri": "%s/keys", "id_token_signing_alg_values_supported": ["RS256"]}""";
+        server.createContext(path, exchange -> answer(exchange, json.formatted(issuer, uri())));
     }
 
     synchronized void stop() {

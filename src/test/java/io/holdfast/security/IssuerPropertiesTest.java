@@ -3,6 +3,7 @@ package io.holdfast.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,10 @@ class IssuerPropertiesTest {
                 "MAPPINGS_0_RULES | admin@lock: | must not exceed the role writer"
             })
     void anInvalidSettingPreventsTheStart(String name, String value, String message) {
-        assertThatThrownBy(() -> TrustedIssuer.named(bind(name, value), new DefaultSslBundleRegistry()))
+        var decoders = new TokenDecoders(
+                new SigningKeyProperties(Duration.ofMinutes(5), Duration.ZERO), new DefaultSslBundleRegistry());
+
+        assertThatThrownBy(() -> TrustedIssuer.named(bind(name, value), decoders))
                 .isInstanceOf(UnsafeSettingException.class)
                 .hasMessageContainingAll("holdfast.security.issuers.sso.", message);
     }

@@ -133,6 +133,7 @@ class IssuerTest {
 
         assertThat(see(FakeIssuer.token(FIRST, forOthers)).status()).isEqualTo(401);
         assertThat(see(FakeIssuer.token(FIRST, ofOthers)).status()).isEqualTo(401);
+        assertThat(see(FakeIssuer.token(FIRST, ofOthers)).detail()).contains("iss \"http://127.0.0.1:1\"");
         assertThat(see(ISSUER.token(FakeIssuer.key("first"), "admin")).status()).isEqualTo(401);
     }
 

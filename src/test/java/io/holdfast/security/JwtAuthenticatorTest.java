@@ -27,7 +27,6 @@ import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
-import org.springframework.security.oauth2.jwt.SupplierJwtDecoder;
 
 /** Authentication by JWT, with real signatures. */
 class JwtAuthenticatorTest {
@@ -89,12 +88,8 @@ class JwtAuthenticatorTest {
         var lost = trusting(_ -> {
             throw new JwtException("cannot fetch the signing keys");
         });
-        var neverFound = trusting(new SupplierJwtDecoder(() -> {
-            throw new IllegalStateException("connection refused");
-        }));
 
         assertThatThrownBy(() -> lost.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);
-        assertThatThrownBy(() -> neverFound.of("a.b.c", "127.0.0.1")).isInstanceOf(ProblemException.class);
     }
 
     @Test

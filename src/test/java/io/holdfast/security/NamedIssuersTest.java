@@ -164,8 +164,42 @@ class NamedIssuersTest {
         assertRejected(signed(user("on-call").expirationTime(null)), "exp");
         assertRejected(signed(user("on-call").claim("preferred_username", null)), "preferred_username");
         assertRejected(signed(user("on-call").issuer(null)), "configured issuer");
+        assertRejected(signed(user("on-call").issuer("https://alias.invalid")), "iss \"https://alias.invalid\"");
         assertRejected(new PlainJWT(user("on-call").build()).serialize(), "malformed");
         assertRejected("a.b.c", "malformed");
+    }
+
+    @Test
+    void anOversizedTokenIsRejectedWithTheSettingThatAdmitsIt() {
+        var answer = get(ME, signed(user("role".repeat(2_000))));
+
+        assertThat(answer.status()).isEqualTo(431);
+        assertThat(answer.detail()).contains("server.max-http-request-header-size");
+    }
+
+    @Test
+    void aRenewedTokenKeepsItsCacheLeaseUnlessItsPermissionsChange() {
+        var first = signed(user("on-call").jwtID("1"));
+        var renewed = signed(user("on-call").jwtID("2"));
+        var demoted = signed(user("staff")
+                .jwtID("3")
+                .claim("resource_access", Map.of("holdfast", Map.of("roles", List.of("billing")))));
+        assertThat(get(ME, first).status()).isEqualTo(200);
+        var leases = "/api/v1/cache-clients/app/leases";
+        var lease = leases
+                + '/'
+                + http.post(leases, "", "Authorization", "Bearer " + first).string("lease");
+
+        assertThat(poll(lease, renewed)).isEqualTo(200);
+        assertThat(poll(lease, demoted)).isEqualTo(410);
+        assertThat(http.delete(lease, "Authorization", "Bearer " + demoted).status())
+                .isEqualTo(204);
+        assertThat(poll(lease, first)).isEqualTo(410);
+    }
+
+    private int poll(String lease, String token) {
+        return http.post(lease + "/poll", "{\"confirmed\":0}", "Authorization", "Bearer " + token)
+                .status();
     }
 
     @Test

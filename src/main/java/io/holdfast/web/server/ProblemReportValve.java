@@ -14,10 +14,13 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.coyote.AbstractProtocol;
 import org.apache.coyote.ActionCode;
+import org.apache.coyote.http11.Http11InputBuffer;
+import org.apache.tomcat.util.res.StringManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a problem for requests that Tomcat rejects before any filter runs, such as invalid HTTP. */
@@ -45,7 +48,11 @@ final class ProblemReportValve extends ErrorReportValve {
         }
         var problem = isUnread(request)
                 ? LeaderRouting.noLeader("this node is stopping")
-                : problem(request, response.getStatus());
+                : problem(
+                        request,
+                        hasOversizedHeaders(request, failure)
+                                ? HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE.value()
+                                : response.getStatus());
         var path = request.getRequestURI();
         var answer = problem.answer(path == null ? "" : path);
         response.setStatus(answer.getStatusCode().value());
@@ -68,6 +75,13 @@ final class ProblemReportValve extends ErrorReportValve {
         return request.getConnector().getProtocolHandler() instanceof AbstractProtocol<?> protocol
                 && protocol.isPaused()
                 && request.getCoyoteRequest().getMimeHeaders().size() == 0;
+    }
+
+    /** Tomcat reports this as 400, and identifies it only by a localized message. */
+    private static boolean hasOversizedHeaders(Request request, @Nullable Throwable failure) {
+        var message = StringManager.getManager(Http11InputBuffer.class).getString("iib.requestheadertoolarge.error");
+        boolean hasRequestLine = request.getRequestURI() != null;
+        return hasRequestLine && failure != null && message.equals(failure.getMessage());
     }
 
     private static Problem problem(Request request, int status) {

@@ -1,0 +1,78 @@
+package io.holdfast.security;
+
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import java.net.URI;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.RequestEntity;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.util.StringUtils;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestOperations;
+
+/** Downloads an issuer's signing keys (JWKS), from a configured URL or from the one in the issuer's metadata. */
+final class JwksEndpoint {
+
+    private static final String OPENID = "/.well-known/openid-configuration";
+    private static final String OAUTH = "/.well-known/oauth-authorization-server";
+    private static final MediaType JWK_SET = new MediaType("application", "jwk-set+json");
+
+    private final String issuer;
+    private final RestOperations http;
+    private volatile @Nullable String location;
+
+    /** @param location the URL of the keys; null to discover it */
+    JwksEndpoint(String issuer, @Nullable String location, SimpleClientHttpRequestFactory connections) {
+        this.issuer = issuer;
+        this.location = location;
+        this.http = JwksFetchLimit.operations(connections);
+    }
+
+    JWKSet fetch() {
+        try {
+            var url = location;
+            if (url == null) {
+                url = discover();
+                location = url;
+            }
+            return JWKSet.parse(get(url));
+        } catch (ParseException e) {
+            throw new IllegalStateException("the response of " + issuer + " is malformed", e);
+        }
+    }
+
+    /** Tries the locations of OpenID Connect Discovery and of RFC 8414. */
+    private String discover() throws ParseException {
+        var uri = URI.create(issuer);
+        var origin = uri.getScheme() + "://" + uri.getRawAuthority();
+        var path = StringUtils.trimTrailingCharacter(uri.getRawPath(), '/');
+        var refusals = new ArrayList<String>();
+        for (var url :
+                new LinkedHashSet<>(List.of(origin + path + OPENID, origin + OPENID + path, origin + OAUTH + path))) {
+            try {
+                var metadata = JSONObjectUtils.parse(get(url));
+                if (issuer.equals(metadata.get("issuer")) && metadata.get("jwks_uri") instanceof String found) {
+                    return found;
+                }
+                throw new IllegalStateException(url + " must have a jwks_uri and the issuer " + issuer
+                        + "; its issuer is " + metadata.get("issuer"));
+            } catch (HttpClientErrorException e) {
+                refusals.add(url + " returned " + e.getStatusCode().value());
+            }
+        }
+        throw new IllegalStateException(String.join(", ", refusals) + "; correct the issuer, or set its jwk-set-uri");
+    }
+
+    private String get(String url) {
+        var request = RequestEntity.get(URI.create(url))
+                .accept(MediaType.APPLICATION_JSON, JWK_SET)
+                .build();
+        return Objects.requireNonNullElse(http.exchange(request, String.class).getBody(), "");
+    }
+}
