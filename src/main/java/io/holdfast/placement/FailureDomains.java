@@ -51,6 +51,12 @@ public final class FailureDomains {
      */
     public int cost(String node, Collection<String> members) {
         var site = sites.get(node);
+        return colocation(node, members) * WEIGHT - (site != null && site.isLeaderRegion() ? 1 : 0);
+    }
+
+    /** The part of the {@link #cost} that affects fault tolerance. */
+    public int colocation(String node, Collection<String> members) {
+        var site = sites.get(node);
         if (site == null) {
             return 0;
         }
@@ -64,6 +70,6 @@ public final class FailureDomains {
                 inZone += sharesZone ? 1 : 0;
             }
         }
-        return (inRegion * WEIGHT + inZone) * WEIGHT - (site.isLeaderRegion() ? 1 : 0);
+        return inRegion * WEIGHT + inZone;
     }
 }

@@ -5,22 +5,24 @@ import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeRecord.Status;
-import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Starts the removal of a voter or data node that has been unreachable for {@code replace-after}, provided that another
- * node can take its place. Runs on the leader of the coordination group.
+ * node can take its place. A vote never moves back, so it does not move to a worse zone or region. Runs on the leader
+ * of the coordination group.
  */
 final class NodeReplacement {
 
@@ -31,6 +33,10 @@ final class NodeReplacement {
     private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
     private final LeaderHints leaderHints;
+    private final VoterSelection voterSelection;
+
+    /** The failed voters for which a warning has been logged. */
+    private final Set<String> retained = new HashSet<>();
 
     /** When this leader first found each data node without a vote unreachable, by peer. */
     private final Map<String, Long> failedSince = new HashMap<>();
@@ -42,6 +48,7 @@ final class NodeReplacement {
         this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
         this.leaderHints = leaderHints;
+        this.voterSelection = new VoterSelection(nodeRegistry, this::isAlive);
     }
 
     /** Called about every second with a monotonic time. */
@@ -65,20 +72,26 @@ final class NodeReplacement {
     }
 
     private boolean replaceVoter(RaftServer.Division here, List<String> voters) {
-        boolean hasCandidate = nodeRegistry.rows().stream()
-                .anyMatch(row -> !row.isLeaving()
-                        && !voters.contains(row.peer())
-                        && nodeRegistry.roleOf(row.node()) != NodeRole.EDGE
-                        && isAlive(row.peer()));
-        if (voters.size() < setup.cluster().voters() || !hasCandidate) {
+        retained.removeIf(peer -> isAlive(peer) || !voters.contains(peer));
+        if (voters.size() < setup.cluster().voters()
+                || voterSelection.candidates().isEmpty()) {
             return false;
         }
         for (var contact : PeerContacts.of(here)) {
             var row = nodeRegistry.row(PeerDirectory.nodeOf(contact.peer()));
             boolean isGone = voters.contains(contact.peer()) && contact.millis() >= graceMillis;
             if (isGone && row != null && !row.isLeaving() && NodeRemoval.hasMajorityWithout(row, here)) {
-                retire(row.node(), contact.millis());
-                return true;
+                if (voterSelection.hasEquivalentOf(row.node())) {
+                    retire(row.node(), contact.millis());
+                    return true;
+                }
+                if (retained.add(row.peer())) {
+                    LOG.warn(
+                            "node={} is not replaced, because that would concentrate the voters in a zone or region;"
+                                    + " if it is permanently lost, run: holdfast node remove {}",
+                            row.node(),
+                            row.node());
+                }
             }
         }
         return false;

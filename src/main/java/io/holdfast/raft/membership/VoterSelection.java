@@ -2,10 +2,12 @@ package io.holdfast.raft.membership;
 
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRole;
+import io.holdfast.placement.FailureDomains;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerDirectory;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Reserves a free place in the coordination group for a node in the region and zone with the fewest voters. The
@@ -42,15 +44,39 @@ final class VoterSelection {
     }
 
     private boolean hasBetterCandidate(String node, List<String> peers) {
-        var topology = nodeRegistry.topology();
         var voters = peers.stream().map(PeerDirectory::nodeOf).toList();
-        var eligible = nodeRegistry.rows().stream()
-                .filter(row -> !row.isLeaving() && nodeRegistry.roleOf(row.node()) != NodeRole.EDGE)
+        var domains = domains();
+        return candidates().stream().anyMatch(other -> domains.cost(other, voters) < domains.cost(node, voters));
+    }
+
+    /** Whether a running node could take this voter's place without concentrating the voters in a zone or region. */
+    boolean hasEquivalentOf(String voter) {
+        var staying = nodeRegistry.currentVoters().stream()
+                .map(PeerDirectory::nodeOf)
+                .filter(node -> !node.equals(voter))
                 .toList();
-        var domains = PlacementPlan.domains(
-                topology, eligible.stream().map(NodeRecord::node).toList());
-        return eligible.stream()
+        var domains = domains();
+        return candidates().stream()
+                .anyMatch(other -> domains.colocation(other, staying) <= domains.colocation(voter, staying));
+    }
+
+    /** The running nodes that could become voters. */
+    List<String> candidates() {
+        var voters =
+                nodeRegistry.currentVoters().stream().map(PeerDirectory::nodeOf).toList();
+        return eligible()
                 .filter(row -> !voters.contains(row.node()) && isAlive.test(row.peer()))
-                .anyMatch(row -> domains.cost(row.node(), voters) < domains.cost(node, voters));
+                .map(NodeRecord::node)
+                .toList();
+    }
+
+    private FailureDomains domains() {
+        return PlacementPlan.domains(
+                nodeRegistry.topology(), eligible().map(NodeRecord::node).toList());
+    }
+
+    private Stream<NodeRecord> eligible() {
+        return nodeRegistry.rows().stream()
+                .filter(row -> !row.isLeaving() && nodeRegistry.roleOf(row.node()) != NodeRole.EDGE);
     }
 }

@@ -49,6 +49,17 @@ class VoterSelectionTest {
         assertThat(selection.mustYield("n3", 0)).isFalse();
     }
 
+    @Test
+    void voteDoesNotMoveToAZoneThatHasMoreVoters() {
+        register("down", "b", NodeRole.AUTO);
+        register("edge", "b", NodeRole.EDGE);
+        assertThat(selection.hasEquivalentOf("n1")).isTrue();
+        assertThat(selection.hasEquivalentOf("n2")).isFalse();
+
+        register("n4", "c", NodeRole.DATA);
+        assertThat(selection.hasEquivalentOf("n2")).isTrue();
+    }
+
     private void register(String node, String zone, NodeRole role) {
         machine.apply(new Stamp(1, 1), new Enlist(node, node, "127.0.0.1:1", "http://" + node, "http://" + node));
         machine.apply(new Stamp(2, 2), new Locate(node, zone, "", role));
