@@ -77,7 +77,7 @@ class UpgradeAgreementTest {
         }
         var node = new NodeProperties("n1", null, "127.0.0.1", 0);
         return new UpgradeAgreement(
-                PeerDirectory.of(node, new ClusterProperties("test", all), 8080), peerClients, data);
+                PeerDirectory.of(node, new ClusterProperties("test", all), 8080), peerClients, data, "edge"::equals);
     }
 
     private void ask(UpgradeAgreement agreement) {
@@ -183,6 +183,17 @@ class UpgradeAgreementTest {
         });
 
         assertThat(isCurrent(agreement)).isFalse();
+    }
+
+    @Test
+    void edgeNodeThatIsDownDoesNotDelayTheAgreement() {
+        level = FeatureBound.CURRENT;
+        var agreement = agreement("n2", "edge");
+
+        Eventually.until(() -> {
+            agreement.tick(true);
+            return isCurrent(agreement);
+        });
     }
 
     @Test

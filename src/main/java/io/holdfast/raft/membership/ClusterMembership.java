@@ -8,6 +8,7 @@ import io.holdfast.cluster.NodeStatus;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -82,7 +83,10 @@ public final class ClusterMembership {
         this.leaderLossDetector = new LeaderLossDetector(groups, peerClients);
         peerClients.onDisconnect(leaderLossDetector::disconnected);
         this.features = new UpgradeAgreement(
-                peerDirectory, peerClients, Objects.requireNonNull(setup.node().dataDir()));
+                peerDirectory,
+                peerClients,
+                Objects.requireNonNull(setup.node().dataDir()),
+                name -> nodeRegistry().roleOf(name) == NodeRole.EDGE);
         this.groups = groups;
         this.voters = setup.cluster().voters();
         int dataGroups = setup.groups().dataGroups();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The result is recorded on disk, and checked again after each start, because nodes may have been downgraded
  * meanwhile. After a restart, the stored level is assumed for nodes that are down, unless a reachable node reports a
- * lower one. A node that joins need not ask all others if one of them already knows the result.
+ * lower one. A node that joins need not ask all others if one of them already knows the result. An edge node
+ * that is down is not awaited, because it reads no log.
  */
 public final class UpgradeAgreement implements FeatureLevel {
 
@@ -40,6 +42,7 @@ public final class UpgradeAgreement implements FeatureLevel {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Path file;
+    private final Predicate<String> isEdge;
 
     /** The last answer of each node. */
     private final Map<String, PeerResponse.Features> answers = new ConcurrentHashMap<>();
@@ -56,7 +59,9 @@ public final class UpgradeAgreement implements FeatureLevel {
     /** Whether this node knows all nodes of its cluster. */
     private volatile boolean complete;
 
-    public UpgradeAgreement(PeerDirectory peerDirectory, PeerClients peerClients, Path dataDir) {
+    public UpgradeAgreement(
+            PeerDirectory peerDirectory, PeerClients peerClients, Path dataDir, Predicate<String> isEdge) {
+        this.isEdge = isEdge;
         this.peerDirectory = peerDirectory;
         this.peerClients = peerClients;
         this.file = dataDir.resolve(FILE);
@@ -119,10 +124,14 @@ public final class UpgradeAgreement implements FeatureLevel {
     }
 
     private int levelOf(ClusterNode other, PeerResponse.@Nullable Features answer) {
+        boolean isDown = unanswered.getOrDefault(other.node(), 0) >= UNANSWERED_MAX;
+        if (isDown && isEdge.test(other.node())) {
+            return FeatureBound.CURRENT;
+        }
         if (answer != null) {
             return answer.level();
         }
-        return unanswered.getOrDefault(other.node(), 0) >= UNANSWERED_MAX ? recorded : FeatureBound.FIRST;
+        return isDown ? recorded : FeatureBound.FIRST;
     }
 
     private void raiseTo(int level) {
@@ -177,6 +186,7 @@ public final class UpgradeAgreement implements FeatureLevel {
             answers.put(node, new PeerResponse.Features(node, FeatureBound.FIRST, FeatureBound.FIRST));
         } else if (answer instanceof PeerResponse.Features said && said.node().equals(node)) {
             answers.put(node, said);
+            unanswered.remove(node);
         } else {
             // This includes the case that the address now belongs to another node.
             unanswered.merge(node, 1, Integer::sum);
