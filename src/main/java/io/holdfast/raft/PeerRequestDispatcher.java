@@ -13,6 +13,7 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeResult;
 import io.holdfast.raft.backup.SnapshotCopies;
+import io.holdfast.raft.group.GroupTimePoll;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -83,6 +84,7 @@ final class PeerRequestDispatcher {
     PeerResponse answer(PeerRequest peerRequest) {
         return switch (peerRequest) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
+            case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->
                 inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(null)));

@@ -8,7 +8,6 @@ import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,24 +22,52 @@ class RestartedNodeTimeTest {
     @TempDir
     private Path data;
 
-    /** A jump would end the visibility timeouts of messages that consumers are still processing. */
+    /** A jump would expire messages and end visibility timeouts; lost time would delay scheduled messages. */
     @Test
-    void timeDoesNotJumpWhenARestartedNodeTakesOverARunningGroup() throws IOException {
+    void oneNodeNeitherAdvancesNorLosesTheTimeOfAnIdleGroup() throws IOException {
         try (var cluster = new LocalCluster(data, 3, 1).startAll()) {
-            var file = cluster.data("n3").resolve("clock-data-0");
-            Eventually.until(() -> write(cluster) && Files.exists(file), () -> "no clock file");
+            for (var node : cluster.running()) {
+                Eventually.until(() -> write(cluster) && Files.exists(clockFile(node)), () -> "no clock file");
+            }
+
             cluster.stop("n3");
-            // As if pauses of leaders had put the group's time an hour behind the wall clock.
-            long outdated = offset(file) - HOUR;
-            Files.writeString(file, Long.toString(outdated));
-            write(cluster);
-
+            advanceWallClock("n3", 9);
             cluster.start("n3");
-            Eventually.until(() -> write(cluster) && offset(file) != outdated, () -> "the offset is outdated");
-            cluster.transferLeadership(0, "n3");
+            assertThat(hoursWhenLedBy(cluster, "n3"))
+                    .as("while the others kept running")
+                    .isZero();
 
-            assertThat(cluster.raftNode("n3").groups().getLast().nowMillis()).isLessThan(HOUR);
+            cluster.running().forEach(cluster::stop);
+            advanceWallClock("n1", 2);
+            advanceWallClock("n2", 2);
+            advanceWallClock("n3", 9);
+            cluster.startAll();
+            assertThat(hoursWhenLedBy(cluster, "n3"))
+                    .as("after an outage of all nodes")
+                    .isEqualTo(2);
+
+            cluster.transferLeadership(0, "n1");
+            cluster.stop("n3");
+            Files.delete(clockFile("n3"));
+            cluster.start("n3");
+            assertThat(hoursWhenLedBy(cluster, "n3"))
+                    .as("without a clock file, as a new replica")
+                    .isEqualTo(2);
         }
+    }
+
+    private static long hoursWhenLedBy(LocalCluster cluster, String node) {
+        cluster.transferLeadership(0, node);
+        return cluster.raftNode(node).groups().getLast().leaderTasks().clockMillis() / HOUR;
+    }
+
+    private Path clockFile(String node) {
+        return data.resolve(node).resolve("clock-data-0");
+    }
+
+    private void advanceWallClock(String node, int hours) throws IOException {
+        long offset = Long.parseLong(Files.readString(clockFile(node)));
+        Files.writeString(clockFile(node), Long.toString(offset - hours * HOUR));
     }
 
     private static boolean write(LocalCluster cluster) {
@@ -48,13 +75,5 @@ class RestartedNodeTimeTest {
         return LocalCluster.acrossElections(() -> cluster.group("n1", 0).submit(request))
                         .sequence()
                 > 0;
-    }
-
-    private static long offset(Path file) {
-        try {
-            return Long.parseLong(Files.readString(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -20,15 +20,22 @@ final class GroupListener implements ReplicaStateMachine.Listener {
     private final ClientId proposer;
     private final ProposalBatcher proposalBatcher;
     private final GroupGates gates;
+    private final GroupTimePoll timePoll;
     private final Runnable onChange;
     private volatile Digest digest = new Digest(-1, "");
 
     GroupListener(
-            LocalGroup group, ClientId proposer, ProposalBatcher proposalBatcher, GroupGates gates, Runnable onChange) {
+            LocalGroup group,
+            ClientId proposer,
+            ProposalBatcher proposalBatcher,
+            GroupGates gates,
+            GroupTimePoll timePoll,
+            Runnable onChange) {
         this.group = group;
         this.proposer = proposer;
         this.proposalBatcher = proposalBatcher;
         this.gates = gates;
+        this.timePoll = timePoll;
         this.onChange = onChange;
     }
 
@@ -47,7 +54,9 @@ final class GroupListener implements ReplicaStateMachine.Listener {
     @Override
     public void leading() {
         var position = LeaderPosition.of(group.division());
-        if (position == null) {
+        timePoll.beforeLeading();
+        var current = LeaderPosition.of(group.division());
+        if (position == null || current == null || current.term() != position.term()) {
             return; // deposed since the entry was committed
         }
         gates.of(group.name()).leading(position.term());

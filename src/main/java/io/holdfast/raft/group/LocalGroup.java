@@ -64,6 +64,7 @@ public final class LocalGroup implements AutoCloseable {
     private final MemoryLimit memory;
     private final DiskLimit disk;
     private final List<LeaderResponder> responders;
+    private final GroupTimePoll timePoll;
     private final GroupListener listener;
     private final ApplyStallDetector applyStallDetector = new ApplyStallDetector();
     private volatile @Nullable RatisServer ratisServer;
@@ -118,7 +119,8 @@ public final class LocalGroup implements AutoCloseable {
         this.gates = dependencies.gates();
         this.memory = dependencies.memory();
         this.disk = dependencies.disk();
-        this.listener = new GroupListener(this, proposer, proposalBatcher, gates, onChange);
+        this.timePoll = new GroupTimePoll(this, dependencies.peerClients());
+        this.listener = new GroupListener(this, proposer, proposalBatcher, gates, timePoll, onChange);
     }
 
     /**
@@ -160,6 +162,7 @@ public final class LocalGroup implements AutoCloseable {
     /** Does the periodic work and never blocks. Called by the {@link GroupTicker}. */
     void tick() {
         leaderTasks.tick();
+        timePoll.tick();
         proposalBatcher.tick();
         var interval = GroupLinks.pipelineInterval(division(), roundTrips);
         proposalBatcher.pipeline(interval);

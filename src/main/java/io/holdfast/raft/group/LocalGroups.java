@@ -172,7 +172,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         var state = new AppliedState(living, groupDependencies.codec(), sharedStorage.of(living));
         var group = new LocalGroup(name, id, state, groupDependencies, onChange);
         if (scope == Scope.DATA) {
-            group.leaderTasks().countOutages(data.clockFile(name), () -> RaftGroupStatuses.isCaughtUp(group));
+            group.leaderTasks().countOutages(data.clockFile(name));
         }
         machines.put(
                 id,

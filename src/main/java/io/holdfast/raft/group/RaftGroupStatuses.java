@@ -73,21 +73,6 @@ public final class RaftGroupStatuses {
                 .orElse(-1);
     }
 
-    /** Whether this node has applied all entries of earlier terms, and all that the leader reports as committed. */
-    static boolean isCaughtUp(LocalGroup group) {
-        var here = group.division();
-        var leader = here == null ? null : here.getInfo().getLeaderId();
-        if (here == null || leader == null) {
-            return false;
-        }
-        var applied = here.getStateMachine().getLastAppliedTermIndex();
-        return applied != null
-                && applied.getTerm() == here.getInfo().getCurrentTerm()
-                && here.getCommitInfos().stream()
-                        .anyMatch(commit -> commit.getServer().getId().equals(leader.toByteString())
-                                && commit.getCommitIndex() <= applied.getIndex());
-    }
-
     /**
      * Whether this node is a member of the group. A new peer follows the leader and catches up before it becomes a
      * member. Until then its log may be out of date about this: the peer may have been a member long ago.

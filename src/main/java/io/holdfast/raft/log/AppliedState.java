@@ -215,6 +215,11 @@ public final class AppliedState {
         return known.millis() + (System.nanoTime() - known.nanos()) / 1_000_000;
     }
 
+    /** The time of the last applied entry; takes no lock. */
+    long entryMillis() {
+        return stamped.millis();
+    }
+
     /** Whether an entry with a time has been applied. */
     public boolean hasTime() {
         return stamped.millis() > 0;

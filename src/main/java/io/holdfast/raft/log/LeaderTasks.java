@@ -17,7 +17,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The periodic tasks of a leader: advances cluster time when a deadline is due, and expires silent sessions. */
@@ -60,7 +59,6 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     private CompletableFuture<?> ticking = CompletableFuture.completedFuture(null);
     private volatile boolean closed;
     private volatile @Nullable OutageClock outageClock;
-    private volatile BooleanSupplier isCaughtUp = () -> false;
     private volatile @Nullable Log log;
 
     public LeaderTasks(AppliedState state, LeaderClock clock, Lead lead) {
@@ -72,13 +70,19 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     /**
      * Makes cluster time include leaderless periods: each term starts at the time of an {@link OutageClock} backed by
      * this file.
-     *
-     * @param isCaughtUp whether the replica has applied all entries that the current leader has committed
      */
-    public void countOutages(Path file, BooleanSupplier isCaughtUp) {
-        this.isCaughtUp = isCaughtUp;
+    public void countOutages(Path file) {
         outageClock = new OutageClock(
-                file, System::currentTimeMillis, () -> System.nanoTime() / 1_000_000, state::reckonedMillis);
+                file,
+                System::currentTimeMillis,
+                () -> System.nanoTime() / 1_000_000,
+                state::entryMillis,
+                state::reckonedMillis);
+    }
+
+    /** Null unless the group counts outages. */
+    public @Nullable OutageClock outageClock() {
+        return outageClock;
     }
 
     public void attach(Log through) {
@@ -115,10 +119,6 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
 
     /** Called on the applying thread after each entry. A session's request also acts as a keepalive. */
     public void applied(LogEntry entry, EntryOutcome entryOutcome) {
-        var outages = outageClock;
-        if (outages != null) {
-            outages.entryApplied();
-        }
         if (!isLeading()) {
             return;
         }
@@ -159,9 +159,6 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
     public void tick() {
         var outages = outageClock;
         if (outages != null && state.hasTime()) {
-            if (outages.isCatchingUp() && isCaughtUp.getAsBoolean()) {
-                outages.caughtUp();
-            }
             outages.store(Thread::startVirtualThread);
         }
         long now = clock.tick();

@@ -65,7 +65,9 @@ public final class PeerMessages {
             PeerRequest.CheckGuard.class,
             PeerResponse.GuardChecked.class,
             PeerRequest.AskCommit.class,
-            PeerResponse.Commit.class);
+            PeerResponse.Commit.class,
+            PeerRequest.AskTime.class,
+            PeerResponse.Time.class);
 
     private final Codec codec;
 

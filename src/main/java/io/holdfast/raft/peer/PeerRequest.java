@@ -176,4 +176,7 @@ public sealed interface PeerRequest {
 
     /** Asks a voter whether a guard holds, according to the machine of the primitive with this number. */
     record CheckGuard(int primitive, Guard guard) implements PeerRequest {}
+
+    /** Asks a member of a data group for the group's time. */
+    record AskTime(String group) implements PeerRequest {}
 }

@@ -226,4 +226,11 @@ public sealed interface PeerResponse {
     record SectionChunk(int primitive, int version, String digest, int offset, Payload bytes, boolean isLast) {}
 
     record GuardChecked(boolean holds) implements PeerResponse {}
+
+    /**
+     * A data group's time.
+     *
+     * @param isMeasured whether it was counted since a leader's reading, rather than estimated by the wall clock
+     */
+    record Time(long millis, boolean isMeasured) implements PeerResponse {}
 }
