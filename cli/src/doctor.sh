@@ -9,12 +9,15 @@ check_warning() { say "warn  $*"; }
 check_failed() { say "WRONG $*"; WRONG=1; }
 
 # Checks connectivity to a node. Omits the API key, which must only go to nodes that the user specified.
-check_node() { # display name, URL, remedy for a wrong URL
+check_node() { # display name, URL, remedy for a wrong URL, "true" if clients need not reach the URL
   local code=0 output head asked skew fix=${3:-correct the URL}
   asked=$(date +%s)
   output=$(HOLDFAST_KEY='' http -sv -m 5 --connect-timeout 2 -o /dev/null -D - "${2%/}/livez" 2>&1) || code=$?
   output=$(printf '%s' "$output" | tr -d '\r')
   head=$(printf '%s\n' "$output" | grep -v '^[*<>{}]') || true
+  case ${4:-}/$code in
+    true/[567] | true/28) say "note  $1 is not reachable from here; requests are forwarded, so only the nodes need to reach it"; return 1 ;;
+  esac
   case $code$output in 60*'has expired'*) check_failed "the certificate of $1 has expired: $RENEW"; return 1 ;; esac
   case $code/${head%%$'\n'*} in
     0/HTTP*' 200'*) ;;
@@ -119,7 +122,7 @@ check_cluster() {
       *)
         # A single node never redirects, so its client URL does not matter.
         [ "$state" != ALIVE ] || [ -z "$(member nodes.1.node)" ] ||
-          check_node "$node at $url" "$url" "correct its URL in the member list, or set holdfast.routing=forward" || true
+          check_node "$node at $url" "$url" "correct its URL in the member list, or set holdfast.routing=forward" "$(member forwarding)" || true
         ;;
     esac
   done < <(rows nodes node state standing client)
@@ -234,7 +237,10 @@ check_settings() { # of the nodes in ANSWER
     case $required in true) any=yes ;; false) open="$open $node" ;; esac
     item=0
     while error=$(member "nodes.$index.figures.settingErrors.$item") && [ -n "$error" ]; do
-      check_failed "$node: $error"
+      case $error in
+        *'has outgrown holdfast.cluster.members'*) check_warning "$node: $error" ;;
+        *) check_failed "$node: $error" ;;
+      esac
       item=$((item + 1))
     done
     index=$((index + 1))

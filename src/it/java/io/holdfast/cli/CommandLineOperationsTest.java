@@ -7,6 +7,7 @@ import io.holdfast.fixture.Launcher;
 import io.holdfast.fixture.Launcher.Outcome;
 import io.holdfast.fixture.RecordingServer;
 import io.holdfast.fixture.RecordingServer.Request;
+import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -360,6 +361,20 @@ class CommandLineOperationsTest {
         assertThat(checked.exitCode()).as(checked.output()).isZero();
         assertThat(checked.output()).contains(expected);
         assertThat(checked.output().contains("warn  an upgrade is unfinished")).isEqualTo(unfinished);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, is not reachable from here", "false, 1, refuses connections"})
+    void doctorRequiresMemberUrlsOnlyForRedirects(boolean forwarding, int exitCode, String expected) {
+        node.answers(200, "").answers(200, "{}").answers(200, """
+                {"forwarding":%s,"nodes":[
+                 {"node":"n1","state":"ALIVE","client":"%s","figures":{"settingErrors":["it has outgrown holdfast.cluster.members"]}},
+                 {"node":"n2","state":"ALIVE","client":"http://127.0.0.1:%s"}]}""".formatted(forwarding, node.url(), Ports.free()));
+
+        var checked = run("doctor");
+
+        assertThat(checked.exitCode()).as(checked.output()).isEqualTo(exitCode);
+        assertThat(checked.output()).contains(expected, "warn  n1: it has outgrown");
     }
 
     @Test

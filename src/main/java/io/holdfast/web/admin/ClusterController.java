@@ -17,6 +17,7 @@ import io.holdfast.web.admin.LayoutResponses.RebalancingView;
 import io.holdfast.web.admin.LayoutResponses.SurvivalView;
 import io.holdfast.web.admin.NodeFiguresResponses.FiguresView;
 import io.holdfast.web.admin.NodeFiguresResponses.Missing;
+import io.holdfast.web.routing.EdgeProperties;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -66,7 +67,10 @@ class ClusterController {
             @Nullable LinksView links,
 
             @Schema(description = "The feature level in use: the highest that all nodes are known to support")
-            int featureLevel) {}
+            int featureLevel,
+
+            @Schema(description = "Whether the responding node forwards requests to the leader instead of redirecting")
+            boolean forwarding) {}
 
     /**
      * A Raft group: one for coordination, such as locks and sessions, and others for the data of queues and caches.
@@ -144,6 +148,7 @@ class ClusterController {
     private final ReplicaVerification verification;
     private final @Nullable LinkMonitor links;
     private final ClusterName name;
+    private final EdgeProperties edge;
 
     ClusterController(
             CoordinationGroup coordinationGroup,
@@ -151,12 +156,14 @@ class ClusterController {
             FeatureLevel featureLevel,
             ReplicaVerification verification,
             @Nullable LinkMonitor links,
+            EdgeProperties edge,
             @Value("${holdfast.cluster.name:holdfast}") String name) {
         this.coordinationGroup = coordinationGroup;
         this.survey = survey;
         this.featureLevel = featureLevel;
         this.verification = verification;
         this.links = links;
+        this.edge = edge;
         this.name = new ClusterName(name);
     }
 
@@ -195,7 +202,8 @@ class ClusterController {
                 SurvivalView.of(view),
                 RebalancingView.of(view),
                 links == null ? null : LinksView.of(links.status()),
-                featureLevel.agreed());
+                featureLevel.agreed(),
+                edge.routing() == EdgeProperties.Mode.FORWARD);
     }
 
     private static NodeView node(ClusterView view, NodeStatus node, @Nullable Reply reply) {

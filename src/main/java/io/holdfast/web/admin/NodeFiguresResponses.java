@@ -43,7 +43,7 @@ final class NodeFiguresResponses {
             @Schema(description = "Whether the node requires authentication; null during an upgrade") @Nullable
             Boolean authenticationRequired,
 
-            @Schema(description = "Unrecognised settings, each with a suggested fix")
+            @Schema(description = "Unrecognised or unsafe settings, each with a suggested fix")
             List<String> settingErrors) {
 
         static FiguresView of(NodeSurvey.Reply.Answered reply) {
