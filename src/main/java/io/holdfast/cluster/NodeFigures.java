@@ -3,6 +3,7 @@ package io.holdfast.cluster;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Since;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,15 @@ public record NodeFigures(
      *
      * @param errors see {@link SettingErrors}
      */
-    public record Settings(boolean authenticationRequired, List<String> errors) {}
+    public record Settings(boolean authenticationRequired, List<String> errors) {
+
+        /** Returns these settings with one more error, if there is one. */
+        public Settings with(@Nullable String error) {
+            return new Settings(
+                    authenticationRequired,
+                    Stream.concat(errors.stream(), Stream.ofNullable(error)).toList());
+        }
+    }
 
     public static final long UNKNOWN = -1;
 

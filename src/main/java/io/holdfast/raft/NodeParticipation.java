@@ -79,6 +79,7 @@ final class NodeParticipation {
     List<Prepared> recover() {
         var known = identity;
         RoleCheck.requireJoinAddresses(setup);
+        clusterMembership.founderGuard().checkAtStart();
         if (known.removed() || known.clusterId().isEmpty()) {
             return List.of();
         }
@@ -127,7 +128,9 @@ final class NodeParticipation {
     }
 
     private void join() {
-        switch (clusterBootstrap.decide(identity, () -> leaving)) {
+        boolean wasMember =
+                data.outdated().exists() || !data.quarantine().entries().isEmpty();
+        switch (clusterBootstrap.decide(identity, wasMember, () -> leaving)) {
             case ClusterBootstrap.Verdict.Found found -> found(found.identity());
             case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
             case ClusterBootstrap.Verdict.Refuse refuse -> refusal = refuse.reason();
@@ -248,7 +251,7 @@ final class NodeParticipation {
 
     @Nullable
     String refusal() {
-        return refusal;
+        return refusal != null ? refusal : clusterMembership.founderGuard().refusal();
     }
 
     boolean isSpare() {

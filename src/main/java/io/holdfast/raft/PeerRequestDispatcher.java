@@ -21,6 +21,7 @@ import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.membership.AcknowledgedPositions;
+import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.raft.membership.MetadataSource;
 import io.holdfast.raft.membership.Registrar;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -50,6 +51,7 @@ final class PeerRequestDispatcher {
             BooleanSupplier leaving,
             NodeRegistry nodeRegistry,
             Registrar registrar,
+            FounderGuard founderGuard,
             Supplier<List<PeerResponse.Led>> led,
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
@@ -84,6 +86,7 @@ final class PeerRequestDispatcher {
     PeerResponse answer(PeerRequest peerRequest) {
         return switch (peerRequest) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
+            case PeerRequest.ClusterNotice notice -> self.founderGuard().receive(notice);
             case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->

@@ -117,7 +117,10 @@ class RaftBeans {
 
     @Bean
     NodeSurvey nodeSurvey(RaftNode raftNode, FeatureLevel level, NodeFigures.Settings settings) {
-        raftNode.figures().settings(() -> level.agreed() >= FeatureBound.REVISED_RULES ? settings : null);
+        var founderGuard = raftNode.clusterMembership().founderGuard();
+        raftNode.figures()
+                .settings(() ->
+                        level.agreed() >= FeatureBound.REVISED_RULES ? settings.with(founderGuard.exposure()) : null);
         return raftNode.survey();
     }
 

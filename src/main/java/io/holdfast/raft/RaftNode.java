@@ -85,8 +85,7 @@ final class RaftNode {
         this.disk = new DiskLimit(root, setup.tuning(), budget, sharedStorage, this::memory);
         this.peerClients =
                 new PeerClients(messages, setup.tls(), () -> identity().clusterMark());
-        this.clusterBootstrap =
-                new ClusterBootstrap(setup.members(), setup.cluster().name(), dataGroups, peerClients);
+        this.clusterBootstrap = new ClusterBootstrap(setup, peerClients);
         this.clusterMembership = new ClusterMembership(
                 setup,
                 codec,
@@ -116,6 +115,7 @@ final class RaftNode {
                 () -> resigned || sharedStorage.hasStalled(),
                 clusterMembership.nodeRegistry(),
                 clusterMembership.registrar(),
+                clusterMembership.founderGuard(),
                 clusterMembership::led,
                 memory::own,
                 clusterMembership.features()::reported,

@@ -60,6 +60,7 @@ final class RatisServerStarter {
 
     /** @param prepared the groups that may be on disk */
     RatisServer start(String peer, List<Prepared> prepared) {
+        applyElectionTimeout();
         var interceptor = new ConsensusRequestInterceptor(peer, groups::isHeldBack);
         var endpoint = new SocketTransport.Endpoint(
                 address(),
@@ -99,8 +100,10 @@ final class RatisServerStarter {
         return new RatisSettings.Place(storage, segmentBytes, isAlone());
     }
 
-    /** Whether this is the only configured node. Nodes that join later are taken into account at the next start. */
+    /** Whether this node knows of no other. Nodes that join later are taken into account at the next start. */
     private boolean isAlone() {
-        return setup.cluster().members().size() <= 1 && setup.cluster().join().isEmpty();
+        return setup.members().others().isEmpty()
+                && !setup.members().joins()
+                && !setup.members().hasHints();
     }
 }

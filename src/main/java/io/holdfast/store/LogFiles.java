@@ -55,4 +55,10 @@ public final class LogFiles {
             throw new UncheckedIOException("cannot read the term in " + groupDirectory, e);
         }
     }
+
+    /** The encoded log entry with the group's last applied configuration; empty if there is none. */
+    public static byte[] storedConfiguration(Path groupDirectory) throws IOException {
+        var file = new RaftMetadata(groupDirectory.resolve("current")).configurationFile();
+        return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    }
 }

@@ -84,6 +84,7 @@ final class LocalCluster implements AutoCloseable {
     private Duration replaceAfter = Duration.ZERO;
     private int replicas = ClusterProperties.VOTERS_DEFAULT;
     private Path archive;
+    private List<String> discover = List.of();
     private final Map<String, RaftNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, NodeLifecycle> lives = new LinkedHashMap<>();
     private final Map<String, Integer> exits = new ConcurrentHashMap<>();
@@ -214,7 +215,10 @@ final class LocalCluster implements AutoCloseable {
     }
 
     RatisCoordinationGroup start(String node, int configuredGroups) {
-        return start(node, configuredGroups, new ClusterProperties("test", members, List.of(), voters, replaceAfter));
+        return start(
+                node,
+                configuredGroups,
+                new ClusterProperties("test", members, List.of(), discover, voters, replaceAfter));
     }
 
     /** Starts or restarts a node that joins the cluster through the members' contact addresses. */
@@ -225,7 +229,20 @@ final class LocalCluster implements AutoCloseable {
         return start(
                 node,
                 dataGroups,
-                new ClusterProperties("test", List.of(entry), contactAddresses, voters, replaceAfter));
+                new ClusterProperties("test", List.of(entry), contactAddresses, List.of(), voters, replaceAfter));
+    }
+
+    /** Makes the founders ask this node, which has joined, from their next start. */
+    void discover(String node) {
+        discover = List.of(joined.get(node).split("/", 3)[1]);
+    }
+
+    /** Adds voters one at a time. */
+    void grow(String... added) {
+        for (var node : added) {
+            join(node);
+            awaitReady(node);
+        }
     }
 
     /** Makes the nodes of this cluster join another one. */

@@ -135,6 +135,38 @@ class OutdatedDiskTest {
         }
     }
 
+    /** The configuration of n1 names no other node, and that of n3 names only n1. */
+    @Test
+    void nodesOfAGrownClusterAskTheStoredMembers() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0)
+                .verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true)
+                .startAll()) {
+            cluster.grow("n2", "n3");
+            openSessions(cluster);
+            cluster.stop("n1");
+            save(cluster, "n1");
+            cluster.stop("n2");
+            cluster.start("n1");
+            assertThat(cluster.raftNode("n1").group().ownTermConfirmation())
+                    .as("n1 takes part without a response from n2")
+                    .isNull();
+            cluster.join("n2");
+            cluster.running().forEach(cluster::awaitReady);
+            cluster.stop("n3");
+            openSessions(cluster);
+            cluster.join("n3");
+            cluster.awaitReady("n3");
+
+            cluster.stop("n1");
+            putBack(cluster, "n1");
+            var back = cluster.start("n1");
+
+            cluster.awaitReady("n1");
+            assertThat(back.view().coordination().peer()).startsWith("n1.");
+            assertThat(sessionsOn(back)).isEqualTo(sessions);
+        }
+    }
+
     private static void copy(Path from, Path to) throws IOException {
         try (var files = Files.walk(from)) {
             for (var file : files.toList()) {

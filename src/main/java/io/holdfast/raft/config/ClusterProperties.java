@@ -14,6 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     Where nodes cannot reach each other's client URL, append an internal URL: {@code CLIENT_URL|NODE_URL}
  * @param join {@code PEER_HOST:PEER_PORT} of some members of an existing cluster; {@code members} then names this node
  *     alone
+ * @param discover {@code PEER_HOST:PEER_PORT} of nodes that may join later. A founder with an empty disk asks them
+ *     first, and joins their cluster if they have one
  * @param voters how many nodes have a vote in the coordination group, and may have data groups; any further ones are
  *     spare
  * @param replaceAfter how long a voter or data node may be unreachable before it is replaced; zero disables replacement
@@ -23,6 +25,7 @@ public record ClusterProperties(
         @DefaultValue("holdfast") String name,
         @DefaultValue List<String> members,
         @DefaultValue List<String> join,
+        @DefaultValue List<String> discover,
         @DefaultValue("5") int voters,
         @DefaultValue("10m") Duration replaceAfter) {
 
@@ -34,6 +37,7 @@ public record ClusterProperties(
     public ClusterProperties {
         members = List.copyOf(members);
         join = List.copyOf(join);
+        discover = List.copyOf(discover);
         if (voters < 1 || voters > VOTERS_MAX) {
             throw new ConfigurationRefusedException("holdfast.cluster.voters is " + voters + "; use 1 to " + VOTERS_MAX
                     + ", preferably an odd number, the same on all nodes, for example 5");
@@ -46,6 +50,6 @@ public record ClusterProperties(
 
     /** The properties of a cluster that is formed by the listed members. */
     public ClusterProperties(String name, List<String> members) {
-        this(name, members, List.of(), VOTERS_DEFAULT, REPLACE_AFTER_DEFAULT);
+        this(name, members, List.of(), List.of(), VOTERS_DEFAULT, REPLACE_AFTER_DEFAULT);
     }
 }

@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -47,8 +48,10 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
      * @param isNew whether this node has never had a replica of it
      * @param lastIndex the last log index on disk; -1 if there is none
      * @param term the term on disk; 0 if there is none
+     * @param members the members according to the disk
      */
-    public record Prepared(LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex, long term) {}
+    public record Prepared(
+            LocalGroup group, boolean isOnDisk, boolean isNew, long lastIndex, long term, List<RaftPeer> members) {}
 
     private final NodeSetup setup;
     private final DataDirectory data;
@@ -154,7 +157,8 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
                 isOnDisk,
                 !isOnDisk && data.formerMembership(name) == null,
                 lastIndex,
-                isOnDisk ? data.storedTerm(id) : 0);
+                isOnDisk ? data.storedTerm(id) : 0,
+                isOnDisk ? data.storedMembers(id) : List.of());
     }
 
     /** Undoes {@link #prepare(Identity)}; no group has been opened since. */

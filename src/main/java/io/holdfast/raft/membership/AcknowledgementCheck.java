@@ -1,13 +1,17 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerClients.NoAnswerException;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Acknowledged;
 import io.holdfast.raft.peer.PeerResponse.Acknowledgement;
 import io.holdfast.raft.peer.PeerResponse.Positions;
+import io.holdfast.store.Identity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +37,19 @@ final class AcknowledgementCheck {
 
     private static final long RPC_TIMEOUT_MILLIS = 2_000;
 
+    /** The first connection of a starting process may need the whole timeout. */
+    private static final int ATTEMPTS_AT_START = 2;
+
     /** Allows for clock drift between nodes. */
     private static final double DRIFT = 1.001;
 
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final String peer;
+    private final PeerRequest.Introduce introduce;
+
+    /** The addresses of the other members of the groups on disk, by node. */
+    private final Map<String, String> members = new TreeMap<>();
 
     /** The groups as they were on disk at the start, by name. */
     private final Map<String, Prepared> atStart = new HashMap<>();
@@ -47,17 +60,25 @@ final class AcknowledgementCheck {
     /** When the check at the start ended; no group was open before. */
     private long openedNanos;
 
-    /** @param peer this node's peer id */
-    AcknowledgementCheck(PeerDirectory peerDirectory, PeerClients peerClients, String peer, List<Prepared> groups) {
-        this.peerDirectory = peerDirectory;
+    AcknowledgementCheck(NodeSetup setup, PeerClients peerClients, Identity self, List<Prepared> groups) {
+        this.peerDirectory = setup.members();
         this.peerClients = peerClients;
-        this.peer = peer;
+        this.peer = self.peer();
+        this.introduce = new PeerRequest.Introduce(setup.cluster().name(), self.node(), self.birth());
         for (var prepared : groups) {
             // Groups that the node has left need no check, because it rejoins them as a non-voter.
             if (prepared.isOnDisk() || prepared.isNew()) {
                 atStart.put(prepared.group().name(), prepared);
             }
+            for (var member : prepared.members()) {
+                var configured = peerDirectory.nodeOfPeer(member.getId());
+                members.put(
+                        PeerDirectory.nodeOf(member.getId().toString()),
+                        configured == null ? member.getAddress() : configured.address());
+            }
         }
+        members.remove(self.node());
+        members.values().forEach(peerDirectory::hint);
     }
 
     /**
@@ -66,8 +87,11 @@ final class AcknowledgementCheck {
      */
     @Nullable
     String missingAtStart() {
-        var missing =
-                missing(address -> ask(address).exceptionallyCompose(failure -> askEarlierVersion(address, failure)));
+        String missing = null;
+        for (int attempt = 0; attempt < ATTEMPTS_AT_START && missing == null; attempt++) {
+            missing = missing(
+                    address -> ask(address).exceptionallyCompose(failure -> askEarlierVersion(address, failure)));
+        }
         openedNanos = System.nanoTime();
         return missing;
     }
@@ -85,16 +109,46 @@ final class AcknowledgementCheck {
                         : CompletableFuture.failedFuture(failure)));
     }
 
-    /** The addresses of the nodes that have not answered. */
-    List<String> unanswered() {
-        return peerDirectory.contactAddresses().stream()
+    /** The addresses of the members that have not answered. Other nodes are asked too, but never awaited. */
+    List<String> unansweredMembers() {
+        return unanswered(members.values().stream());
+    }
+
+    /** Whether no further answer is expected. The disk of a node without peers may predate them. */
+    boolean isComplete() {
+        return !answered.isEmpty() && unansweredMembers().isEmpty();
+    }
+
+    /** Asks the nodes that have answered which members were removed, or have moved, while this node was down. */
+    void updateMembers() {
+        for (var address : answered) {
+            var answer = peerClients
+                    .ask(address, introduce, RPC_TIMEOUT_MILLIS)
+                    .handle((value, _) -> value)
+                    .join();
+            if (answer instanceof PeerResponse.Introduction introduction) {
+                for (var row : introduction.knownNodes()) {
+                    members.computeIfPresent(
+                            row.node(),
+                            (_, _) -> row.standing() == NodeRecord.Status.REMOVED
+                                    ? null
+                                    : row.place().address());
+                }
+            }
+        }
+    }
+
+    private List<String> unanswered(Stream<String> addresses) {
+        return addresses
+                .distinct()
                 .filter(address -> !answered.contains(address))
                 .toList();
     }
 
     private @Nullable String missing(Function<String, CompletableFuture<List<Acknowledgement>>> ask) {
         var asked = new LinkedHashMap<String, CompletableFuture<List<Acknowledgement>>>();
-        unanswered().forEach(address -> asked.put(address, ask.apply(address)));
+        unanswered(Stream.concat(members.values().stream(), peerDirectory.contactAddresses().stream()))
+                .forEach(address -> asked.put(address, ask.apply(address)));
         for (var entry : asked.entrySet()) {
             var known = entry.getValue()
                     .handle((value, _) -> Optional.ofNullable(value))
@@ -128,7 +182,7 @@ final class AcknowledgementCheck {
     private CompletableFuture<List<Acknowledgement>> ask(String address) {
         return peerClients
                 .ask(address, new PeerRequest.AskAcknowledged(peer), RPC_TIMEOUT_MILLIS)
-                .thenApply(answer -> answer instanceof Acknowledged known ? known.acknowledgements() : List.of());
+                .thenApply(answer -> expect(Acknowledged.class, answer).acknowledgements());
     }
 
     private CompletableFuture<List<Acknowledgement>> askEarlierVersion(String address, Throwable failure) {
@@ -137,11 +191,17 @@ final class AcknowledgementCheck {
         }
         return peerClients
                 .ask(address, new PeerRequest.AskPositions(peer), RPC_TIMEOUT_MILLIS)
-                .thenApply(answer -> answer instanceof Positions known
-                        ? known.positions().stream()
-                                .map(one -> new Acknowledgement(one.group(), one.index(), 0, 0))
-                                .toList()
-                        : List.of());
+                .thenApply(answer -> expect(Positions.class, answer).positions().stream()
+                        .map(one -> new Acknowledgement(one.group(), one.index(), 0, 0))
+                        .toList());
+    }
+
+    /** A node that declines, such as one of another cluster, has not answered. */
+    private static <T> T expect(Class<T> type, PeerResponse answer) {
+        if (!type.isInstance(answer)) {
+            throw new IllegalStateException("unexpected response " + answer);
+        }
+        return type.cast(answer);
     }
 
     private static boolean isUnknownRequest(Throwable failure) {

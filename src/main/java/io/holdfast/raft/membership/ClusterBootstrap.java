@@ -1,6 +1,6 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.cluster.ClusterNode;
+import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
@@ -10,9 +10,10 @@ import io.holdfast.raft.storage.RestoreMark;
 import io.holdfast.store.Identity;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -48,25 +49,38 @@ public final class ClusterBootstrap {
     }
 
     private static final long RPC_TIMEOUT_MILLIS = 1_000;
+
+    /** How long a founder looks for an existing cluster: enough for a {@link FounderGuard} to send two notices. */
+    private static final Duration SEARCH = Duration.ofMillis(2_500);
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
     private final PeerDirectory peerDirectory;
     private final String clusterName;
     private final int dataGroups;
+    private final Duration search;
     private final PeerClients peerClients;
     private volatile String waitsFor = "";
 
-    public ClusterBootstrap(PeerDirectory peerDirectory, String clusterName, int dataGroups, PeerClients peerClients) {
-        this.peerDirectory = peerDirectory;
-        this.clusterName = clusterName;
-        this.dataGroups = dataGroups;
+    public ClusterBootstrap(NodeSetup setup, PeerClients peerClients) {
+        var cluster = setup.cluster();
+        this.peerDirectory = setup.members();
+        this.clusterName = cluster.name();
+        this.dataGroups = setup.groups().dataGroups();
+        this.search = cluster.members().size() == 1 || !cluster.discover().isEmpty() ? SEARCH : Duration.ZERO;
         this.peerClients = peerClients;
     }
 
-    /** Asks the other nodes until it is decided what to do; returns a {@code Wait} only if the node stops first. */
-    public Verdict decide(Identity self, BooleanSupplier isStopping) {
+    /**
+     * Asks the other nodes until it is decided what to do; returns a {@code Wait} only if the node stops first.
+     *
+     * @param wasMember whether the node has moved its data aside in order to rejoin, and so must not form a cluster
+     */
+    public Verdict decide(Identity self, boolean wasMember, BooleanSupplier isStopping) {
+        long searchEnd = System.nanoTime() + search.toNanos();
         while (!isStopping.getAsBoolean()) {
-            var verdict = peerDirectory.joins() ? askForCluster(self) : askFounders(self);
+            var verdict = decideOnce(
+                    self, wasMember && RestoreMark.of(self.birth()) == null, System.nanoTime() - searchEnd < 0);
             if (!(verdict instanceof Verdict.Wait(var reason))) {
                 return verdict;
             }
@@ -84,50 +98,55 @@ public final class ClusterBootstrap {
         return waitsFor;
     }
 
-    /** A node that is configured to join asks every known address, and never forms a cluster. */
-    private Verdict askForCluster(Identity self) {
-        for (var introduction : introductions(self)) {
+    private Verdict decideOnce(Identity self, boolean mustJoin, boolean isSearching) {
+        var introductions = introductions(self);
+        if (!peerDirectory.joins()) {
+            // A founder's address may have been reassigned.
+            peerDirectory
+                    .others()
+                    .forEach(other -> introductions.computeIfPresent(
+                            other.address(), (_, answer) -> answer.node().equals(other.node()) ? answer : null));
+        }
+        for (var introduction : introductions.values()) {
             if (!introduction.clusterId().isEmpty()) {
                 return join(self, introduction);
             }
         }
-        return new Verdict.Wait(
-                "no member of cluster " + clusterName + " responds at " + peerDirectory.contactAddresses());
+        if (mustJoin || peerDirectory.joins() || peerDirectory.hasHints()) {
+            return new Verdict.Wait(
+                    "no member of cluster " + clusterName + " responds at " + peerDirectory.contactAddresses());
+        }
+        return isSearching
+                ? new Verdict.Wait("looking for an existing cluster before forming one")
+                : found(self, introductions);
     }
 
-    /** The identity responses of all reachable nodes with this cluster name. */
-    List<Introduction> introductions(Identity self) {
+    /** The identity responses of all reachable nodes with this cluster name, by address. */
+    Map<String, Introduction> introductions(Identity self) {
         var request = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
-        var answers = peerDirectory.contactAddresses().stream()
-                .map(address -> peerClients.ask(address, request, RPC_TIMEOUT_MILLIS))
-                .toList();
-        var introductions = new ArrayList<Introduction>();
-        for (var answer : answers) {
+        var answers = new LinkedHashMap<String, CompletableFuture<PeerResponse>>();
+        peerDirectory
+                .contactAddresses()
+                .forEach(address -> answers.put(address, peerClients.ask(address, request, RPC_TIMEOUT_MILLIS)));
+        var introductions = new LinkedHashMap<String, Introduction>();
+        answers.forEach((address, answer) -> {
             var introduction = introductionOf(answer);
             if (introduction != null && introduction.cluster().equals(clusterName)) {
-                introductions.add(introduction);
+                introductions.put(address, introduction);
             }
-        }
+        });
         return introductions;
     }
 
-    private Verdict askFounders(Identity self) {
-        var request = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
-        var answers = new ArrayList<CompletableFuture<PeerResponse>>();
-        for (var other : peerDirectory.others()) {
-            answers.add(peerClients.ask(other.address(), request, RPC_TIMEOUT_MILLIS));
-        }
+    private Verdict found(Identity self, Map<String, Introduction> introductions) {
         var births = new TreeMap<>(Map.of(self.node(), self.birth()));
         var silent = new ArrayList<String>();
         var different = new ArrayList<String>();
         var unlike = new ArrayList<String>();
-        var others = peerDirectory.others();
-        for (int i = 0; i < answers.size(); i++) {
-            var introduction = introductionOf(answers.get(i));
-            if (introduction == null || !isExpected(introduction, others.get(i))) {
-                silent.add(others.get(i).node());
-            } else if (!introduction.clusterId().isEmpty()) {
-                return join(self, introduction);
+        for (var other : peerDirectory.others()) {
+            var introduction = introductions.get(other.address());
+            if (introduction == null) {
+                silent.add(other.node());
             } else if (introduction.dataGroups() != dataGroups) {
                 different.add(introduction.node() + " has " + introduction.dataGroups());
             } else if (!RestoreMark.isSame(introduction.birth(), RestoreMark.of(self.birth()))) {
@@ -161,10 +180,6 @@ public final class ClusterBootstrap {
     private static @Nullable Introduction introductionOf(CompletableFuture<PeerResponse> answer) {
         return answer.handle((value, failure) -> value instanceof Introduction introduction ? introduction : null)
                 .join();
-    }
-
-    private boolean isExpected(Introduction introduction, ClusterNode clusterNode) {
-        return introduction.cluster().equals(clusterName) && introduction.node().equals(clusterNode.node());
     }
 
     private Verdict join(Identity self, Introduction known) {

@@ -61,6 +61,7 @@ public final class ClusterMembership {
     private final LeaderLoadMonitor leaderLoadMonitor;
     private final MetadataCopy metadataCopy;
     private final NodeReplacement nodeReplacement;
+    private final FounderGuard founderGuard;
     private final int voters;
 
     /**
@@ -102,6 +103,7 @@ public final class ClusterMembership {
         this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
         this.nodeReplacement = new NodeReplacement(setup, nodeRegistry, failureDetector, leaderHints);
+        this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity());
         var registryReader = new RegistryReader(metadataCopy, groups);
         this.nodeRemoval = new NodeRemoval(
                 peerDirectory, nodeRegistry, registryReader, leaderBalancer, leaderHints, failureDetector);
@@ -157,6 +159,10 @@ public final class ClusterMembership {
 
     public AdmissionRequests admissions() {
         return admissions;
+    }
+
+    public FounderGuard founderGuard() {
+        return founderGuard;
     }
 
     public Registrar registrar() {
@@ -264,6 +270,7 @@ public final class ClusterMembership {
     public void maintain(long nowMillis) {
         var all = groups.get();
         if (!all.isEmpty()) {
+            founderGuard.tick(all.getFirst());
             nodeRemoval.tick(all);
             replicaMigration.tick(all);
             replicaAssigner.tick(all);

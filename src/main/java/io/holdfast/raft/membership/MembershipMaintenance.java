@@ -137,7 +137,7 @@ public final class MembershipMaintenance {
     boolean askOtherNodes() {
         var self = node.identity().get();
         boolean isLeaving = false;
-        for (var introduction : clusterBootstrap.introductions(self)) {
+        for (var introduction : clusterBootstrap.introductions(self).values()) {
             if (!introduction.clusterId().equals(self.clusterId())) {
                 continue;
             }

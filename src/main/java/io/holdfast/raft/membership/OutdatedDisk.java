@@ -4,7 +4,6 @@ import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
-import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.store.Identity;
@@ -32,7 +31,7 @@ public final class OutdatedDisk {
 
     private final DataDirectory data;
     private final LocalGroups groups;
-    private final PeerDirectory peerDirectory;
+    private final NodeSetup setup;
     private final PeerClients peerClients;
     private final SharedStorage sharedStorage;
     private final boolean awaitsAllNodes;
@@ -49,18 +48,18 @@ public final class OutdatedDisk {
         this.awaitsAllNodes = setup.verify().awaitAllNodes();
         this.data = data;
         this.groups = groups;
-        this.peerDirectory = setup.members();
+        this.setup = setup;
         this.peerClients = peerClients;
         this.sharedStorage = sharedStorage;
     }
 
     /** Whether the disk was outdated, so that the node now has to start as with an empty one. No group is open yet. */
     public boolean wasSetAside(Identity known, List<Prepared> prepared) {
-        var asked = new AcknowledgementCheck(peerDirectory, peerClients, known.peer(), prepared);
+        var asked = new AcknowledgementCheck(setup, peerClients, known, prepared);
         var missing = asked.missingAtStart();
         if (missing == null) {
             check = asked;
-            holdBack(awaitsAllNodes && !asked.unanswered().isEmpty());
+            holdBack(awaitsAllNodes && !asked.unansweredMembers().isEmpty());
             return false;
         }
         groups.forget();
@@ -109,7 +108,10 @@ public final class OutdatedDisk {
                     new IOException(missing)));
             return false;
         }
-        var unanswered = asked.unanswered();
+        if (!asked.isComplete()) {
+            asked.updateMembers();
+        }
+        var unanswered = asked.unansweredMembers();
         if (unanswered.isEmpty()) {
             holdBack(false);
         } else if (awaitsAllNodes && mayWarn) {
@@ -118,6 +120,6 @@ public final class OutdatedDisk {
                             + " holdfast.verify.await-all-nodes=false",
                     unanswered);
         }
-        return !unanswered.isEmpty();
+        return !asked.isComplete();
     }
 }

@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,16 @@ public final class PeerDirectory {
     private final ClusterNode self;
     private final Map<String, ClusterNode> configured;
     private final List<String> joinAddresses;
+    private final List<String> discoverAddresses;
+    private final Set<String> memberHints = ConcurrentHashMap.newKeySet();
     private volatile Map<String, ClusterNode> byNode;
+    private volatile boolean hasRegisteredPeers;
 
-    private PeerDirectory(ClusterNode self, Map<String, ClusterNode> configured, List<String> joinAddresses) {
+    private PeerDirectory(ClusterNode self, Map<String, ClusterNode> configured, ClusterProperties cluster) {
         this.self = self;
         this.configured = configured;
-        this.joinAddresses = joinAddresses;
+        this.joinAddresses = cluster.join();
+        this.discoverAddresses = cluster.discover();
         this.byNode = configured;
     }
 
@@ -61,24 +67,23 @@ public final class PeerDirectory {
             throw new ConfigurationRefusedException("holdfast.cluster.members has no entry for this node, " + node.id()
                     + "; add one such as " + node.id() + "/127.0.0.1:7080/http://127.0.0.1:8080");
         }
-        for (var address : cluster.join()) {
-            checkJoinAddress(address);
-        }
+        cluster.join().forEach(address -> checkAddress("join", address));
+        cluster.discover().forEach(address -> checkAddress("discover", address));
         if (!cluster.join().isEmpty() && (cluster.members().size() != 1)) {
             throw new ConfigurationRefusedException(
                     "with holdfast.cluster.join, holdfast.cluster.members must list only"
                             + " this node; set it to its own entry, such as " + node.id()
                             + "/10.0.0.4:7080/http://10.0.0.4:8080");
         }
-        return new PeerDirectory(self, Map.copyOf(byNode), cluster.join());
+        return new PeerDirectory(self, Map.copyOf(byNode), cluster);
     }
 
-    private static void checkJoinAddress(String address) {
+    private static void checkAddress(String property, String address) {
         try {
             PeerAddress.parse(address);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationRefusedException(
-                    "holdfast.cluster.join has '" + address
+                    "holdfast.cluster." + property + " has '" + address
                             + "'; list the PEER_HOST:PEER_PORT of nodes of the cluster, for example 10.0.0.1:7080,10.0.0.2:7080");
         }
     }
@@ -105,6 +110,7 @@ public final class PeerDirectory {
             }
         }
         byNode = known;
+        hasRegisteredPeers = !rows.isEmpty() && known.size() > 1;
     }
 
     /** Whether this node is configured to join an existing cluster, so that it never forms one. */
@@ -112,11 +118,26 @@ public final class PeerDirectory {
         return !joinAddresses.isEmpty();
     }
 
-    /** The addresses at which other members may answer: those of the known nodes, and those configured for joining. */
+    /** Notes the address of a member of this node's cluster that neither configuration nor registry may have. */
+    public void hint(String address) {
+        memberHints.add(address);
+    }
+
+    /** Whether this node has a {@linkplain #hint hint} that its cluster exists. */
+    public boolean hasHints() {
+        return !memberHints.isEmpty();
+    }
+
+    /** The addresses at which other members may answer. Guesses are omitted once the registry has named another node. */
     public List<String> contactAddresses() {
         var contactAddresses = new LinkedHashSet<String>();
         others().forEach(other -> contactAddresses.add(other.address()));
         contactAddresses.addAll(joinAddresses);
+        if (!hasRegisteredPeers) {
+            contactAddresses.addAll(memberHints);
+            contactAddresses.addAll(discoverAddresses);
+        }
+        contactAddresses.remove(self.address());
         return List.copyOf(contactAddresses);
     }
 
@@ -155,6 +176,7 @@ public final class PeerDirectory {
     /** All peer addresses in the configuration, including this node's own. */
     List<String> configuredAddresses() {
         var configuredAddresses = new ArrayList<>(joinAddresses);
+        configuredAddresses.addAll(discoverAddresses);
         configured.values().forEach(clusterNode -> configuredAddresses.add(clusterNode.address()));
         return List.copyOf(configuredAddresses);
     }

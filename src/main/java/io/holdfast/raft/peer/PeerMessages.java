@@ -66,6 +66,7 @@ public final class PeerMessages {
             PeerResponse.GuardChecked.class,
             PeerRequest.AskCommit.class,
             PeerResponse.Commit.class,
+            PeerRequest.ClusterNotice.class,
             PeerRequest.AskTime.class,
             PeerResponse.Time.class);
 

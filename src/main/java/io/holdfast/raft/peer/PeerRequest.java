@@ -177,6 +177,17 @@ public sealed interface PeerRequest {
     /** Asks a voter whether a guard holds, according to the machine of the primitive with this number. */
     record CheckGuard(int primitive, Guard guard) implements PeerRequest {}
 
+    /**
+     * Notifies a sole founder that its cluster exists. Releases up to 0.1.0-M3 do not support this request, nor the next.
+     *
+     * @param node the recipient
+     * @param address the recipient's registered address
+     * @param sender the address of the sending voter
+     */
+    record ClusterNotice(
+            String cluster, String clusterId, String node, String address, String sender, boolean isFromLeader)
+            implements PeerRequest {}
+
     /** Asks a member of a data group for the group's time. */
     record AskTime(String group) implements PeerRequest {}
 }

@@ -130,10 +130,14 @@ public final class PeerService {
 
     /**
      * Whether the request comes from this cluster. Nodes and groups have the same names in different clusters, and an
-     * address may be reassigned to a node of another cluster. A request for the node's identity is always answered.
+     * address may be reassigned to a node of another cluster. Requests about the node's identity are always answered.
      */
     private boolean isForUs(PeerRequest request, long asking) {
         long own = cluster.getAsLong();
-        return asking == own || asking == 0 || own == 0 || request instanceof PeerRequest.Introduce;
+        return asking == own
+                || asking == 0
+                || own == 0
+                || request instanceof PeerRequest.Introduce
+                || request instanceof PeerRequest.ClusterNotice;
     }
 }

@@ -24,6 +24,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -128,6 +129,19 @@ public final class DataDirectory {
     /** The term that this node has stored for the group; 0 if it has none. */
     public long storedTerm(RaftGroupId group) {
         return LogFiles.storedTerm(directory(group));
+    }
+
+    /** The group's members according to the configuration on disk; empty if there is none. */
+    public List<RaftPeer> storedMembers(RaftGroupId group) {
+        try {
+            var entry = LogEntryProto.parseFrom(LogFiles.storedConfiguration(directory(group)));
+            return ProtoUtils.toRaftPeers(entry.getConfigurationEntry().getPeersList());
+        } catch (IOException e) {
+            throw new StorageRefusedException(
+                    "the configuration in " + directory(group) + " cannot be read (" + e + "); "
+                            + RecoveryAdvice.about(root),
+                    e);
+        }
     }
 
     /** The directory in which an archive is unpacked. */

@@ -1,0 +1,99 @@
+package io.holdfast.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Ports;
+import io.holdfast.testing.Slow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+/** A cluster has grown from one node, whose configuration still lists only itself. */
+@Timeout(180)
+@Slow
+class SoleFounderTest {
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void founderNeverServesASecondCluster() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+            cluster.stop("n1");
+            FileSystemUtils.copyRecursively(cluster.data("n1"), root.resolve("alone"));
+            cluster.start("n1");
+            cluster.grow("n2", "n3");
+            var original = cluster.raftNode("n1").clusterId();
+            assertThat(exposure(cluster)).contains("set holdfast.cluster.join=127.0.0.1:");
+
+            cluster.stop("n1");
+            cluster.wipe("n1");
+            FileSystemUtils.copyRecursively(root.resolve("alone"), cluster.data("n1"));
+            cluster.start("n1");
+            awaitExit(cluster, StorageRefusedException.EXIT_CODE);
+
+            cluster.stop("n2");
+            cluster.stop("n3");
+            cluster.wipe("n1");
+            cluster.start("n1");
+            cluster.awaitReady("n1");
+            cluster.join("n2");
+            cluster.join("n3");
+            awaitExit(cluster, ConfigurationRefusedException.EXIT_CODE);
+            assertThatThrownBy(() -> cluster.start("n1"))
+                    .hasMessageContainingAll("has founded a second cluster", "holdfast.cluster.join=");
+
+            cluster.awaitLeader();
+            cluster.wipe("n1");
+            cluster.discover("n2");
+            cluster.start("n1");
+            cluster.awaitReady("n1");
+            assertThat(cluster.raftNode("n1").clusterId()).isEqualTo(original);
+            assertThat(exposure(cluster)).isNull();
+        }
+    }
+
+    @Test
+    void onlyANoticeForThisNodePreventsFounding() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0)) {
+            cluster.prepare((_, node) -> {
+                        var guard = node.clusterMembership().founderGuard();
+                        var address = node.self().address();
+                        assertThat(List.of(
+                                        notice("other", "n1", address),
+                                        notice("test", "n2", address),
+                                        notice("test", "n1", "localhost:1")))
+                                .map(guard::receive)
+                                .hasOnlyElementsOfType(PeerResponse.Declined.class);
+                        guard.receive(notice("test", "n1", address));
+                    })
+                    .start("n1");
+
+            Eventually.until(() -> cluster.raftNode("n1").waitsFor().startsWith("no member of cluster test responds"));
+        }
+    }
+
+    private static PeerRequest.ClusterNotice notice(String cluster, String node, String address) {
+        return new PeerRequest.ClusterNotice(cluster, "id", node, address, "127.0.0.1:" + Ports.free(), false);
+    }
+
+    private static String exposure(LocalCluster cluster) {
+        return cluster.raftNode("n1").clusterMembership().founderGuard().exposure();
+    }
+
+    private static void awaitExit(LocalCluster cluster, int code) {
+        Eventually.until(() -> cluster.exitCode("n1") != null, "n1 is still running");
+        assertThat(cluster.exitCode("n1")).isEqualTo(code);
+        cluster.stop("n1");
+    }
+}
