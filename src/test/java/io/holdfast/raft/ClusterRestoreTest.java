@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Owner;
@@ -17,6 +18,8 @@ import io.holdfast.lock.LockCommand.Release;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult.Granted;
+import io.holdfast.nodes.NodeCommand.PreferRegions;
+import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.testing.Eventually;
@@ -126,6 +129,9 @@ class ClusterRestoreTest {
         Path backup;
         try (var old = cluster("old", 1).startAll()) {
             fill(old);
+            Eventually.until(
+                    () -> old.raftNode("n1").clusterMembership().features().agreed() == FeatureBound.CURRENT);
+            old.submit(new PreferRegions(List.of("eu")));
             backup = save(old, "n1");
         }
         try (var restored = cluster("new", 3).restoring(backup).startAll()) {
@@ -141,6 +147,8 @@ class ClusterRestoreTest {
             var lock = restored.node("n2")
                     .read(LOCKS, (locks, _) -> locks.queries().inspect(PRINTER));
             assertThat(lock.holders().getFirst().token()).isEqualTo(token);
+            var topology = restored.node("n2").read(NodePrimitive.NODES, (nodes, _) -> nodes.topology());
+            assertThat(topology.leaderRegions()).containsExactly("eu");
         }
     }
 

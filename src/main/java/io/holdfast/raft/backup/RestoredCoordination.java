@@ -1,8 +1,11 @@
 package io.holdfast.raft.backup;
 
+import io.holdfast.core.Command;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.Stamp;
+import io.holdfast.nodes.NodeCommand.PreferRegions;
+import io.holdfast.nodes.NodeMachine;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
@@ -21,7 +24,7 @@ import java.util.List;
  * <li>All sessions have expired. After the backup a holder may have released its lock and another one taken it, and a
  * client that keeps its session alive would hold a lock that it knows nothing of.
  * <li>Stored results are discarded, so a retried lock request is executed again instead of returning an expired grant.
- * <li>The registry of nodes is empty; each founder registers itself.
+ * <li>The registry of nodes keeps only the leader regions; each founder registers itself.
  * </ul>
  */
 final class RestoredCoordination {
@@ -37,11 +40,18 @@ final class RestoredCoordination {
             Path snapshot, SnapshotHeader position, List<? extends Primitive<?, ?>> primitives, Codec codec) {
         var replica = new Replica(primitives, codec);
         replica.restore(new Stamp(position.sequence(), position.millis()));
+        var registry = new NodeMachine();
         for (var section : SnapshotFile.read(snapshot).sections()) {
-            if (section.number() != NodePrimitive.NODES.number() && section.number() < Replica.IDEMPOTENCY_SECTION) {
-                var rows = codec.rowSource(new ByteArrayInputStream(section.bytes()));
+            var rows = codec.rowSource(new ByteArrayInputStream(section.bytes()));
+            if (section.number() == NodePrimitive.NODES.number()) {
+                registry.load(rows, section.version());
+            } else if (section.number() < Replica.IDEMPOTENCY_SECTION) {
                 replica.load(section.number(), section.version(), rows);
             }
+        }
+        var regions = registry.topology().leaderRegions();
+        if (!regions.isEmpty()) {
+            apply(replica, new PreferRegions(regions));
         }
         expireSessions(replica);
         var begin = new SnapshotHeader(
@@ -62,9 +72,12 @@ final class RestoredCoordination {
         for (var session : replica.sessions().list(_ -> true, null, Integer.MAX_VALUE)) {
             var current = replica.sessions().find(session.session());
             if (current != null) {
-                var expiry = new ExpireSession(current.session(), current.generation());
-                replica.apply(new LogEntry(replica.last().millis(), List.of(new Request(null, 0, null, expiry))));
+                apply(replica, new ExpireSession(current.session(), current.generation()));
             }
         }
+    }
+
+    private static void apply(Replica replica, Command command) {
+        replica.apply(new LogEntry(replica.last().millis(), List.of(new Request(null, 0, null, command))));
     }
 }
