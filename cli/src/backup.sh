@@ -7,12 +7,12 @@ backup() {
       [ "$2" != --from-disk ] || misused "backup save --from-disk needs a data directory and a file"
       "backup_$1" "$2"
       ;;
-    4/save)
-      [ "$2" = --from-disk ] || misused "usage: backup save FILE, or backup save --from-disk DIR FILE"
-      [ "$4" != - ] || misused "backup save --from-disk cannot write to standard output: specify a file"
+    */save)
+      if [ $# -lt 4 ] || [ "$2" != --from-disk ]; then misused "usage: backup save FILE, or backup save --from-disk DIR... FILE"; fi
+      [ "${!#}" != - ] || misused "backup save --from-disk cannot write to standard output: specify a file"
       run_server backup "$@"
       ;;
-    *) misused "usage: backup save|verify|inspect|restore FILE, or backup save --from-disk DIR FILE" ;;
+    *) misused "usage: backup save|verify|inspect|restore FILE, or backup save --from-disk DIR... FILE" ;;
   esac
 }
 

@@ -66,9 +66,9 @@ Definitions and backups:
                              show how the file (- for standard input) differs from the cluster, then create and update what it
                              defines; deletes nothing. A dry run only shows the differences
   holdfast backup save FILE                back up all data while the cluster keeps running; - writes to standard output
-  holdfast backup save --from-disk DIR FILE
-                             back up the data directory of a stopped node, after a majority is permanently lost; set
-                             HOLDFAST_JAR to the server's jar
+  holdfast backup save --from-disk DIR... FILE
+                             back up the data directories of stopped nodes, after a group has permanently lost its majority;
+                             takes each group's most advanced replica. Set HOLDFAST_JAR to the server's jar
   holdfast backup verify FILE              verify a backup, and show its cluster and creation time; - reads standard input
   holdfast backup inspect FILE             verify a backup, and show the sizes of its groups, queues and caches
   holdfast backup restore FILE [--nodes N]

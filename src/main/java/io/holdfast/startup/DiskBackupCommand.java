@@ -18,7 +18,7 @@ import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** {@code backup save --from-disk DIR FILE}: writes a backup without starting a node. */
+/** {@code backup save --from-disk DIR... FILE}: writes a backup without starting a node. */
 final class DiskBackupCommand {
 
     static final String NAME = "backup";
@@ -30,27 +30,40 @@ final class DiskBackupCommand {
 
     /** Returns the exit code. */
     static int run(List<String> arguments, PrintStream out, PrintStream err) {
-        if (arguments.size() != WORDS.size() + 2
+        if (arguments.size() < WORDS.size() + 2
                 || !arguments.subList(0, WORDS.size()).equals(WORDS)) {
-            err.println("holdfast: the only supported command is: backup save --from-disk DIR FILE");
+            err.println("holdfast: the only supported command is: backup save --from-disk DIR... FILE");
             return JarCommands.USAGE_ERROR;
         }
         LoggingSystem.get(DiskBackupCommand.class.getClassLoader())
                 .setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.ERROR);
         try {
-            var root = Path.of(arguments.get(WORDS.size()));
+            var roots = arguments.subList(WORDS.size(), arguments.size() - 1);
             var archive = Path.of(arguments.getLast());
-            var indexes = new DiskBackup(root, primitives()).save(archive);
-            indexes.forEach((group, index) -> out.println(group + " ends at log index " + index));
+            new DiskBackup(roots.stream().map(Path::of).toList(), primitives())
+                    .save(archive)
+                    .forEach((group, selection) -> print(group, selection, out));
             out.printf(
-                    "Saved %s in %s, %d KB. Changes that had not reached this node are not in it.%n",
-                    root, archive, Files.size(archive) / 1_024);
+                    "Saved %s in %s, %d KB. Changes that had not reached %s are not in it.%n",
+                    String.join(", ", roots),
+                    archive,
+                    Files.size(archive) / 1_024,
+                    roots.size() == 1 ? "this node" : "the saved replicas");
             return 0;
         } catch (IOException | RuntimeException e) {
             err.println(
                     "holdfast: nothing was saved: " + (e instanceof DiskBackup.RefusedException ? e.getMessage() : e));
             return FAILED;
         }
+    }
+
+    private static void print(String group, DiskBackup.Selection selection, PrintStream out) {
+        out.println(group + " ends at log index " + selection.saved().index());
+        for (var replica : selection.candidates()) {
+            out.println("  term " + replica.term() + ", index " + replica.index() + " in " + replica.directory()
+                    + (replica.equals(selection.saved()) ? " (saved)" : ""));
+        }
+        selection.rejections().forEach(reason -> out.println("  skipped: " + reason));
     }
 
     /**

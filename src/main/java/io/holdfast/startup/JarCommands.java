@@ -18,11 +18,11 @@ public final class JarCommands {
 
     private static final String HELP = """
             Usage: java -jar holdfast.jar [--PROPERTY=VALUE ...]
-                   java -jar holdfast.jar backup save --from-disk DIR FILE
+                   java -jar holdfast.jar backup save --from-disk DIR... FILE
                    java -jar holdfast.jar --help | --version [--verbose]
 
             Starts a Holdfast node. By default it is a cluster of its own, on loopback, without authentication.
-            "backup save" instead writes a backup from the data directory of a stopped node.
+            "backup save" instead writes a backup from the data directories of stopped nodes.
 
             Common properties, with their defaults:
               --server.address=127.0.0.1               HTTP address

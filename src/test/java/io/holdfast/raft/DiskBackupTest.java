@@ -20,15 +20,18 @@ import io.holdfast.raft.backup.DiskBackup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.session.SessionCommand;
+import io.holdfast.store.FormerMembership;
 import io.holdfast.store.Identity;
 import io.holdfast.store.SnapshotCopy;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +41,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.FileSystemUtils;
 
-/** Tests backups taken from the data directory of the only surviving node. */
+/** Tests backups taken from the data directories of surviving nodes. */
 @Timeout(180)
 @Slow
 class DiskBackupTest {
@@ -64,30 +67,49 @@ class DiskBackupTest {
             cluster.group("n1", 0).submit(request(new StoreTestPrimitive.Fill(0, 50, 1_000, 1)));
             token = acquire(cluster, 1);
             cluster.raftNode("n1").backup().take().close();
-            cluster.group("n1", 0).submit(request(new StoreTestPrimitive.Fill(40, 30, 1_000, 2)));
+            copyAsCrashed(cluster, root.resolve("lagging"));
+            for (int key = 40; key < 70; key++) {
+                cluster.group("n1", 0).submit(request(new StoreTestPrimitive.Fill(key, 1, 1_000, 2)));
+            }
 
             inventory = inventory(cluster, "n1");
             assertThatIOException()
-                    .isThrownBy(() -> new DiskBackup(cluster.data("n1"), PRIMITIVES).save(root.resolve("early.tar")))
+                    .isThrownBy(() ->
+                            new DiskBackup(List.of(cluster.data("n1")), PRIMITIVES).save(root.resolve("early.tar")))
                     .withMessageContaining("stop its node first");
-            for (var group : cluster.raftNode("n1").groups()) {
-                var directory = group.division()
-                        .getRaftStorage()
-                        .getStorageDir()
-                        .getRoot()
-                        .toPath();
-                for (var part : List.of("current", "sm")) {
-                    copy(
-                            directory.resolve(part),
-                            crashed.resolve(cluster.data("n1").relativize(directory))
-                                    .resolve(part));
-                }
-            }
+            copyAsCrashed(cluster, crashed);
+            // Only a stop is certain to store the durable index.
             cluster.stop("n1");
-            for (var file : List.of("identity.json", "durable-coordination", "durable-data-0")) {
-                Files.copy(cluster.data("n1").resolve(file), crashed.resolve(file));
+            Files.copy(
+                    cluster.data("n1").resolve("durable-data-0"),
+                    crashed.resolve("durable-data-0"),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static void copyAsCrashed(LocalCluster cluster, Path target) throws IOException {
+        var data = cluster.data("n1");
+        Files.createDirectories(target);
+        for (var file : List.of("identity.json", "durable-coordination", "durable-data-0")) {
+            Files.copy(data.resolve(file), target.resolve(file));
+        }
+        for (var group : List.of("coordination", "data-0")) {
+            for (var part : List.of("current", "sm")) {
+                copy(
+                        directoryOf(data, group).resolve(part),
+                        directoryOf(target, group).resolve(part));
             }
         }
+    }
+
+    private static Path directoryOf(Path data, String group) {
+        return new DataDirectory(data)
+                .directory(LocalGroups.idOf(Identity.load(data).clusterId(), group));
+    }
+
+    private Path copyOfCrashed(String name) throws IOException {
+        copy(crashed, work.resolve(name));
+        return work.resolve(name);
     }
 
     private static Request request(Command command) {
@@ -127,7 +149,8 @@ class DiskBackupTest {
         var before = contentOf(crashed);
         var archive = work.resolve("backup.tar");
 
-        assertThat(new DiskBackup(crashed, PRIMITIVES).save(archive)).containsOnlyKeys("coordination", "data-0");
+        assertThat(new DiskBackup(List.of(crashed), PRIMITIVES).save(archive))
+                .containsOnlyKeys("coordination", "data-0");
 
         assertThat(contentOf(crashed)).isEqualTo(before);
         assertThat(work.toFile().list()).containsExactly("backup.tar");
@@ -141,6 +164,73 @@ class DiskBackupTest {
         }
     }
 
+    @Test
+    void eachGroupIsTakenFromItsMostAdvancedUsableReplica() throws IOException {
+        var voter = copyOfCrashed("voter");
+        SnapshotCopy.deleteAll(directoryOf(voter, "data-0"));
+        var dataNode = copyOfCrashed("data-node");
+        SnapshotCopy.deleteAll(directoryOf(dataNode, "coordination"));
+        var damaged = copyOfCrashed("damaged");
+        Files.write(directoryOf(damaged, "data-0").resolve("current/log_inprogress_0"), new byte[0]);
+        var lagging = root.resolve("lagging");
+        var archive = work.resolve("backup.tar");
+
+        var groups = new DiskBackup(List.of(voter, lagging, damaged, dataNode, lagging), PRIMITIVES).save(archive);
+
+        assertThat(groups.get("coordination").saved().directory()).isEqualTo(voter);
+        assertThat(groups.get("data-0").saved().directory()).isEqualTo(dataNode);
+        assertThat(groups.get("data-0").rejections())
+                .singleElement()
+                .asString()
+                .contains(damaged.toString(), "is damaged");
+        try (var restored = new LocalCluster(work.resolve("new"), 1, PRIMITIVES)
+                .restoring(archive)
+                .startAll()) {
+            assertThat(inventory(restored, "n1")).isEqualTo(inventory);
+        }
+    }
+
+    @Test
+    void aLaterTermWinsOverALongerLog() throws IOException {
+        Path successor;
+        try (var cluster = new LocalCluster(work.resolve("later"), 1, PRIMITIVES)) {
+            successor = cluster.data("n1");
+            copy(root.resolve("lagging"), successor);
+            cluster.startAll();
+        }
+
+        var group = new DiskBackup(List.of(crashed, successor), PRIMITIVES)
+                .save(work.resolve("backup.tar"))
+                .get("data-0");
+
+        assertThat(group.saved().directory()).isEqualTo(successor);
+        assertThat(group.saved().index())
+                .isLessThan(group.candidates().getFirst().index());
+    }
+
+    @Test
+    void aReplicaThatHasReturnedToItsNodeIsSaved() throws IOException {
+        var data = copyOfCrashed("data");
+        new FormerMembership(1, "", 1, true).store(data.resolve("absent-data-0"));
+
+        assertThat(new DiskBackup(List.of(data), PRIMITIVES).save(work.resolve("backup.tar")))
+                .containsKey("data-0");
+    }
+
+    @Test
+    void disksOfDifferentClustersAreRefused() throws IOException {
+        var foreign = copyOfCrashed("foreign");
+        var identity = foreign.resolve("identity.json");
+        Files.writeString(
+                identity,
+                Files.readString(identity).replace(Identity.load(foreign).clusterId(), new UUID(1, 1).toString()));
+
+        assertThatIOException()
+                .isThrownBy(
+                        () -> new DiskBackup(List.of(crashed, foreign), PRIMITIVES).save(work.resolve("backup.tar")))
+                .withMessageContaining("different clusters");
+    }
+
     interface Damage {
         void to(Path data, Path group) throws IOException;
     }
@@ -152,6 +242,10 @@ class DiskBackupTest {
     static List<Arguments> refusals() {
         return List.of(
                 refusal("no readable identity.json", (data, _) -> Files.delete(data.resolve("identity.json"))),
+                refusal("durable-data-0 is missing", (data, _) -> Files.delete(data.resolve("durable-data-0"))),
+                refusal(
+                        "had not yet received",
+                        (data, _) -> new FormerMembership(1, "", 1_000, true).store(data.resolve("absent-data-0"))),
                 refusal("no replica of data-0", (_, group) -> SnapshotCopy.deleteAll(group)),
                 refusal(
                         "data-0 has diverged",
@@ -168,16 +262,12 @@ class DiskBackupTest {
     @MethodSource("refusals")
     void aDiskThatCannotBeSavedCompletelyIsRefusedAndNothingIsWritten(String message, Damage damage)
             throws IOException {
-        var data = work.resolve("data");
-        copy(crashed, data);
-        damage.to(
-                data,
-                new DataDirectory(data)
-                        .directory(LocalGroups.idOf(Identity.load(data).clusterId(), "data-0")));
+        var data = copyOfCrashed("data");
+        damage.to(data, directoryOf(data, "data-0"));
         var before = work.toFile().list();
 
         assertThatExceptionOfType(DiskBackup.RefusedException.class)
-                .isThrownBy(() -> new DiskBackup(data, PRIMITIVES).save(work.resolve("backup.tar")))
+                .isThrownBy(() -> new DiskBackup(List.of(data), PRIMITIVES).save(work.resolve("backup.tar")))
                 .withMessageContaining(message)
                 .withMessageNotContaining(".work-");
 

@@ -2,20 +2,11 @@ package io.holdfast.raft.backup;
 
 import io.holdfast.backup.ArchiveDescription;
 import io.holdfast.backup.ArchiveWriter;
-import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.core.Primitive;
-import io.holdfast.core.Scope;
 import io.holdfast.raft.group.LocalGroups;
-import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.store.AtomicFile;
-import io.holdfast.store.GroupCopy;
 import io.holdfast.store.Identity;
-import io.holdfast.store.RecoveryAdvice;
 import io.holdfast.store.SnapshotCopy;
-import io.holdfast.store.StoreDirectory;
-import io.holdfast.store.StoreMemory;
-import io.holdfast.store.UnsafeStorageException;
-import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -23,48 +14,73 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.ratis.protocol.RaftGroupId;
 
-/** Writes an ordinary backup from the data directory of a stopped node, which it does not change. */
+/**
+ * Writes an ordinary backup from the data directories of stopped nodes, which it does not change. Each group is taken
+ * from the replica that would win a Raft election: its last entry has the highest term, and then the highest index.
+ */
 public final class DiskBackup {
 
-    /** The directory cannot be saved; the message names the cause and the remedy. */
+    /** The directories cannot be saved; the message names the cause and the remedy. */
     public static final class RefusedException extends IOException {
 
         private static final long serialVersionUID = 1L;
 
-        private RefusedException(String message) {
+        RefusedException(String message) {
             super(message);
         }
     }
 
-    private final Path root;
-    private final DataDirectory data;
-    private final List<Primitive<?, ?>> primitives;
-    private final Codec codec;
+    /** A usable replica, with the term and index of its last entry. */
+    public record Candidate(Path directory, long term, long index) {
 
-    /** @param primitives all primitives of the node, ordered by number */
-    public DiskBackup(Path root, List<Primitive<?, ?>> primitives) {
-        this.root = root;
-        this.data = new DataDirectory(root);
+        boolean isAheadOf(Candidate other) {
+            return term == other.term ? index > other.index : term > other.term;
+        }
+    }
+
+    /**
+     * The replicas of one group.
+     *
+     * @param candidates the usable ones, including the saved one
+     * @param rejections why each of the others is unusable
+     */
+    public record Selection(Candidate saved, List<Candidate> candidates, List<String> rejections) {}
+
+    private static final String REMEDY = ": add the directories of other nodes, or use the last backup";
+
+    private final List<Path> roots;
+    private final List<Primitive<?, ?>> primitives;
+
+    /**
+     * @param roots at least one data directory; of equally advanced replicas, the first is saved
+     * @param primitives all primitives of a node, ordered by number
+     */
+    public DiskBackup(List<Path> roots, List<Primitive<?, ?>> primitives) {
+        this.roots = List.copyOf(roots);
         this.primitives = primitives;
-        this.codec = new Codec(primitives);
     }
 
     /**
      * Writes the archive, which exists only if this method returns normally. Temporary files are created next to it.
      *
-     * @return the index of the last log entry of each group, by the group's name
+     * @return the selection for each group, by the group's name
      */
-    public Map<String, Long> save(Path archive) throws IOException {
-        var identity = identity();
+    public Map<String, Selection> save(Path archive) throws IOException {
+        var disks = openDisks();
+        var identity = disks.getFirst().identity();
         var names = LocalGroups.names(identity.dataGroups());
-        for (var name : names) {
-            requireUsable(name, LocalGroups.idOf(identity.clusterId(), name));
+        var missing = names.stream()
+                .filter(name -> disks.stream().noneMatch(disk -> disk.hasReplica(name)))
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new RefusedException(
+                    "there is no replica of " + String.join(", ", missing) + " in " + roots + REMEDY);
         }
         var parent = Objects.requireNonNull(archive.toAbsolutePath().getParent());
         if (Files.exists(archive)) {
@@ -75,10 +91,10 @@ public final class DiskBackup {
                     "cannot write " + archive + ": specify a file in a directory that this user can write");
         }
         var work = Files.createTempDirectory(parent, archive.getFileName() + ".work-");
-        try (var memory = new StoreMemory()) {
-            var indexes = new LinkedHashMap<String, Long>();
+        try {
+            var selections = new LinkedHashMap<String, Selection>();
             for (var name : names) {
-                indexes.put(name, replay(name, LocalGroups.idOf(identity.clusterId(), name), work, memory));
+                selections.put(name, select(name, disks, work));
             }
             var written = work.resolve("archive");
             AtomicFile.write(written, out -> pack(identity, names, work, out));
@@ -86,62 +102,53 @@ public final class DiskBackup {
                 Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rw-------"));
             }
             AtomicFile.move(written, archive);
-            return indexes;
+            return selections;
         } finally {
             SnapshotCopy.deleteAll(work);
         }
     }
 
-    private Identity identity() throws RefusedException {
-        var identity = data.knownIdentity();
-        if (identity == null) {
-            throw new RefusedException(
-                    root
-                            + " has no readable identity.json: specify the data directory of a node, as a user who can read it");
+    private List<NodeDisk> openDisks() throws IOException {
+        var disks = new ArrayList<NodeDisk>();
+        for (var root : roots) {
+            disks.add(new NodeDisk(root));
+            if (!disks.getLast()
+                    .identity()
+                    .clusterId()
+                    .equals(disks.getFirst().identity().clusterId())) {
+                throw new RefusedException(roots.getFirst() + " and " + root
+                        + " belong to different clusters: specify the directories of one");
+            }
         }
-        if (identity.clusterId().isEmpty()) {
-            throw new RefusedException(
-                    root + " belongs to a node that has not joined a cluster: use another node's disk");
-        }
-        return identity;
+        return disks;
     }
 
-    private void requireUsable(String name, RaftGroupId id) throws IOException {
-        if (!data.hasLog(id) || data.formerMembership(name) != null) {
-            throw new RefusedException(root + " has no replica of " + name
-                    + ": use the disk of a node that has all groups, or the last backup");
+    /** Replays every replica, which also reveals damage, and leaves the most advanced one in the group's directory. */
+    private Selection select(String group, List<NodeDisk> disks, Path work) throws IOException {
+        var candidates = new ArrayList<Candidate>();
+        var rejections = new ArrayList<String>();
+        Candidate best = null;
+        for (var disk : disks.stream().filter(each -> each.hasReplica(group)).toList()) {
+            var replayed = Files.createDirectory(work.resolve("candidate"));
+            try {
+                var last = disk.replay(group, primitives, replayed);
+                var candidate = new Candidate(disk.root(), last.getTerm(), last.getIndex());
+                candidates.add(candidate);
+                if (best == null || candidate.isAheadOf(best)) {
+                    best = candidate;
+                    SnapshotCopy.deleteAll(work.resolve(group));
+                    Files.move(replayed, work.resolve(group));
+                }
+            } catch (RefusedException e) {
+                rejections.add(String.valueOf(e.getMessage()));
+            } finally {
+                SnapshotCopy.deleteAll(replayed);
+            }
         }
-        if (GroupCopy.isInUse(data.directory(id))) {
-            throw new RefusedException(root + " is in use: stop its node first");
+        if (best == null) {
+            throw new RefusedException(String.join("; ", rejections) + REMEDY);
         }
-        var divergence = data.divergence(name);
-        if (divergence != null && divergence.verdict() == ReplicaVerdict.DIVERGED) {
-            throw new RefusedException("the replica of " + name + " has diverged (" + divergence.evidence()
-                    + "): use another node's disk, or delete " + data.divergenceFile(name) + " to save it anyway");
-        }
-    }
-
-    private long replay(String name, RaftGroupId id, Path work, StoreMemory memory) throws IOException {
-        var copy = work.resolve("copy-" + name);
-        var scope = name.equals(LocalGroups.COORDINATION) ? Scope.COORDINATION : Scope.DATA;
-        try {
-            var group = GroupCopy.of(data.directory(id), data.durableFile(name), copy);
-            var stores = scope == Scope.DATA ? new StoreDirectory(copy, root, memory, _ -> {}) : null;
-            return ReplayedGroup.write(
-                    group,
-                    LocalGroups.living(scope, primitives),
-                    codec,
-                    stores,
-                    Files.createDirectory(work.resolve(name)));
-        } catch (UnsafeStorageException e) {
-            var damage = String.valueOf(e.getMessage())
-                    .replace("; " + RecoveryAdvice.about(copy), "")
-                    .replace(copy.toString(), data.directory(id).toString());
-            throw new RefusedException("the replica of " + name + " is damaged (" + damage
-                    + "): use another node's disk, or the last backup");
-        } finally {
-            SnapshotCopy.deleteAll(copy);
-        }
+        return new Selection(best, candidates, rejections);
     }
 
     private static void pack(Identity identity, List<String> names, Path work, OutputStream out) throws IOException {

@@ -46,9 +46,9 @@ final class ReplayedGroup {
      *
      * @param stores where the database is built; null if the group has none
      * @param target an empty directory
-     * @return the index of the last entry
+     * @return the term and index of the last entry
      */
-    static long write(
+    static TermIndex write(
             GroupCopy group,
             List<Primitive<?, ?>> primitives,
             Codec codec,
@@ -65,7 +65,7 @@ final class ReplayedGroup {
             }
             group.readLog(replayed::apply);
             replayed.save(opened, target);
-            return replayed.last.getIndex();
+            return replayed.last;
         }
     }
 
