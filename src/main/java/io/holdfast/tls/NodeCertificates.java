@@ -1,12 +1,14 @@
 package io.holdfast.tls;
 
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.Arrays;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
@@ -19,11 +21,12 @@ public final class NodeCertificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCertificates.class);
 
-    private record Pair(X509ExtendedKeyManager key, X509ExtendedTrustManager trust) {}
+    private record Material(X509ExtendedKeyManager key, X509ExtendedTrustManager trust, KeyStore keyStore) {}
 
-    private volatile Pair current;
+    private volatile Material current;
+    private volatile @Nullable String host;
 
-    private NodeCertificates(Pair first) {
+    private NodeCertificates(Material first) {
         current = first;
     }
 
@@ -33,18 +36,20 @@ public final class NodeCertificates {
     }
 
     /** Both stores are required: a bundle without an authority of its own would trust all public ones. */
-    private static Pair read(SslBundle bundle) {
+    private static Material read(SslBundle bundle) {
         var stores = bundle.getStores();
-        if (stores.getKeyStore() == null) {
+        var keyStore = stores.getKeyStore();
+        if (keyStore == null) {
             throw new UnusableBundleException("a certificate and its key");
         }
         if (stores.getTrustStore() == null) {
             throw new UnusableBundleException("a CA certificate");
         }
         var managers = bundle.getManagers();
-        return new Pair(
+        return new Material(
                 first(X509ExtendedKeyManager.class, managers.getKeyManagers()),
-                first(X509ExtendedTrustManager.class, managers.getTrustManagers()));
+                first(X509ExtendedTrustManager.class, managers.getTrustManagers()),
+                keyStore);
     }
 
     private static <T> T first(Class<T> kind, Object[] managers) {
@@ -60,8 +65,34 @@ public final class NodeCertificates {
         try {
             current = read(bundle);
             LOG.info("the certificates have changed: new connections between nodes use them");
+            checkHost();
         } catch (RuntimeException e) {
             LOG.error("the certificates have changed and cannot be used: the old ones stay in use", e);
+        }
+    }
+
+    /**
+     * Logs an error, now and after each renewal, if the certificate lacks the host that other nodes connect to. The node
+     * keeps running: it may have no peers, and a renewal corrects the certificate without a restart.
+     */
+    public void expectHost(String peerHost) {
+        host = peerHost;
+        checkHost();
+    }
+
+    private void checkHost() {
+        var expected = host;
+        try {
+            var names = CertificateNames.of(current.keyStore());
+            if (expected != null && !names.includes(expected)) {
+                LOG.error(
+                        "the certificate in holdfast.tls.bundle does not name {}, so other nodes cannot connect to this node;"
+                                + " issue one that includes this host. It names only {}",
+                        expected,
+                        names);
+            }
+        } catch (GeneralSecurityException e) {
+            LOG.warn("cannot read the host names of the certificate in holdfast.tls.bundle", e);
         }
     }
 

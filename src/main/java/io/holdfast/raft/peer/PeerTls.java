@@ -1,6 +1,7 @@
 package io.holdfast.raft.peer;
 
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.raft.transport.PeerChannel;
 import io.holdfast.tls.NodeCertificates;
 import java.util.List;
@@ -35,12 +36,18 @@ public final class PeerTls {
     }
 
     /**
-     * Refuses a configuration that would have nodes communicate in plain text across a network.
+     * Refuses a configuration that would have nodes communicate in plain text across a network, and reports a
+     * certificate that lacks this node's host.
      *
      * @param trusted whether the network itself is protected
      */
     public void check(PeerDirectory peerDirectory, boolean trusted) {
-        if (certificates != null || trusted) {
+        if (certificates != null) {
+            certificates.expectHost(
+                    PeerAddress.parse(peerDirectory.self().address()).host());
+            return;
+        }
+        if (trusted) {
             return;
         }
         for (var address : peerDirectory.configuredAddresses()) {
