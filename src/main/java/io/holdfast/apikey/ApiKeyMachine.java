@@ -116,6 +116,11 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand>, MetadataMach
         return keys.values().stream().anyMatch(ApiKeyMachine::isAdmin);
     }
 
+    /** The unrestricted admin keys, in order of id. */
+    public List<ApiKeyView> admins() {
+        return keys.values().stream().filter(ApiKeyMachine::isAdmin).toList();
+    }
+
     public @Nullable ApiKeyView find(ApiKeyId key) {
         return keys.get(key);
     }

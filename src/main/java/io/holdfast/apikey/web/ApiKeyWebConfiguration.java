@@ -14,12 +14,14 @@ import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** Registers the API key primitive, the authentication by key, and their contributions to the HTTP API. */
 @Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(KeyRecoveryProperties.class)
 class ApiKeyWebConfiguration {
 
     @Bean

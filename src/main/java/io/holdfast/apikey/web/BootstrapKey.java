@@ -2,25 +2,36 @@ package io.holdfast.apikey.web;
 
 import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 
+import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyCommand.Begin;
-import io.holdfast.apikey.ApiKeyMachine;
+import io.holdfast.apikey.ApiKeyCommand.Create;
+import io.holdfast.apikey.ApiKeyCommand.Revoke;
+import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.apikey.ApiKeyResult;
+import io.holdfast.apikey.ApiKeyView;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.core.Access;
 import io.holdfast.core.Request;
+import io.holdfast.core.Result;
 import io.holdfast.web.AccessProperties;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * Creates the first admin key if authentication is required and no such key exists yet. The leader writes it to its
- * log, unless the key was configured. It stops as soon as there is an unrestricted admin key.
+ * Ensures that a cluster with authentication has an unrestricted admin key. The leader creates the configured key, or
+ * else generates one and logs it. A configured key that may have been revoked is created only to replace a key that the
+ * operator names.
  */
 @Component
 final class BootstrapKey implements SmartLifecycle {
@@ -28,23 +39,43 @@ final class BootstrapKey implements SmartLifecycle {
     static final String PRINCIPAL = "admin";
 
     private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration IDLE_TICK = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapKey.class);
 
     private final CoordinationGroup coordinationGroup;
     private final ApiKeyGenerator apiKeyGenerator;
     private final @Nullable BearerKey configured;
     private final boolean required;
-    private final PeriodicTask task = new PeriodicTask("first-key", TICK, this::tick);
+    private final @Nullable ApiKeyId lost;
+    private final UsedAdminKeys used;
+    private final PeriodicTask task =
+            PeriodicTask.selfPaced("first-key", IDLE_TICK, () -> ensureKey() ? IDLE_TICK : TICK);
 
-    BootstrapKey(CoordinationGroup coordinationGroup, ApiKeyGenerator apiKeyGenerator, AccessProperties access) {
+    /** Whether the last check of the current state left nothing to do while an admin key exists. */
+    private boolean isSettled;
+
+    private String lastWarning = "";
+
+    BootstrapKey(
+            CoordinationGroup coordinationGroup,
+            ApiKeyGenerator apiKeyGenerator,
+            AccessProperties access,
+            KeyRecoveryProperties recovery,
+            Environment environment) {
+        this.lost = recovery.lostKey();
+        this.used = new UsedAdminKeys(NodeDirectory.of(environment));
         this.coordinationGroup = coordinationGroup;
         this.apiKeyGenerator = apiKeyGenerator;
         this.required = access.isRequired();
         var text = access.firstKey();
         this.configured = text == null ? null : BearerKey.parse(text);
         if (text != null && configured == null) {
-            throw new IllegalArgumentException(
+            throw new KeySettingException(
                     "holdfast.security.admin-key is not a valid key; generate one with ./holdfast keys mint");
+        }
+        if (lost != null && (!required || configured == null || configured.key().equals(lost))) {
+            throw new KeySettingException(KeyRecoveryProperties.PROPERTY + " requires authentication, and a new"
+                    + " holdfast.security.admin-key with another id; generate one with ./holdfast keys mint");
         }
     }
 
@@ -55,42 +86,116 @@ final class BootstrapKey implements SmartLifecycle {
         }
     }
 
-    private void tick() {
-        try {
-            if (ensureKey()) {
-                task.finish();
-            }
-        } catch (RuntimeException e) {
-            LOG.error("cannot create the first admin key; restart this node to retry", e);
-            task.finish();
-        }
-    }
-
-    /** Whether there is an unrestricted admin key; creates one if necessary and possible. */
+    /** Creates or replaces a key if necessary and possible; returns whether nothing remains to be done. */
     boolean ensureKey() {
         try {
-            return coordinationGroup.readLocal(KEYS, (all, _) -> all.hasAdmin())
-                    || (coordinationGroup.leads() && begin());
+            if (!isSettled || !coordinationGroup.readLocal(KEYS, (all, _) -> all.hasAdmin())) {
+                isSettled = reconcile();
+            }
+            return isSettled;
         } catch (ClusterException _) {
             return false;
         }
     }
 
-    private boolean begin() {
-        // This node's copy may lag behind, so read linearizably before creating a key.
-        if (coordinationGroup.read(KEYS, (ApiKeyMachine all, long _) -> all.hasAdmin())) {
-            return true;
+    private boolean reconcile() {
+        if (coordinationGroup.leads()) {
+            var before = admins();
+            if (before.isEmpty()) {
+                begin();
+            } else if (configured != null && lost != null && hasLostKey(before)) {
+                replace(lost, configured);
+            }
+        }
+        var admins = admins();
+        if (admins.isEmpty() || hasLostKey(admins)) {
+            return false;
+        }
+        if (configured != null) {
+            used.add(coordinationGroup.view().clusterId(), configured.key());
+            if (!isAmong(admins, configured)) {
+                warn(
+                        "holdfast.security.admin-key is not a key of this cluster, or not an admin, and has no effect. If it was"
+                                + " revoked, no action is needed. If it is new and an admin key is lost, set "
+                                + KeyRecoveryProperties.PROPERTY
+                                + " on all nodes to the id of the lost key, one of: "
+                                + admins.stream()
+                                        .map(key -> key.key() + " (" + key.principal() + ")")
+                                        .collect(Collectors.joining(", ")));
+            }
+        }
+        return true;
+    }
+
+    /** Reads linearizably, because this node's copy may lag behind. */
+    private List<ApiKeyView> admins() {
+        return coordinationGroup.read(KEYS, (all, _) -> all.admins());
+    }
+
+    private boolean hasLostKey(List<ApiKeyView> admins) {
+        return admins.stream().anyMatch(key -> key.key().equals(lost));
+    }
+
+    private static boolean isAmong(List<ApiKeyView> admins, BearerKey token) {
+        return admins.stream()
+                .anyMatch(key -> key.key().equals(token.key()) && key.hash().matches(token.hash()));
+    }
+
+    private void begin() {
+        if (configured != null && used.contains(coordinationGroup.view().clusterId(), configured.key())) {
+            warn(
+                    "the last admin key has expired, and holdfast.security.admin-key is not used again, because it may have"
+                            + " been revoked; configure a new one from ./holdfast keys mint, and restart the nodes");
+            return;
         }
         var token = configured == null ? apiKeyGenerator.generate() : configured;
-        var begin = new Begin(token.key(), PRINCIPAL, token.hash());
-        var result = coordinationGroup.submit(new Request(null, 0, null, begin)).result();
+        var result = create(token, principal -> new Begin(token.key(), principal, token.hash()));
         if (result instanceof ApiKeyResult.Created && configured == null) {
             LOG.warn(
                     "created the first admin key. It is shown only once: create other keys with it, then revoke"
                             + " it. key={}",
-                    Objects.requireNonNull(token).token());
+                    token.token());
         }
-        return true;
+    }
+
+    /** The old key is revoked last, so that the next leader completes an interrupted replacement. */
+    private void replace(ApiKeyId old, BearerKey token) {
+        if (!isAmong(admins(), token)) {
+            create(token, principal -> new Create(token.key(), principal, token.hash(), Access.ALL, 0));
+        }
+        if (submit(new Revoke(old)) instanceof ApiKeyResult.Revoked) {
+            LOG.warn(
+                    "replaced the admin key {} with {}; {} can be removed",
+                    old,
+                    token.key(),
+                    KeyRecoveryProperties.PROPERTY);
+        }
+    }
+
+    /** Uses a principal of its own for the key if the usual one has the maximum number of keys. */
+    private Result create(BearerKey token, Function<String, ApiKeyCommand> forPrincipal) {
+        var result = submit(forPrincipal.apply(PRINCIPAL));
+        if (result.equals(new ApiKeyResult.Refused(ApiKeyResult.Reason.LIVE_MAX))) {
+            result = submit(forPrincipal.apply(PRINCIPAL + '-' + token.key()));
+        }
+        if (result instanceof ApiKeyResult.Refused(var reason)) {
+            throw new IllegalStateException("cannot create the admin key " + token.key() + ": "
+                    + (reason == ApiKeyResult.Reason.TAKEN
+                            ? "its id is in use; configure a new one from ./holdfast keys mint"
+                            : "the cluster has the maximum number of keys"));
+        }
+        return result;
+    }
+
+    private Result submit(ApiKeyCommand command) {
+        return coordinationGroup.submit(new Request(null, 0, null, command)).result();
+    }
+
+    private void warn(String message) {
+        if (!message.equals(lastWarning)) {
+            lastWarning = message;
+            LOG.warn("{}", message);
+        }
     }
 
     @Override

@@ -3,28 +3,50 @@ package io.holdfast.apikey.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.apikey.ApiKeyCommand;
+import io.holdfast.apikey.ApiKeyHash;
+import io.holdfast.apikey.ApiKeyId;
 import io.holdfast.apikey.ApiKeyPrimitive;
+import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
+import io.holdfast.core.NodeFiles;
+import io.holdfast.core.Request;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.AccessProperties.Authentication;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.RandomIds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.mock.env.MockEnvironment;
 
-/** Tests the creation of the first admin key. */
+/** Tests the creation and recovery of the admin key. */
 @ExtendWith(OutputCaptureExtension.class)
 class BootstrapKeyTest {
 
     private static final Pattern SHOWN = Pattern.compile("key=(hf_[0-9a-f]{16}_[A-Za-z0-9_-]{43})");
     private static final String GIVEN = "hf_0123456789abcdef_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8";
+    private static final String GIVEN_ID = "0123456789abcdef";
+    private static final String CHANGED = GIVEN.replace(GIVEN_ID, "fedcba9876543210");
+
+    @TempDir
+    private Path directory;
 
     private final InMemoryCoordinationGroup consensus = new InMemoryCoordinationGroup(List.of(ApiKeyPrimitive.KEYS));
     private final ApiKeyAuthenticator ring = new ApiKeyAuthenticator(consensus);
+
+    @BeforeEach
+    void createDataDirectory() throws IOException {
+        Files.createFile(directory.resolve(NodeFiles.IDENTITY));
+    }
 
     @Test
     void withoutAConfiguredKeyTheLeaderLogsANewOneOnce(CapturedOutput output) {
@@ -65,8 +87,116 @@ class BootstrapKeyTest {
         assertThatThrownBy(() -> first("secret")).hasMessageContaining("keys mint");
     }
 
+    @Test
+    void aChangedKeyIsReportedWithTheRecovery(CapturedOutput output) {
+        consensus.lead();
+        first(GIVEN).ensureKey();
+        assertThat(output).doesNotContain("replace-admin-key");
+
+        first(CHANGED).ensureKey();
+
+        assertThat(isValid(CHANGED)).isFalse();
+        assertThat(output).contains("replace-admin-key", GIVEN_ID + " (admin)").doesNotContain("hf_");
+    }
+
+    @Test
+    void aLostKeyIsReplacedOnlyOnceEvenIfItsPrincipalHasTwoKeys() {
+        consensus.lead();
+        first(GIVEN).ensureKey();
+        createExpiringAdmin();
+        first(CHANGED).ensureKey();
+
+        assertThat(node(CHANGED, GIVEN_ID).ensureKey()).isTrue();
+        assertThat(isValid(CHANGED)).isTrue();
+        assertThat(isValid(GIVEN)).isFalse();
+
+        revoke(CHANGED);
+        node(CHANGED, GIVEN_ID).ensureKey();
+        assertThat(isValid(CHANGED)).isFalse();
+    }
+
+    @Test
+    void aNewLeaderCompletesAnInterruptedReplacement() {
+        consensus.lead();
+        first(GIVEN).ensureKey();
+        var changed = BearerKey.parse(CHANGED);
+        submit(new ApiKeyCommand.Create(changed.key(), "admin", changed.hash(), Access.ALL, 0));
+        var node = node(CHANGED, GIVEN_ID);
+        consensus.follow(InMemoryCoordinationGroup.N2);
+        assertThat(node.ensureKey()).isFalse();
+
+        consensus.lead();
+
+        assertThat(node.ensureKey()).isTrue();
+        assertThat(isValid(GIVEN)).isFalse();
+    }
+
+    @Test
+    void aRevokedKeyDoesNotReturnWhenTheLastAdminKeyExpires(CapturedOutput output) {
+        consensus.lead();
+        var running = first(GIVEN);
+        running.ensureKey();
+        createExpiringAdmin();
+        revoke(GIVEN);
+        consensus.pass(2_000);
+
+        assertThat(running.ensureKey()).isFalse();
+        assertThat(output).contains("the last admin key has expired");
+        assertThat(first(GIVEN).ensureKey()).as("after a restart").isFalse();
+
+        assertThat(first(CHANGED).ensureKey()).isTrue();
+        assertThat(isValid(CHANGED)).isTrue();
+        assertThat(isValid(GIVEN)).isFalse();
+    }
+
+    @Test
+    void withoutAConfiguredKeyARunningLeaderReplacesAnExpiredOne(CapturedOutput output) {
+        consensus.lead();
+        createExpiringAdmin();
+        var running = first(null);
+        running.ensureKey();
+        consensus.pass(2_000);
+
+        assertThat(running.ensureKey()).isTrue();
+
+        assertThat(output).containsPattern(SHOWN);
+    }
+
+    @Test
+    void anImpossibleReplacementIsRejected() {
+        assertThatThrownBy(() -> node(CHANGED, "true")).hasMessageContaining("16 hexadecimal digits");
+        assertThatThrownBy(() -> node(null, GIVEN_ID)).hasMessageContaining("keys mint");
+        assertThatThrownBy(() -> node(GIVEN, GIVEN_ID)).hasMessageContaining("another id");
+    }
+
+    private void createExpiringAdmin() {
+        submit(new ApiKeyCommand.Create(new ApiKeyId(7), "admin", new ApiKeyHash(1, 2, 3, 4), Access.ALL, 1_000));
+    }
+
+    private void revoke(String token) {
+        submit(new ApiKeyCommand.Revoke(BearerKey.parse(token).key()));
+    }
+
+    private void submit(ApiKeyCommand command) {
+        consensus.submit(new Request(null, 0, null, command));
+    }
+
+    private boolean isValid(String token) {
+        return new ApiKeyAuthenticator(consensus).of(token, "127.0.0.1") != null;
+    }
+
     private BootstrapKey first(String given) {
+        return node(given, "");
+    }
+
+    private BootstrapKey node(String given, String replaced) {
         var access = new AccessProperties(Authentication.REQUIRED, null, null, false, given, null, 10);
-        return new BootstrapKey(consensus, new ApiKeyGenerator(new RandomIds()), access);
+        var environment = new MockEnvironment().withProperty("holdfast.node.data-dir", directory.toString());
+        return new BootstrapKey(
+                consensus,
+                new ApiKeyGenerator(new RandomIds()),
+                access,
+                new KeyRecoveryProperties(replaced),
+                environment);
     }
 }
