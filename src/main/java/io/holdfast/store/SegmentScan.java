@@ -98,12 +98,10 @@ record SegmentScan(
         }
 
         private boolean zerosRemain() {
-            for (int i = in.position(); i < in.limit(); i++) {
-                if (in.get(i) != 0) {
-                    return false;
-                }
-            }
-            return true;
+            // A range that equals itself shifted by one byte is uniform; this is a vectorized comparison.
+            int at = in.position();
+            int rest = in.remaining() - 1;
+            return rest < 0 || (in.get(at) == 0 && in.slice(at, rest).equals(in.slice(at + 1, rest)));
         }
 
         private @Nullable String scanRecord() {
