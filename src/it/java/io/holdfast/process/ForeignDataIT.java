@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.fixture.Lane;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose data belongs to another user exits with a one-line error. Requires root to change the owner. */
 @EnabledOnOs(OS.LINUX)
-@Tag(Lane.STORAGE)
 class ForeignDataIT {
 
     private static final int OTHER_USER = 12_345;

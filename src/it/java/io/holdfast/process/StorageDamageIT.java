@@ -16,11 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests disk corruption. A node repairs damage that affects no acknowledged data. Otherwise it refuses to start, with
- * a message that names the file and a remedy that works.
+ * a message that names the file and a remedy that works. The regular build covers one refusal; the tests of
+ * {@code LogRepair} cover each cause.
  */
 @Timeout(600)
 @Tag(Lane.STORAGE)
@@ -140,6 +142,7 @@ class StorageDamageIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void aFlippedBitInAClosedSegmentIsRefused() {
         BooleanSupplier hasClosedSegment = () -> !files().closedSegments().isEmpty();
         writeUntil("a closed segment", () -> hasClosedSegment.getAsBoolean() && killFollowerIf(hasClosedSegment));
@@ -150,6 +153,7 @@ class StorageDamageIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void missingLogPreventsStartup() {
         cluster.kill(follower);
         var raft = NodeLogFiles.raftDirectory(cluster, follower);
@@ -173,6 +177,7 @@ class StorageDamageIT {
 
     /** A joining node receives a snapshot, and has no earlier data. */
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void damagedSnapshotWithoutAFallbackPreventsStartup() {
         writeUntilPurgedPast(0);
         cluster.kill(follower);
