@@ -37,13 +37,13 @@ final class MirrorKeys {
         return bytes(prefix + ":queue:" + shard.queue() + ":" + shard.number());
     }
 
-    /** A pattern that matches all keys of the mirror. */
-    String pattern() {
+    /** A pattern that matches the keys of all streams. */
+    String streams() {
         var literal = new StringBuilder();
         for (char c : prefix.toCharArray()) {
             literal.append("[]*?^\\".indexOf(c) < 0 ? "" : "\\").append(c);
         }
-        return literal + ":*";
+        return literal + ":queue:*";
     }
 
     static byte[] bytes(String text) {

@@ -147,17 +147,17 @@ final class MirrorStore {
         ask(redis -> redis.stringCommands().set(keys.owner(), bytes(owner)));
     }
 
-    /** Removes all keys of the mirror. */
+    /** Removes all keys of the mirror; the owner last, so that no worker writes meanwhile. */
     void clear() {
         ask(redis -> {
             var options = ScanOptions.scanOptions()
-                    .match(keys.pattern())
+                    .match(keys.streams())
                     .count(SCAN_PAGE)
                     .build();
             try (var found = redis.keyCommands().scan(options)) {
                 found.forEachRemaining(redis.keyCommands()::unlink);
             }
-            return true;
+            return redis.keyCommands().unlink(keys.queues(), keys.sequences(), keys.progress(), keys.owner());
         });
     }
 

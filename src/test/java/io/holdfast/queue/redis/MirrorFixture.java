@@ -46,7 +46,7 @@ final class MirrorFixture implements AutoCloseable {
     final CommandTimeout timeout = new CommandTimeout();
     final MirrorStore store;
     final MirrorWorker worker;
-    private final LettuceConnectionFactory factory;
+    final LettuceConnectionFactory factory;
     private final AtomicLong nowMillis = new AtomicLong(1_000_000_000_000L);
 
     MirrorFixture(RedisServer redis, String clusterId) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Tests the mirror with a real Redis, failures of Redis and of the cluster included. */
 @NeedsRedis
@@ -345,5 +346,22 @@ class MirrorTest {
         assertThat(cluster.worker.discard()).isNull();
         cluster.mirror();
         assertThat(cluster.mirrored()).isEqualTo(own);
+    }
+
+    @Test
+    void discardKeepsOtherKeysWithTheSamePrefix() {
+        cluster.define(QueueSettings.DEFAULT);
+        send(3);
+        cluster.mirror();
+        lose("new");
+        var keys = new StringRedisTemplate(cluster.factory);
+        keys.opsForValue().set("holdfast:cache:entry", "value");
+
+        assertThat(cluster.worker.discard()).isNull();
+
+        assertThat(keys.opsForValue().get("holdfast:cache:entry")).isEqualTo("value");
+        assertThat(cluster.mirrored()).isEmpty();
+        assertThat(cluster.store.queues()).isEmpty();
+        assertThat(cluster.store.sequences()).isEmpty();
     }
 }
