@@ -10,6 +10,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.Status;
 
 /**
  * Key ranges that were deleted from a database by range deletions, to be compacted. RocksDB triggers compactions by the
@@ -30,7 +31,10 @@ final class RemovedRanges implements AutoCloseable {
     private static final int RANGES_MAX = 1_024;
 
     private final List<Range> ranges = new ArrayList<>();
-    private final CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false);
+
+    /** A running compaction observes the cancellation flag only if it was initialized before. */
+    private final CompactRangeOptions options =
+            new CompactRangeOptions().setExclusiveManualCompaction(false).setCanceled(false);
 
     synchronized void add(byte[] from, byte[] to) {
         for (int i = ranges.size() - 1; i >= 0; i--) {
@@ -64,8 +68,13 @@ final class RemovedRanges implements AutoCloseable {
             database.flush(flush);
         }
         for (var range : waiting) {
-            if (!options.canceled()) {
+            try {
                 database.compactRange(database.getDefaultColumnFamily(), range.from(), range.to(), options);
+            } catch (RocksDBException e) {
+                if (options.canceled() && e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
+                    return;
+                }
+                throw e;
             }
         }
     }
