@@ -37,7 +37,7 @@ public final class SnapshotCopy implements Closeable {
     public static SnapshotCopy of(Path snapshot, Path directory) throws IOException {
         try {
             Files.createDirectories(directory);
-            Files.createLink(directory.resolve(SNAPSHOT), snapshot);
+            StoreFiles.linkOrCopy(snapshot, directory.resolve(SNAPSHOT));
             var stores = StoreFiles.of(snapshot);
             if (Files.isDirectory(stores)) {
                 StoreFiles.link(stores, Files.createDirectory(directory.resolve(STORES)));

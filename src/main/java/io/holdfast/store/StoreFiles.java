@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -104,10 +105,20 @@ public final class StoreFiles {
             var from = snapshot.resolve(file.name());
             var to = live.resolve(file.name());
             if (isFinal(file.name())) {
-                Files.createLink(to, from);
+                linkOrCopy(from, to);
             } else {
                 Files.copy(from, to);
             }
+        }
+    }
+
+    /** Shares an immutable file, or copies it where there are no hard links. Other failures recur in the copy. */
+    static void linkOrCopy(Path from, Path to) throws IOException {
+        try {
+            Files.createLink(to, from);
+        } catch (UnsupportedOperationException | FileSystemException _) {
+            Files.copy(from, to);
+            FileTree.forceFile(to);
         }
     }
 
