@@ -115,6 +115,8 @@ final class RocksSettings implements AutoCloseable {
         // Changes that were not flushed when the node stops are in the Raft log.
         options.setAvoidFlushDuringShutdown(true);
         options.setSkipStatsUpdateOnDbOpen(true);
+        // Each snapshot copies the manifest, which by default grows to 1 GiB.
+        options.setMaxManifestFileSize(1L << 20);
     }
 
     private void quiet() {

@@ -49,6 +49,22 @@ class RocksSettingsTest {
         }
     }
 
+    /** Each flush records its first and last key, so long keys stand for many flushes. */
+    @Test
+    void manifestDoesNotGrowWithUptime(@TempDir Path directory) throws RocksDBException {
+        try (var memory = new StoreMemory();
+                var settings = new RocksSettings(memory.shared());
+                var database = RocksDB.open(settings.options(), directory.toString());
+                var flush = new FlushOptions().setWaitForFlush(true)) {
+            for (int i = 0; i < 400; i++) {
+                database.put(new byte[4_096], HEADER);
+                database.flush(flush);
+            }
+
+            assertThat(database.getLiveFiles().manifestFileSize).isLessThan(3L << 20);
+        }
+    }
+
     private static byte[] key(char kind, int number) {
         return ByteBuffer.allocate(5).put((byte) kind).putInt(number).array();
     }
