@@ -40,13 +40,14 @@ public final class Holdfast implements AutoCloseable {
             Map<String, ?> session,
             String host,
             SendInterceptor sendInterceptor,
+            LockObserver lockObserver,
             Duration cacheLimit,
             long localCopyBytes) {
         this.cluster = cluster;
         queues = new Queues(cluster, background, sendInterceptor);
         var sessions = new Sessions(cluster, background, counters, session);
         context = new ClientContext(cluster, background, sessions, new Cleanups(cluster, background));
-        locks = new Locks(new LockRequests(context, counters), host);
+        locks = new Locks(new LockRequests(context, counters), host, lockObserver);
         var lease = new CopyLease(cluster, background, processName(session.get("name"), host), localCopyBytes);
         caches = new Caches(new CacheCircuitBreaker(cluster, background, cacheLimit), background, lease);
     }

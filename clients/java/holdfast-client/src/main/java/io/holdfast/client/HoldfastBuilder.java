@@ -30,6 +30,7 @@ public final class HoldfastBuilder {
     private Duration cacheRequestLimit;
     private long localCopyBytes = 64 << 20;
     private SendInterceptor sendInterceptor = (queue, message, send) -> send.apply(message);
+    private LockObserver lockObserver = name -> () -> {};
 
     HoldfastBuilder() {}
 
@@ -180,6 +181,12 @@ public final class HoldfastBuilder {
         return this;
     }
 
+    /** Sets an observer of the locks that threads own. */
+    public HoldfastBuilder lockObserver(LockObserver observer) {
+        lockObserver = Objects.requireNonNull(observer, "observer");
+        return this;
+    }
+
     /** Creates the client. It connects when it is first used. */
     public Holdfast build() {
         if (nodes.isEmpty()) {
@@ -211,6 +218,7 @@ public final class HoldfastBuilder {
                 session,
                 host,
                 sendInterceptor,
+                lockObserver,
                 Objects.requireNonNullElse(cacheRequestLimit, requestLimit),
                 localCopyBytes);
     }

@@ -63,6 +63,17 @@ public final class HoldfastLock implements Lock {
         acquire(Wait.of(Wait.FOREVER), null, true);
     }
 
+    /**
+     * Acquires the lock like {@link #lockInterruptibly()}, but waits at most the given time.
+     *
+     * @throws LockHeldException if the wait timed out
+     */
+    public void lockWithin(Duration wait) throws InterruptedException {
+        if (!acquire(Wait.of(wait), null, true)) {
+            throw new LockHeldException(obstacle == null ? Locks.unknownObstacle(name) : obstacle);
+        }
+    }
+
     /** Acquires the lock if it is free. Like any request, this is retried up to the request limit if no node responds. */
     @Override
     public boolean tryLock() {
@@ -109,7 +120,7 @@ public final class HoldfastLock implements Lock {
         if (hold == null) {
             return false;
         }
-        var acquired = new ThreadHold(hold, lease);
+        var acquired = new ThreadHold(hold, lease, locks.observer.acquired(name));
         acquired.add(mode, 1);
         holds.add(name, acquired);
         locks.unlocks.get(); // makes the writes of the previous holder visible
@@ -155,6 +166,7 @@ public final class HoldfastLock implements Lock {
         try {
             if (current.isFree()) {
                 locks.threadHolds().remove(name);
+                current.onLastUnlock.run();
             }
             if (!current.hold.isHeld()) {
                 current.hold.close();

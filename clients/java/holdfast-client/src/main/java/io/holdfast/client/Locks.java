@@ -22,6 +22,7 @@ public final class Locks {
     private static final int THREAD_NAME_MAX = 60;
 
     final LockRequests requests;
+    final LockObserver observer;
 
     /** Written by each unlock and read by each lock, to establish the happens-before order of a lock. */
     final AtomicLong unlocks = new AtomicLong();
@@ -30,9 +31,10 @@ public final class Locks {
     private final AtomicLong ownerCount = new AtomicLong();
     private final ThreadLocal<ThreadHolds> threadHolds = ThreadLocal.withInitial(() -> new ThreadHolds(newOwner()));
 
-    Locks(LockRequests requests, String host) {
+    Locks(LockRequests requests, String host, LockObserver observer) {
         this.requests = requests;
         this.host = host;
+        this.observer = observer;
     }
 
     /** Normalizes a name to Unicode form C, as the server does. */
@@ -77,9 +79,13 @@ public final class Locks {
      * @throws DeadlockException if the wait is part of a deadlock; see {@link LockOptions}
      */
     public Hold acquire(Collection<String> names, LockOptions options) throws InterruptedException {
-        var obstacle = new AtomicReference<>(new LockObstacle(String.join(", ", names), "", Duration.ZERO, 0, 0));
+        var obstacle = new AtomicReference<>(unknownObstacle(String.join(", ", names)));
         var hold = tryAcquire(names, options, obstacle::set);
         return hold.orElseThrow(() -> new LockHeldException(obstacle.get()));
+    }
+
+    static LockObstacle unknownObstacle(String lock) {
+        return new LockObstacle(lock, "", Duration.ZERO, 0, 0);
     }
 
     /** Acquires one lock; see {@link #acquire(Collection, LockOptions)}. */

@@ -9,6 +9,7 @@ final class ThreadHold {
     private static final Duration RENEWED_LEASE_MIN = Duration.ofSeconds(5);
 
     final Hold hold;
+    final Runnable onLastUnlock;
 
     /** The lease that was last requested; null if the lock lasts as long as the session. */
     Duration lease;
@@ -27,9 +28,10 @@ final class ThreadHold {
     private Renewal renewal;
     private int renewalDepth;
 
-    ThreadHold(Hold hold, Duration lease) {
+    ThreadHold(Hold hold, Duration lease, Runnable onLastUnlock) {
         this.hold = hold;
         this.lease = lease;
+        this.onLastUnlock = onLastUnlock;
         hold.isThreadBound = true;
     }
 

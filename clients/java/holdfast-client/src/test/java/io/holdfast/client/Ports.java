@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * Allocates consecutive ports below the ephemeral range. The operating system could give an ephemeral port to another
  * test before its node has started, or after the node has stopped while its clients are still retrying.
  */
-final class Ports {
+public final class Ports {
 
     private static final int FIRST = 30_000;
     private static final int STARTS = 2_000;
@@ -22,7 +22,7 @@ final class Ports {
     private Ports() {}
 
     /** Returns a free port that has not been returned before. {@code -Dholdfast.port} sets the first one. */
-    static synchronized int next() throws IOException {
+    public static synchronized int next() throws IOException {
         while (!isFree(next)) {
             next++;
         }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /** Runs real nodes from the server's jar, as separate processes on loopback. */
 public final class ServerCluster implements AutoCloseable {
@@ -26,6 +27,9 @@ public final class ServerCluster implements AutoCloseable {
     private final List<String> addresses = new ArrayList<>();
     private final Path directory;
     private final ClusterClient requests;
+    private final SSLContext tls;
+    private final String key;
+    private final List<String> nodeArguments;
 
     /** Starts three nodes. */
     ServerCluster() throws IOException {
@@ -33,6 +37,14 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     public ServerCluster(int size) throws IOException {
+        this(size, null, null, List.of());
+    }
+
+    /** Starts nodes with further arguments. The TLS context and the key are those of the clients, and may be null. */
+    public ServerCluster(int size, SSLContext tls, String key, List<String> nodeArguments) throws IOException {
+        this.tls = tls;
+        this.key = key;
+        this.nodeArguments = nodeArguments;
         var jar = Path.of(System.getProperty("holdfast.jar", "../../../target/holdfast.jar"));
         if (!Files.isRegularFile(jar)) {
             throw new IllegalStateException("these tests need the server, and there is no " + jar
@@ -44,14 +56,11 @@ public final class ServerCluster implements AutoCloseable {
         var members = new ArrayList<String>();
         for (int node = 0; node < size; node++) {
             ports.add(Ports.next());
-            addresses.add("http://127.0.0.1:" + ports.get(node));
+            addresses.add((tls == null ? "http" : "https") + "://127.0.0.1:" + ports.get(node));
             members.add("n" + (node + 1) + "/127.0.0.1:" + Ports.next() + "/" + addresses.get(node));
         }
         requests = new ClusterClient(
-                new Nodes(addresses.stream().map(URI::create).toList()),
-                KeySource.NONE,
-                () -> null,
-                Duration.ofSeconds(30));
+                new Nodes(addresses.stream().map(URI::create).toList()), () -> key, () -> tls, Duration.ofSeconds(30));
         var java = java25();
         for (int node = 0; node < size; node++) {
             processes.put("n" + (node + 1), start(java, jar, "n" + (node + 1), ports.get(node), members));
@@ -104,6 +113,7 @@ public final class ServerCluster implements AutoCloseable {
                 "--holdfast.node.id=" + node,
                 "--holdfast.node.data-dir=" + directory.resolve(node),
                 "--holdfast.cluster.members=" + String.join(",", members)));
+        command.addAll(nodeArguments);
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(node + ".log").toFile())
@@ -112,6 +122,8 @@ public final class ServerCluster implements AutoCloseable {
 
     private void awaitLeader() {
         try (var holdfast = client().requestLimit(START_LIMIT).build()) {
+            // Ends the wait if a node fails to start.
+            processes.values().forEach(process -> process.onExit().thenRun(() -> holdfast.close(Duration.ZERO)));
             holdfast.locks().lock("started").tryLock();
         } catch (RuntimeException e) {
             close();
@@ -127,6 +139,8 @@ public final class ServerCluster implements AutoCloseable {
     public HoldfastBuilder client() {
         return Holdfast.builder()
                 .nodes(addresses())
+                .tls(tls)
+                .key(key)
                 .sessionTtl(Duration.ofMinutes(1))
                 .requestLimit(Duration.ofMinutes(1));
     }
@@ -140,6 +154,10 @@ public final class ServerCluster implements AutoCloseable {
     public void awaitWaiters(String lock, int count) {
         eventually(() ->
                 requests.send(Request.get(Request.path("locks", lock))).json().number("waiterCount", 0) == count);
+    }
+
+    public void forceRelease(String lock) {
+        requests.send(Request.post(Request.path("locks", lock, "force-release"), Map.of("reason", "test")));
     }
 
     /** Returns a raw client for operations that the public API does not offer. */
