@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Polls until a condition holds; on timeout, fails with the last value seen. */
-final class Await {
+public final class Await {
 
     /** Back off, because polling takes CPU time from the nodes. */
     private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
@@ -18,7 +18,7 @@ final class Await {
 
     private Await() {}
 
-    static <T> T until(Duration limit, String wanted, Supplier<T> look, Predicate<? super T> isWanted) {
+    public static <T> T until(Duration limit, String wanted, Supplier<T> look, Predicate<? super T> isWanted) {
         long begunNanos = System.nanoTime();
         long changedNanos = begunNanos;
         T last = null;

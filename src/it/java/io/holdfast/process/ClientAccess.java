@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param trust verifies the nodes' certificates; null for plain HTTP
  * @param key the client's API key; empty for an anonymous client
  */
-record ClientAccess(@Nullable SSLContext trust, String key) {
+public record ClientAccess(@Nullable SSLContext trust, String key) {
 
     static final ClientAccess OPEN = new ClientAccess(null, "");
 
-    ClientAccess with(String otherKey) {
+    public ClientAccess with(String otherKey) {
         return new ClientAccess(trust, otherKey);
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param environment additional environment variables
  * @param usesNames whether the nodes address each other by host names, which a {@link NameService} resolves
  */
-record ClusterPlan(
+public record ClusterPlan(
         String name,
         int nodes,
         Path jar,
@@ -29,18 +29,18 @@ record ClusterPlan(
     }
 
     /** Full checks are frequent, so that they overlap with every fault; see {@link ProcessCluster#assertNoAlarm}. */
-    static ClusterPlan of(String name, int nodes) {
+    public static ClusterPlan of(String name, int nodes) {
         var jar = PackagedJar.prepared();
         return new ClusterPlan(name, nodes, jar.path(), jar.jvmOptions(), Map.of("holdfast.verify.interval", "15s"));
     }
 
-    ClusterPlan with(String property, Object value) {
+    public ClusterPlan with(String property, Object value) {
         Map<String, String> more = new LinkedHashMap<>(properties);
         more.put(property, value.toString());
         return new ClusterPlan(name, nodes, jar, jvmOptions, more, access, environment, usesNames);
     }
 
-    ClusterPlan watchedBy(ClientAccess watcher) {
+    public ClusterPlan watchedBy(ClientAccess watcher) {
         return new ClusterPlan(name, nodes, jar, jvmOptions, properties, watcher, environment, usesNames);
     }
 
@@ -54,7 +54,7 @@ record ClusterPlan(
     }
 
     /** Uses mutual TLS between the nodes, with an SSL bundle named {@code node}. */
-    ClusterPlan withPeerTls(Authority authority) {
+    public ClusterPlan withPeerTls(Authority authority) {
         var bundle = "spring.ssl.bundle.pem.node.";
         return with(bundle + "keystore.certificate", "file:" + authority.certificate("{node}"))
                 .with(bundle + "keystore.private-key", "file:" + authority.key("{node}"))
@@ -63,7 +63,7 @@ record ClusterPlan(
     }
 
     /** Uses small snapshots and segments, so that faults occur while they are being written and deleted. */
-    ClusterPlan withShortLog() {
+    public ClusterPlan withShortLog() {
         return with("holdfast.raft.snapshot-threshold", 1_000)
                 .with("holdfast.raft.purge-gap", 100)
                 .with("holdfast.raft.segment-size", "256KB");

@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * An HTTP client that follows redirects to the leader, sends an {@code Idempotency-Key} with every mutation, and
  * distinguishes an unknown outcome from a request that certainly had no effect. It never retries.
  */
-final class HttpApi implements AutoCloseable {
+public final class HttpApi implements AutoCloseable {
 
     private static final int REDIRECTS_MAX = 4;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -40,7 +40,7 @@ final class HttpApi implements AutoCloseable {
         this(urlOf, limit, ClientAccess.OPEN);
     }
 
-    HttpApi(Function<String, URI> urlOf, Duration limit, ClientAccess access) {
+    public HttpApi(Function<String, URI> urlOf, Duration limit, ClientAccess access) {
         this.urlOf = urlOf;
         this.limit = limit;
         this.access = access;
@@ -52,20 +52,20 @@ final class HttpApi implements AutoCloseable {
     }
 
     /** Sends the request to the named node, and follows redirects. */
-    Reply post(String node, String path, Map<String, ?> body, String key) {
+    public Reply post(String node, String path, Map<String, ?> body, String key) {
         return mutate("POST", node, path, JSON.writeValueAsString(body), key);
     }
 
-    Reply put(String node, String path, Map<String, ?> body, String key) {
+    public Reply put(String node, String path, Map<String, ?> body, String key) {
         return mutate("PUT", node, path, JSON.writeValueAsString(body), key);
     }
 
-    Reply delete(String node, String path, String key) {
+    public Reply delete(String node, String path, String key) {
         return mutate("DELETE", node, path, "", key);
     }
 
     /** A read has no effect, so its outcome is never reported as unknown. */
-    Reply get(String node, String path) {
+    public Reply get(String node, String path) {
         var request = request(urlOf.apply(node).resolve(path)).GET().build();
         return switch (send(request)) {
             case Unknown unknown -> new Unavailable(unknown.why());

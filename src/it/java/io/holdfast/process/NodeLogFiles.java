@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * Reads and corrupts the coordination group's files of a stopped node, without using production code. A segment is a
  * header followed by records, each with a length, a message and a checksum.
  */
-final class NodeLogFiles {
+public final class NodeLogFiles {
 
     private static final int HEADER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 4;
@@ -129,7 +129,7 @@ final class NodeLogFiles {
      * Replaces a string with another of the same length in all logs of a stopped node, and recomputes the checksums.
      * This simulates memory corruption before the write. Returns the number of changed records.
      */
-    static int alter(ProcessCluster cluster, String node, String text, String replacement) {
+    public static int alter(ProcessCluster cluster, String node, String text, String replacement) {
         int altered = 0;
         for (var group : listed(raftDirectory(cluster, node), "*")) {
             for (var segment : listed(group.resolve("current"), "log_*")) {

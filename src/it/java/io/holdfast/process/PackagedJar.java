@@ -39,9 +39,13 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
     private static final String CACHE = "classes.aot";
 
     /** Returns the jar, preparing it once per build. */
-    public static synchronized PackagedJar prepared() {
-        var plain = Path.of(System.getProperty("holdfast.jar", "target/holdfast.jar"))
-                .toAbsolutePath();
+    public static PackagedJar prepared() {
+        return prepared(Path.of(System.getProperty("holdfast.jar", "target/holdfast.jar")));
+    }
+
+    /** Prepares the jar of any version, in the jar's directory. */
+    public static synchronized PackagedJar prepared(Path file) {
+        var plain = file.toAbsolutePath();
         if (!Files.exists(plain)) {
             throw new IllegalStateException(plain + " does not exist: package the application first");
         }

@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  * A local cluster of real server processes, with fault injection. Nodes are named n1, n2 and so on. They connect
  * through relays in this JVM, so that individual links can be cut.
  */
-final class ProcessCluster implements AutoCloseable {
+public final class ProcessCluster implements AutoCloseable {
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
@@ -50,6 +50,7 @@ final class ProcessCluster implements AutoCloseable {
     private static final Pattern ALARM = Pattern.compile("verdict=(DIVERGED|CONFLICTING|DISPUTED)");
 
     private final ClusterPlan plan;
+    private final boolean isRelayed;
     private final Path directory;
     private final Map<String, Node> nodes = new ConcurrentSkipListMap<>();
     private final Map<String, Relay> relays = new ConcurrentSkipListMap<>();
@@ -63,7 +64,8 @@ final class ProcessCluster implements AutoCloseable {
     private boolean evidenceKept;
     private boolean expectsAlarms;
 
-    private ProcessCluster(ClusterPlan plan) {
+    private ProcessCluster(ClusterPlan plan, boolean isRelayed) {
+        this.isRelayed = isRelayed;
         this.plan = plan;
         this.looks = new HttpApi(this::url, PROBE_TIMEOUT, plan.access());
         try {
@@ -77,6 +79,11 @@ final class ProcessCluster implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(lastResort);
     }
 
+    /** Creates a cluster whose nodes the caller starts. They connect directly, so their links cannot be controlled. */
+    public static ProcessCluster withoutRelays(ClusterPlan plan) {
+        return new ProcessCluster(plan, false);
+    }
+
     /** Starts all nodes, and waits until they are ready and have a leader. */
     static ProcessCluster open(ClusterPlan plan) {
         return open(plan, _ -> {});
@@ -85,7 +92,7 @@ final class ProcessCluster implements AutoCloseable {
     /** @param layout configures the links before the nodes start */
     static ProcessCluster open(ClusterPlan plan, Consumer<Links> layout) {
         SharedProcessCluster.close();
-        var cluster = new ProcessCluster(plan);
+        var cluster = new ProcessCluster(plan, true);
         try {
             layout.accept(cluster.links);
             cluster.names().forEach(cluster::start);
@@ -107,7 +114,7 @@ final class ProcessCluster implements AutoCloseable {
         return names().stream().filter(name -> !name.equals(node)).toList();
     }
 
-    URI url(String node) {
+    public URI url(String node) {
         return plan.access().at(node(node).httpPort());
     }
 
@@ -115,7 +122,7 @@ final class ProcessCluster implements AutoCloseable {
         return node(node).peerPort();
     }
 
-    Path dataDirectory(String node) {
+    public Path dataDirectory(String node) {
         return node(node).dataDirectory();
     }
 
@@ -137,11 +144,18 @@ final class ProcessCluster implements AutoCloseable {
 
     /** Starts the node with a different server version from the one in the plan. */
     void start(String node, PackagedJar jar) {
+        start(node, jar, Map.of(), plan.environment());
+    }
+
+    /** Starts the node with additional properties and an environment that apply only to this start. */
+    public void start(String node, PackagedJar jar, Map<String, String> overrides, Map<String, String> environment) {
+        var properties = properties(node(node));
+        properties.putAll(overrides);
         var options = new ArrayList<>(jar.jvmOptions());
         if (plan.usesNames()) {
             options.add(nameService.jvmOption());
         }
-        node(node).start(options, jar.path(), properties(node(node)), plan.environment());
+        node(node).start(options, jar.path(), properties, environment);
     }
 
     /** Sends SIGTERM, and waits for the process to exit. */
@@ -149,7 +163,7 @@ final class ProcessCluster implements AutoCloseable {
         stop(node, TERMINATE_TIMEOUT);
     }
 
-    void stop(String node, Duration limit) {
+    public void stop(String node, Duration limit) {
         node(node).terminate(limit);
     }
 
@@ -158,15 +172,15 @@ final class ProcessCluster implements AutoCloseable {
         node(node).kill();
     }
 
-    void killIfRunning(String node) {
+    public void killIfRunning(String node) {
         node(node).killIfRunning();
     }
 
-    void pause(String node) {
+    public void pause(String node) {
         node(node).pause();
     }
 
-    void resume(String node) {
+    public void resume(String node) {
         node(node).resume();
     }
 
@@ -176,19 +190,19 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** Deletes the data of a node that is down. */
-    void wipe(String node) {
+    public void wipe(String node) {
         node(node).wipe();
     }
 
-    boolean isRunning(String node) {
+    public boolean isRunning(String node) {
         return node(node).isAlive();
     }
 
-    boolean isPaused(String node) {
+    public boolean isPaused(String node) {
         return node(node).isPaused();
     }
 
-    OptionalInt exitCode(String node) {
+    public OptionalInt exitCode(String node) {
         return node(node).exitCode();
     }
 
@@ -197,17 +211,22 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** The node's log output since its last start. */
-    String logs(String node) {
+    public String logs(String node) {
         return node(node).log();
     }
 
     /** Starts a new or wiped node that joins through the existing nodes. */
     void join(String node) {
+        prepareJoin(node);
+        start(node);
+    }
+
+    /** Makes the node join through the existing nodes at its next start. */
+    public void prepareJoin(String node) {
         if (!nodes.containsKey(node)) {
             add(node);
         }
         joined.add(node);
-        start(node);
     }
 
     private void add(String name) {
@@ -350,7 +369,7 @@ final class ProcessCluster implements AutoCloseable {
     // Shutdown
 
     /** Disables {@link #assertNoAlarm}, for tests that deliberately make replicas diverge. */
-    void expectAlarms() {
+    public void expectAlarms() {
         expectsAlarms = true;
     }
 
@@ -370,7 +389,7 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** Keeps the logs and data for failure analysis. */
-    void keepArtifacts() {
+    public void keepArtifacts() {
         evidenceKept = true;
     }
 
@@ -421,7 +440,7 @@ final class ProcessCluster implements AutoCloseable {
                     "holdfast.cluster.join",
                     namesWithout(node.name()).stream()
                             .filter(this::isRunning)
-                            .map(this::relayed)
+                            .map(this::peerAddress)
                             .collect(joining(",")));
         } else {
             properties.put("holdfast.cluster.members", members());
@@ -440,12 +459,13 @@ final class ProcessCluster implements AutoCloseable {
 
     private String entry(Node node) {
         var forward = plan.usesNames() ? "|http://" + NameService.hostOf(node.name()) + ":" + node.httpPort() : "";
-        return node.name() + "/" + relayed(node.name()) + "/" + url(node.name()) + forward;
+        return node.name() + "/" + peerAddress(node.name()) + "/" + url(node.name()) + forward;
     }
 
-    private String relayed(String node) {
+    /** The address at which its peers reach the node. */
+    public String peerAddress(String node) {
         return (plan.usesNames() ? NameService.hostOf(node) : "127.0.0.1") + ":"
-                + relays.get(node).port();
+                + (isRelayed ? relays.get(node).port() : peerPort(node));
     }
 
     private @Nullable String originOf(int clientPort, int relayPort) {
@@ -481,9 +501,15 @@ final class ProcessCluster implements AutoCloseable {
                     .formatted(node, exitCode(node), node(node).logTail(40)));
         }
         return switch (looks.get(node, "/actuator/health/readiness")) {
-            case Answered answered when answered.status() == 200 -> "200";
+            case Answered answered when answered.status() == 200 && allGroupsAreReady(answered.body()) -> "200";
             case Reply other -> other.toString();
         };
+    }
+
+    /** A node is ready even if one of its data groups is not. A spare has no groups. */
+    private static boolean allGroupsAreReady(JsonNode health) {
+        return health.findValue("spare") != null
+                || health.findValues("ready").stream().allMatch(JsonNode::asBoolean);
     }
 
     private Optional<RaftView> viewIfAny(String node) {

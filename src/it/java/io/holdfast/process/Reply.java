@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The outcome of a request, as the client sees it. */
-sealed interface Reply {
+public sealed interface Reply {
 
     /** The request got a definite response: success or rejection. */
     record Answered(

@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.TreeSet;
 
 /** An interval without a successful request, in {@link System#nanoTime} values. */
-record ServiceGap(long fromNanos, long toNanos) {
+public record ServiceGap(long fromNanos, long toNanos) {
 
     /** The longest gap in the window; the window's bounds also delimit gaps. */
-    static ServiceGap longest(long fromNanos, long toNanos, Collection<Long> successes) {
+    public static ServiceGap longest(long fromNanos, long toNanos, Collection<Long> successes) {
         var longest = new ServiceGap(fromNanos, fromNanos);
         long last = fromNanos;
         for (long success : new TreeSet<>(successes).subSet(fromNanos, toNanos)) {
@@ -22,7 +22,7 @@ record ServiceGap(long fromNanos, long toNanos) {
         return other.length().compareTo(length()) > 0 ? other : this;
     }
 
-    Duration length() {
+    public Duration length() {
         return Duration.ofNanos(toNanos - fromNanos);
     }
 }

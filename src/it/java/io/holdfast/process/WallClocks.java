@@ -29,7 +29,12 @@ public final class WallClocks {
 
     /** Makes the nodes' clocks adjustable. */
     static ClusterPlan adjustable(ClusterPlan plan) {
-        return plan.withEnvironment(environment("FAKETIME_TIMESTAMP_FILE", FILE));
+        return plan.withEnvironment(adjustable());
+    }
+
+    /** Returns the environment for a node whose clock is adjustable. */
+    public static Map<String, String> adjustable() {
+        return environment("FAKETIME_TIMESTAMP_FILE", FILE);
     }
 
     /** Returns the environment for processes whose wall clocks run on from this instant. */
@@ -62,14 +67,23 @@ public final class WallClocks {
                 "1");
     }
 
-    /** Sets the node's wall clock offset, and waits until it takes effect. */
-    static void set(ProcessCluster cluster, String node, Duration offset) {
+    /** Sets the wall clock offset of a node, which may be stopped. A running node notices within a second. */
+    public static void writeOffset(ProcessCluster cluster, String node, Duration offset) {
         var file = cluster.dataDirectory(node).resolveSibling(FILE);
-        try (var client = HttpClient.newHttpClient()) {
+        try {
             Files.move(
                     Files.writeString(file.resolveSibling(FILE + ".new"), "%+d".formatted(offset.toSeconds())),
                     file,
                     StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Sets the node's wall clock offset, and waits until it takes effect. */
+    static void set(ProcessCluster cluster, String node, Duration offset) {
+        writeOffset(cluster, node, offset);
+        try (var client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(cluster.url(node).resolve("/actuator/health/liveness"))
                     .build();
             Await.until(
@@ -86,8 +100,6 @@ public final class WallClocks {
                                     .abs()
                                     .toMinutes()
                             == 0);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }
