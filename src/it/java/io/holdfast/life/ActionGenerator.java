@@ -1,0 +1,127 @@
+package io.holdfast.life;
+
+import io.holdfast.life.Action.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/**
+ * Derives actions from a seed. Any node may crash, but a disk or clock fails only while all other replicas are intact,
+ * which is the documented fault tolerance.
+ */
+final class ActionGenerator {
+
+    static final int NODES_MAX = 5;
+
+    private final SplittableRandom random;
+    private final ClusterModel model = new ClusterModel();
+    private final List<Action> actions = new ArrayList<>();
+
+    /** The candidates for the next action, each repeated according to its weight. */
+    private final List<Action> candidates = new ArrayList<>();
+
+    private ActionGenerator(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /** Returns the two actions that set up a cluster, followed by {@code count} random ones. */
+    static List<Action> generate(long seed, int count) {
+        var generator = new ActionGenerator(seed);
+        generator.found();
+        for (int i = 0; i < count; i++) {
+            generator.append(generator.next());
+        }
+        return generator.actions;
+    }
+
+    private void found() {
+        append(Kind.SET.of(ClusterModel.VOTERS, pick(List.of(3, 3, 5))));
+        append(pick(List.of(Kind.FOUND.of(1), Kind.FOUND.of(1), Kind.FOUND.of(3), Kind.FOUND.of(3, "release"))));
+    }
+
+    private void append(Action action) {
+        model.apply(action);
+        actions.add(action);
+    }
+
+    private Action next() {
+        candidates.clear();
+        var impaired =
+                model.storageNodes().stream().filter(model.faults::containsKey).toList();
+        boolean noneIsStarting = Set.of(Kind.KILL, Kind.PAUSE).containsAll(model.faults.values());
+        boolean isRedundant = model.storageNodes().size() >= 3;
+
+        offer(1, true, model.idle ? Kind.BUSY.of() : Kind.IDLE.of());
+        offer(1, !model.issuerStopped, Kind.STOP_ISSUER.of());
+        offer(1, !model.redisStopped, Kind.STOP_REDIS.of());
+        offer(1, noneIsStarting, Kind.ROTATE_CERTIFICATES.of());
+        offer(
+                2 + 2 * model.faults.size(),
+                !model.faults.isEmpty() || model.issuerStopped || model.redisStopped,
+                Kind.HEAL.of());
+        if (impaired.size() <= 1) {
+            offer(1, true, Kind.ROTATE_KEY.of());
+            offer(1, !model.issuerStopped, Kind.ROTATE_TOKEN.of());
+            offer(1, true, Kind.BACK_UP.of());
+            offerFor(2, impaired, Kind.REPAIR::of);
+            if (isRedundant && noneIsStarting) {
+                offerFor(2, model.intactNodes(), pick(List.of(Kind.KILL, Kind.PAUSE, Kind.RESTART))::of);
+            }
+        }
+        if (impaired.isEmpty()) {
+            offerFor(model.copiedDisks.isEmpty() ? 4 : 1, model.storageNodes(), Kind.COPY_DISK::of);
+            offerFor(12, List.copyOf(model.released), Kind.UPGRADE::of);
+            if (model.released.isEmpty() && isRedundant) {
+                offerDamage();
+            }
+        }
+        if (model.released.isEmpty() && noneIsStarting) {
+            offerMembershipChanges();
+        }
+        candidates.removeIf(actions.getLast()::equals);
+        return pick(candidates);
+    }
+
+    private void offerDamage() {
+        var nodes = model.storageNodes();
+        offerFor(2, nodes, Kind.REPLACE_DISK::of);
+        offerFor(4, model.nodes(model.copiedDisks::contains), Kind.ROLL_BACK::of);
+        offerFor(2, nodes, node -> Kind.ALTER_LOG.of(node, random.nextInt(3)));
+        offerFor(2, nodes, Kind.SKEW_CLOCK::of);
+        offerFor(2, nodes, node -> Kind.LOSE_ZONE.of(model.members.get(node).zone()));
+    }
+
+    private void offerMembershipChanges() {
+        var storage = model.storageNodes();
+        // A dead node can be removed too, if all others work.
+        offerFor(
+                4,
+                model.nodes(node -> Set.of(node).containsAll(model.faults.keySet())
+                        && (storage.size() > 3 || !storage.contains(node))),
+                Kind.REMOVE::of);
+        if (model.faults.isEmpty()) {
+            boolean hasRoom = model.members.size() < NODES_MAX;
+            var role = storage.size() < model.votersMax() ? "auto" : "data";
+            offer(storage.size() < 3 ? 20 : 3, hasRoom, Kind.ADD.of(model.nextName(), role));
+            offer(2, hasRoom && storage.equals(model.nodes()), Kind.ADD.of(model.nextName(), "edge"));
+            offer(1, !model.redisStopped, Kind.RESTORE.of(pick(List.of(1, 3))));
+        }
+    }
+
+    private void offerFor(int weight, List<String> nodes, Function<String, Action> action) {
+        if (!nodes.isEmpty()) {
+            offer(weight, true, action.apply(pick(nodes)));
+        }
+    }
+
+    private void offer(int weight, boolean isAllowed, Action action) {
+        candidates.addAll(Collections.nCopies(isAllowed ? weight : 0, action));
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -1,0 +1,405 @@
+package io.holdfast.life;
+
+import com.nimbusds.jose.JOSEException;
+import io.holdfast.fixture.SpeedBound;
+import io.holdfast.life.Action.Kind;
+import io.holdfast.process.Await;
+import io.holdfast.process.WallClocks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Applies actions to a cluster under traffic, and checks the guarantees during and after each. */
+final class ClusterLife implements AutoCloseable {
+
+    private static final Duration GAP_MAX = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
+    private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
+    private static final Pattern DELETE_ADVICE =
+            Pattern.compile("WRONG (\\w+) .* delete (quarantine/\\S+) in its data directory");
+
+    private final Path directory;
+    private final boolean releaseOnly;
+    private final ClusterModel model = new ClusterModel();
+    private final Canaries canaries = new Canaries();
+    private final ExternalSystems external;
+    private final Traffic traffic;
+
+    /** The nodes that are impaired at any time during the current action. */
+    private final Set<String> impaired = new TreeSet<>();
+
+    private Deployment deployment;
+    private ClusterReport report = NO_REPORT;
+
+    /** The report after the last membership change, to whose fault tolerance the cluster must return. */
+    private ClusterReport baseline = NO_REPORT;
+
+    private volatile JsonNode apiKey;
+    private boolean sawClientCopies;
+    private boolean passed;
+
+    /** @param releaseOnly whether all nodes run the latest release */
+    ClusterLife(Path directory, ApplicationLoader loader, boolean releaseOnly) throws IOException, JOSEException {
+        this.directory = directory;
+        this.releaseOnly = releaseOnly;
+        external = new ExternalSystems(directory);
+        traffic = new Traffic(loader);
+    }
+
+    void apply(Action action) throws IOException, JOSEException {
+        if (deployment == null && action.kind() != Kind.SET && action.kind() != Kind.FOUND) {
+            throw new IllegalArgumentException(action + " needs a cluster: begin with found");
+        }
+        if (action.kind() == Kind.HEAL && model.redisStopped) {
+            external.redis.start();
+        }
+        boolean wasBusy = !model.idle;
+        impaired.clear();
+        impaired.addAll(model.faults.keySet());
+        if (action.kind() == Kind.RESTORE) {
+            // Writes after a backup are lost by design, so the applications stop first.
+            traffic.close();
+            backUp();
+        }
+        model.apply(action);
+        impaired.addAll(model.faults.keySet());
+        if (releaseOnly) {
+            model.released.addAll(model.nodes());
+        }
+        long begun = System.nanoTime();
+        perform(action);
+        if (deployment != null) {
+            // Nodes cannot forward requests across a skew of hours.
+            boolean isContinuous = wasBusy
+                    && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK).contains(action.kind());
+            checkService(action, isContinuous ? begun : System.nanoTime());
+        }
+    }
+
+    private void perform(Action action) throws IOException, JOSEException {
+        var node = action.target();
+        switch (action.kind()) {
+            case FOUND -> found();
+            case RESTORE -> restore();
+            case ADD -> {
+                external.certify(List.of(node));
+                deployment.start(node);
+                awaitNewMembership();
+            }
+            case REMOVE -> {
+                deployment.delete("/cluster/nodes/" + node);
+                await(node + " to be removed", () -> refresh().standing(node), "REMOVED"::equals);
+                deployment.kill(node);
+                awaitNewMembership();
+            }
+            case UPGRADE -> {
+                impaired.add(node);
+                restart(node);
+                awaitReadiness();
+            }
+            case RESTART -> restart(node);
+            case KILL -> deployment.kill(node);
+            case PAUSE -> deployment.processes.pause(node);
+            case LOSE_ZONE -> model.inZone(action.target()).forEach(deployment::kill);
+            case REPLACE_DISK -> deployment.replaceDisk(node);
+            case COPY_DISK -> {
+                deployment.processes.pause(node);
+                copy(deployment.processes.dataDirectory(node), directory.resolve(node));
+                deployment.processes.resume(node);
+            }
+            case ROLL_BACK -> {
+                deployment.kill(node);
+                copy(directory.resolve(node), deployment.processes.dataDirectory(node));
+                deployment.start(node);
+            }
+            case ALTER_LOG -> {
+                var groups = Deployment.GROUPS.stream()
+                        .filter(group -> report.members(group).contains(node))
+                        .toList();
+                canaries.alter(deployment, node, groups.get(action.number() % groups.size()));
+                deployment.start(node);
+            }
+            case SKEW_CLOCK -> skewClock(node);
+            case ROTATE_KEY -> {
+                var previous = apiKey.path("key").asString();
+                createKey();
+                deployment.delete("/keys/" + previous);
+            }
+            case ROTATE_TOKEN -> external.rotateToken();
+            case ROTATE_CERTIFICATES -> {
+                external.certify(model.nodes());
+                awaitIntactNodes(
+                        "serve their new certificates",
+                        one -> ExternalSystems.PLAIN || deployment.servesCurrentCertificate(one));
+            }
+            case STOP_ISSUER -> {
+                deployment.presentToken();
+                external.setIssuerSilent(true);
+            }
+            case STOP_REDIS -> external.redis.kill();
+            case BACK_UP -> backUp();
+            case REPAIR -> {
+                deployment.revive(node);
+                awaitStability();
+            }
+            case HEAL -> heal();
+            case WAIT -> observe(Duration.ofSeconds(action.number()), () -> false);
+            case SET, IDLE, BUSY -> {}
+        }
+    }
+
+    // Procedures
+
+    private void found() {
+        startFounders(Map.of());
+        createKey();
+        deployment.put("/caches/" + Application.CACHE, Map.of("clientCopies", true, "ttl", "1d"));
+        var jobs = Map.of("shards", 1, "visibility", Application.VISIBILITY.toSeconds() + "s", "failuresMax", 100);
+        for (var group : Deployment.DATA_GROUPS) {
+            deployment.put("/queues/" + Deployment.queueIn(group, "jobs"), jobs);
+            deployment.put("/queues/" + Deployment.queueIn(group, "canaries"), Map.of("shards", 1, "ttl", "8h"));
+            canaries.renew(deployment, group);
+        }
+        connect();
+    }
+
+    private void restore() {
+        canaries.forgetLocks();
+        startFounders(Map.of("holdfast.restore", archive()));
+        if (!ExternalSystems.PLAIN) {
+            awaitMirror("foreign");
+            deployment.command("mirror", "discard").assertSuccess();
+        }
+        connect();
+    }
+
+    private void startFounders(Map<String, String> properties) {
+        try (var _ = deployment) {
+            deployment = new Deployment(model, external);
+        }
+        external.certify(model.nodes());
+        model.nodes().forEach(node -> deployment.start(node, properties, Map.of()));
+        awaitNewMembership();
+    }
+
+    private void connect() {
+        var urls = model.nodes().stream()
+                .map(node -> deployment.processes.url(node).toString())
+                .toList();
+        traffic.connect(
+                urls, external.authority.trusted(), () -> apiKey.path("token").asString(), external::token);
+    }
+
+    /** Repeats the request if its response was lost, because a replayed response lacks the secret. */
+    private void createKey() {
+        apiKey = await(
+                "an API key",
+                () -> deployment.post("/keys", Map.of("principal", "producer", "role", "writer")),
+                key -> key.hasNonNull("token"));
+    }
+
+    private void restart(String node) {
+        deployment.stop(node);
+        deployment.start(node);
+    }
+
+    /** The node starts nine hours ahead. Its clock is corrected once it has had the chance to lead. */
+    private void skewClock(String node) {
+        deployment.stop(node);
+        WallClocks.writeOffset(deployment.processes, node, Duration.ofHours(9));
+        deployment.start(node, Map.of(), WallClocks.adjustable());
+        awaitReadiness();
+        observe(LEADERSHIP_WAIT, () -> refresh().leadsDataGroup(node));
+        canaries.check(deployment, node, Deployment.GROUPS);
+        WallClocks.writeOffset(deployment.processes, node, Duration.ZERO);
+    }
+
+    private void backUp() throws IOException {
+        Files.deleteIfExists(Path.of(archive()));
+        deployment.command("backup", "save", archive()).assertSuccess();
+        deployment.command("backup", "verify", archive()).assertSuccess();
+    }
+
+    private String archive() {
+        return directory.resolve("backup.tar").toString();
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        FileSystemUtils.deleteRecursively(to);
+        FileSystemUtils.copyRecursively(from, to);
+    }
+
+    private void heal() {
+        external.setIssuerSilent(false);
+        model.nodes().forEach(deployment::revive);
+        awaitStability();
+        awaitMirror(ExternalSystems.PLAIN ? "off" : "keeping");
+    }
+
+    /** Does what {@code doctor} advises, and what the log of a node advises that was removed while it was down. */
+    private void followAdvice() {
+        for (var node : model.intactNodes()) {
+            if (impaired.contains(node)
+                    && report.standing(node).equals("REMOVED")
+                    && deployment.processes.logs(node).contains("was removed")) {
+                deployment.replaceDisk(node);
+            }
+        }
+        if (report.needsOperator()) {
+            var advice = deployment.command("doctor").output();
+            DELETE_ADVICE
+                    .matcher(advice)
+                    .results()
+                    .forEach(match -> FileSystemUtils.deleteRecursively(deployment
+                            .processes
+                            .dataDirectory(match.group(1))
+                            .resolve(match.group(2))
+                            .toFile()));
+        }
+    }
+
+    // Checks
+
+    /** Asserts that every group with an intact majority serves the applications, and that no node has wrong data. */
+    private void checkService(Action action, long sinceNanos) {
+        var groups = report.groupsSurviving(model.faults.keySet());
+        long now = System.nanoTime();
+        traffic.setPaused(false);
+        await("service", () -> traffic.unserved(groups, deployment.canVerifyTokens(), now), List::isEmpty);
+        new SpeedBound("longest gap at " + action, GAP_MAX)
+                .check(traffic.longestGap(report.groupsSurviving(impaired), sinceNanos));
+        if (!groups.isEmpty()) {
+            awaitReadiness();
+            model.intactNodes().forEach(node -> canaries.check(deployment, node, groups));
+            canaries.renew(deployment, Deployment.COORDINATION);
+            sawClientCopies();
+        }
+        if (model.faults.isEmpty()) {
+            canaries.forgetAltered();
+        }
+        if (action.kind() == Kind.ADD || action.kind() == Kind.REMOVE) {
+            connect();
+        }
+        traffic.setPaused(model.idle);
+    }
+
+    /** Ends all faults, runs the final checks, and returns the sizes of the histories. */
+    String conclude() throws IOException, JOSEException, InterruptedException {
+        model.apply(Kind.BUSY.of());
+        traffic.setPaused(false);
+        apply(Kind.HEAL.of());
+        await("client copies", this::sawClientCopies, Boolean::booleanValue);
+        await("traces", external::hasTraces, seen -> seen || ExternalSystems.PLAIN);
+        var sizes = traffic.conclude();
+        if (model.storageNodes().size() > 1) {
+            deployment.command("verify").assertSuccess();
+        }
+        passed = true;
+        return sizes;
+    }
+
+    private boolean sawClientCopies() {
+        sawClientCopies = sawClientCopies
+                || deployment.get("/cache-clients").findValues("copies").stream()
+                        .anyMatch(count -> count.asInt() > 0);
+        return sawClientCopies;
+    }
+
+    private void awaitMirror(String state) {
+        await(
+                "the mirror to be " + state,
+                () -> deployment.get("/mirror").path("state").asString(""),
+                state::equals);
+    }
+
+    private ClusterReport refresh() {
+        report = new ClusterReport(deployment.get("/cluster"));
+        return report;
+    }
+
+    private void awaitNewMembership() {
+        baseline = NO_REPORT;
+        awaitStability();
+        baseline = report;
+    }
+
+    private void awaitStability() {
+        await(
+                "a stable cluster",
+                () -> {
+                    // Readiness comes first, because the verdicts of a starting node may be from its previous run.
+                    var deviations = new ArrayList<String>();
+                    model.intactNodes().stream()
+                            .filter(node -> !deployment.isReady(node))
+                            .forEach(node -> deviations.add(node + " is not ready"));
+                    deviations.addAll(refresh().deviations(model, baseline));
+                    followAdvice();
+                    return deviations;
+                },
+                List::isEmpty);
+    }
+
+    private void awaitReadiness() {
+        awaitIntactNodes("be ready", deployment::isReady);
+    }
+
+    private void awaitIntactNodes(String goal, Predicate<String> condition) {
+        await(
+                "the intact nodes to " + goal,
+                () -> model.intactNodes().stream().filter(condition.negate()).toList(),
+                List::isEmpty);
+    }
+
+    private void observe(Duration limit, BooleanSupplier isDone) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (System.nanoTime() - deadline < 0 && !isDone.getAsBoolean()) {
+            monitor();
+        }
+    }
+
+    private <T> T await(String goal, Supplier<T> probe, Predicate<T> isReached) {
+        return Await.until(Deployment.TIMEOUT, goal, probe, seen -> {
+            boolean reached = isReached.test(seen);
+            if (!reached) {
+                monitor();
+            }
+            return reached;
+        });
+    }
+
+    /** Runs the checks that must hold at all times, and pauses. */
+    private void monitor() {
+        deployment.supervise(impaired);
+        traffic.assertExclusion();
+        impaired.stream()
+                .filter(deployment::isUp)
+                .forEach(node -> canaries.check(deployment, node, List.of(Deployment.COORDINATION)));
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+
+    @Override
+    public void close() {
+        try (external;
+                var _ = deployment;
+                traffic) {
+            if (!passed && deployment != null) {
+                deployment.processes.keepArtifacts();
+            }
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.holdfast.life;
+
+import io.holdfast.life.Action.Kind;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** The members, settings and active faults that result from a sequence of actions. */
+final class ClusterModel {
+
+    static final List<String> ZONES = List.of("a", "b", "c");
+    static final String VOTERS = "cluster.voters";
+
+    record Member(String role, String zone, boolean isFounder) {}
+
+    /** Properties of all nodes, without the prefix {@code holdfast.}. */
+    final Map<String, String> settings = new TreeMap<>(Map.of(VOTERS, "3"));
+
+    final Map<String, Member> members = new TreeMap<>();
+
+    /** The nodes that are not expected to work, each with the cause. */
+    final Map<String, Kind> faults = new TreeMap<>();
+
+    /** The nodes that run the latest release instead of this build. */
+    final Set<String> released = new TreeSet<>();
+
+    final Set<String> copiedDisks = new TreeSet<>();
+    boolean issuerStopped;
+    boolean redisStopped;
+    boolean idle;
+    private int namesUsed;
+
+    void apply(Action action) {
+        var target = action.target();
+        switch (action.kind()) {
+            case SET -> settings.put(target, action.arguments().getLast());
+            case FOUND, RESTORE ->
+                found(Integer.parseInt(target), action.arguments().contains("release"));
+            case ADD -> add(target, action.arguments().getLast(), false);
+            case REMOVE -> {
+                members.remove(target);
+                faults.remove(target);
+            }
+            case UPGRADE -> released.remove(target);
+            case RESTART, KILL, PAUSE, REPLACE_DISK, ROLL_BACK, ALTER_LOG -> faults.put(target, action.kind());
+            case LOSE_ZONE -> inZone(target).forEach(node -> faults.put(node, Kind.KILL));
+            case COPY_DISK -> copiedDisks.add(target);
+            case STOP_ISSUER -> issuerStopped = true;
+            case STOP_REDIS -> redisStopped = true;
+            case REPAIR -> faults.remove(target);
+            case HEAL -> {
+                faults.clear();
+                issuerStopped = false;
+                redisStopped = false;
+            }
+            case IDLE, BUSY -> idle = action.kind() == Kind.IDLE;
+            case SKEW_CLOCK, ROTATE_KEY, ROTATE_TOKEN, ROTATE_CERTIFICATES, BACK_UP, WAIT -> {}
+        }
+    }
+
+    private void found(int nodes, boolean withRelease) {
+        members.clear();
+        faults.clear();
+        copiedDisks.clear();
+        released.clear();
+        namesUsed = 0;
+        while (namesUsed < nodes) {
+            add(nextName(), "auto", true);
+        }
+        if (withRelease) {
+            released.addAll(members.keySet());
+        }
+    }
+
+    private void add(String node, String role, boolean isFounder) {
+        var smallest = Collections.min(
+                ZONES,
+                Comparator.comparingLong(zone ->
+                        inZone(zone).stream().filter(storageNodes()::contains).count()));
+        members.put(node, new Member(role, smallest, isFounder));
+        namesUsed++;
+    }
+
+    String nextName() {
+        return "n" + (namesUsed + 1);
+    }
+
+    int votersMax() {
+        return Integer.parseInt(settings.get(VOTERS));
+    }
+
+    List<String> nodes() {
+        return List.copyOf(members.keySet());
+    }
+
+    List<String> nodes(Predicate<String> filter) {
+        return members.keySet().stream().filter(filter).toList();
+    }
+
+    List<String> intactNodes() {
+        return nodes(node -> !faults.containsKey(node));
+    }
+
+    /** The nodes that can have replicas. */
+    List<String> storageNodes() {
+        return nodes(node -> !members.get(node).role().equals("edge"));
+    }
+
+    List<String> inZone(String zone) {
+        return nodes(node -> members.get(node).zone().equals(zone));
+    }
+}
