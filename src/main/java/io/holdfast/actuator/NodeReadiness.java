@@ -2,8 +2,8 @@ package io.holdfast.actuator;
 
 import io.holdfast.cluster.ClusterView;
 import io.holdfast.cluster.RaftGroupView;
-import io.holdfast.cluster.ReplicaStanding.Duty;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
+import io.holdfast.cluster.TrustLevel.Duty;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class NodeReadiness {
         }
         boolean awaitsLeaders = !wasReady && nowNanos - coordinatedNanos < LEADER_WAIT.toNanos();
         boolean isReady = view.groups().stream()
-                .filter(group -> own.standingIn(group.group()).permits(Duty.COUNT))
+                .filter(group -> own.trustIn(group.group()).permits(Duty.COUNT))
                 .filter(group -> awaitsLeaders || hasLeader(group))
                 .allMatch(NodeReadiness::isReady);
         wasReady |= isReady;

@@ -1,18 +1,22 @@
 package io.holdfast.cluster;
 
 import io.holdfast.cluster.ClusterLayout.Labels;
+import io.holdfast.cluster.ReplicaVerification.NodeReport;
+import io.holdfast.cluster.TrustLevel.Duty;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How many further failures leave every group with a majority, in the worst case. It is computed from the groups'
- * actual members; those that have failed count as lost.
+ * actual members; those that have failed, or whose replica is contradicted, count as lost.
  *
  * @param limitedBy the group that tolerates the least
  * @param reason why that group tolerates no more
@@ -25,21 +29,26 @@ public record FaultTolerance(
     private static final int DOMAINS_MIN = 3;
 
     /** Returns null if this node does not know the members of all groups. */
-    public static @Nullable FaultTolerance of(ClusterView view) {
-        var failed = view.nodes().stream()
-                .filter(node -> node.state() == PeerState.FAILED)
-                .map(node -> node.member().node())
-                .toList();
-        return of(view.members(), failed, view.layout());
-    }
-
-    static @Nullable FaultTolerance of(Map<String, List<String>> members, List<String> failed, ClusterLayout layout) {
-        if (members.values().stream().anyMatch(List::isEmpty)) {
+    public static @Nullable FaultTolerance of(ClusterView view, List<NodeReport> reports) {
+        if (view.members().values().stream().anyMatch(List::isEmpty)) {
             return null;
         }
-        var groups = members.entrySet().stream()
-                .map(group -> new Quorum(group.getKey(), group.getValue(), failed, layout))
-                .toList();
+        var failed = nodes(view, node -> node.state() == PeerState.FAILED);
+        var groups = new ArrayList<Quorum>();
+        var warnings = new ArrayList<String>();
+        view.members().forEach((group, members) -> {
+            var lost = new ArrayList<>(failed);
+            for (var report : reports) {
+                if (members.contains(report.node()) && !report.trustIn(group).permits(Duty.COUNT)) {
+                    lost.add(report.node());
+                    warnings.add("the replica of %s on %s is %s and does not count; see the log of that node"
+                            .formatted(group, report.node(), report.verdictIn(group)));
+                }
+            }
+            groups.add(new Quorum(group, members, lost, view.layout()));
+        });
+        warnings.addAll(warnings(groups, view.layout()));
+        misplacedVote(groups.getFirst(), view).ifPresent(warnings::add);
         var weakest = Collections.min(
                 groups,
                 Comparator.comparingInt(Quorum::regions)
@@ -51,7 +60,35 @@ public record FaultTolerance(
                 weakest.regions(),
                 weakest.name(),
                 weakest.describe(),
-                warnings(groups, layout));
+                List.copyOf(warnings));
+    }
+
+    private static List<String> nodes(ClusterView view, Predicate<NodeStatus> condition) {
+        return view.nodes().stream()
+                .filter(condition)
+                .map(node -> node.member().node())
+                .toList();
+    }
+
+    /** A warning if the coordination group would tolerate more with a running node in place of one of its voters. */
+    private static Optional<String> misplacedVote(Quorum coordination, ClusterView view) {
+        var candidates = nodes(
+                view,
+                node -> node.state() == PeerState.ALIVE
+                        && (node.standing() == MembershipState.SPARE || node.standing() == MembershipState.DATA));
+        var current = coordination.withoutFailures();
+        for (var domain : Domain.values()) {
+            for (var candidate : candidates) {
+                for (var voter : current.members().reversed()) {
+                    if (current.replacing(voter, candidate).tolerated(domain) > current.tolerated(domain)) {
+                        return Optional.of(
+                                "%s would survive the loss of more %ss if %s had the vote of %s; if this persists, remove %4$s and add it again"
+                                        .formatted(current.name(), domain.word(), candidate, voter));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The greatest tolerated loss in words, such as "any one zone". */
@@ -139,6 +176,16 @@ public record FaultTolerance(
 
         Quorum withoutFailures() {
             return new Quorum(name, members, List.of(), layout);
+        }
+
+        Quorum replacing(String member, String other) {
+            return new Quorum(
+                    name,
+                    members.stream()
+                            .map(node -> node.equals(member) ? other : node)
+                            .toList(),
+                    failed,
+                    layout);
         }
 
         List<String> reachable() {

@@ -8,7 +8,7 @@ public enum ReplicaVerdict {
     PENDING,
     /** Too few voters were available for the comparison. */
     UNVERIFIED,
-    /** Another replica differs, and no hash has a majority. No action is taken. */
+    /** Another replica differs, and no hash has a majority.  */
     DISPUTED,
     /** A majority of the voters agrees on another hash. The replica answers no requests. */
     DIVERGED,
@@ -23,8 +23,8 @@ public enum ReplicaVerdict {
         return this == MATCHING || this == DIVERGED;
     }
 
-    /** Whether the replica has been taken out of service. */
-    public boolean isContained() {
+    /** Whether the verdict is final, so that only a rebuild returns the replica to service. */
+    public boolean needsRebuild() {
         return this == DIVERGED || this == CONFLICTING;
     }
 }

@@ -47,8 +47,8 @@ public interface ReplicaVerification {
                     .orElse(ReplicaVerdict.UNVERIFIED);
         }
 
-        public ReplicaStanding standingIn(String group) {
-            return ReplicaStanding.of(verdictIn(group));
+        public TrustLevel trustIn(String group) {
+            return TrustLevel.of(verdictIn(group));
         }
     }
 

@@ -48,13 +48,13 @@ final class LeaderRequest {
         }
 
         /**
-         * The leader as far as this node knows; if the node is not a member, according to other nodes; null if none is
+         * The leader as far as this node knows; without a replica in service, according to other nodes; null if none is
          * known.
          */
         @Nullable
         ClusterNode leader() {
             var part = here.get();
-            if (part != null && part.isMember()) {
+            if (part != null && part.isInService()) {
                 return part.leader();
             }
             // The replica of a non-member may know only a stale leader: the last one that contacted it.
@@ -93,6 +93,8 @@ final class LeaderRequest {
 
     /** The node that the previous attempt could not reach; null if it got a response. */
     private @Nullable ClusterNode unreachable;
+
+    private @Nullable ClusterNode responder;
 
     LeaderRequest(Dependencies context, Duration time) {
         this.context = context;
@@ -172,7 +174,14 @@ final class LeaderRequest {
         if (wanted == null) {
             throw failure(answer, target);
         }
+        responder = target;
         return wanted;
+    }
+
+    /** The leader that returned the result; null if it was this node. */
+    @Nullable
+    ClusterNode responder() {
+        return responder;
     }
 
     /**
@@ -186,7 +195,7 @@ final class LeaderRequest {
             return hinted;
         }
         var leader = context.leader();
-        if ((leader != null && !leader.equals(unreachable)) || (here != null && here.isMember())) {
+        if ((leader != null && !leader.equals(unreachable)) || (here != null && here.isInService())) {
             return leader == null || isSelf(leader.node()) ? null : leader;
         }
         var others = context.members().others();

@@ -109,12 +109,8 @@ final class NodeLifecycle implements SmartLifecycle {
             exit.accept(StorageRefusedException.EXIT_CODE);
             return true;
         }
-        var quarantine = raftNode.verifier().scheduledQuarantine();
-        if (quarantine != null) {
-            LOG.error(
-                    "this node is stopping with exit code {}; at its next start it moves its data to {} and joins with an empty disk",
-                    REBUILD,
-                    quarantine);
+        if (raftNode.verifier().rebuild().isRestartDue()) {
+            LOG.error("this node is stopping with exit code {}; start it again to rebuild its replicas", REBUILD);
             exit.accept(REBUILD);
             return true;
         }

@@ -15,8 +15,10 @@ import io.holdfast.raft.membership.DataGroupMemberships;
 import io.holdfast.raft.membership.OutdatedDisk;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.verify.RebuildDecision;
 import io.holdfast.store.Identity;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +37,13 @@ final class NodeParticipation {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     /** The data directory, and the components that may replace its contents at startup. */
-    record Disk(DataDirectory data, ClusterRestore restore, OutdatedDisk outdated) {}
+    record Disk(DataDirectory data, ClusterRestore restore, OutdatedDisk outdated, RebuildDecision rebuild) {}
 
     private final NodeSetup setup;
     private final DataDirectory data;
     private final ClusterRestore restore;
     private final OutdatedDisk outdatedDisk;
+    private final RebuildDecision rebuild;
     private final LocalGroups groups;
     private final ClusterBootstrap clusterBootstrap;
     private final ClusterMembership clusterMembership;
@@ -67,6 +70,7 @@ final class NodeParticipation {
         this.data = disk.data();
         this.restore = disk.restore();
         this.outdatedDisk = disk.outdated();
+        this.rebuild = disk.rebuild();
         this.groups = groups;
         this.clusterBootstrap = clusterBootstrap;
         this.clusterMembership = clusterMembership;
@@ -88,12 +92,27 @@ final class NodeParticipation {
             throw new ConfigurationRefusedException(reason);
         }
         var prepared = groups.prepare(known);
+        if (wasQuarantined(prepared)) {
+            identity = data.identity(known.node(), null);
+            return recover();
+        }
         if (outdatedDisk.wasSetAside(known, prepared)) {
             identity = restore.identity(known.node());
             return recover();
         }
         RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
         return prepared;
+    }
+
+    private boolean wasQuarantined(List<Prepared> prepared) {
+        var divergence = data.divergence(LocalGroups.COORDINATION);
+        if (divergence == null || !rebuild.approvesNode(prepared)) {
+            return false;
+        }
+        groups.forget();
+        var kept = data.quarantine().moveAll(Instant.now(), divergence.cause());
+        LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
+        return true;
     }
 
     /** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
@@ -194,7 +213,8 @@ final class NodeParticipation {
                 clusterMembership.admissions(),
                 () -> leaving || identity.removed(),
                 clusterMembership::mayHoldData,
-                clusterMembership::isCoordinated);
+                clusterMembership::isCoordinated,
+                rebuild::approvesReplica);
         var join = new CoordinationGroupJoin(
                 coordination.group(),
                 identity,

@@ -9,6 +9,7 @@ import io.holdfast.cluster.NodeLoad;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeResult;
@@ -134,7 +135,7 @@ final class PeerRequestDispatcher {
             case PeerRequest.AskHash asked ->
                 inGroup(asked.group(), group -> self.verifier().hashOf(group, asked.index()));
             case PeerRequest.ExchangeVerdicts asked -> self.verifier().exchange(asked.own());
-            case PeerRequest.AskToRebuild asked -> self.verifier().judgeRebuild(asked.own());
+            case PeerRequest.AskToRebuild _ -> new PeerResponse.Declined("upgrade this node to rebuild its replicas");
             case PeerRequest.ReportPositions report -> {
                 self.acknowledgedPositions().heard(report);
                 yield new PeerResponse.Noted();
@@ -202,7 +203,7 @@ final class PeerRequestDispatcher {
 
     private static PeerResponse termOf(LocalGroup group) {
         var here = group.division();
-        return here == null || !group.state().trust().mayParticipate()
+        return here == null || !group.state().trust().permits(Duty.VOTE)
                 ? new PeerResponse.Declined("this node is not a member of the group")
                 : new PeerResponse.Term(here.getId().toString(), here.getInfo().getCurrentTerm());
     }

@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.RaftGroupView;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.backup.ClusterRestore;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.DiskLimit;
@@ -24,6 +25,7 @@ import io.holdfast.raft.peer.PeerMessages;
 import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerSurvey;
+import io.holdfast.raft.peer.PeerVerdicts;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.LogBudget;
@@ -95,11 +97,13 @@ final class RaftNode {
                 this::groups);
         this.figures = new LocalNodeFigures(disk, this::views);
         this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room);
+        var verdicts = new PeerVerdicts();
         var groupDependencies = new LocalGroup.Dependencies(
                 setup.members(),
                 setup.tuning(),
                 setup.groups().requestTimeout(),
                 peerClients,
+                verdicts,
                 codec,
                 setup.responders(),
                 gates,
@@ -107,7 +111,7 @@ final class RaftNode {
                 disk,
                 clusterMembership::membershipChanges);
         this.groups = new LocalGroups(setup, data, sharedStorage, budget, groupDependencies, this::noteChange);
-        this.verifier = new ReplicaVerifier(setup, data, groups, peerClients, clusterMembership);
+        this.verifier = new ReplicaVerifier(setup, data, groups, peerClients, verdicts, clusterMembership);
         var self = new PeerRequestDispatcher.Self(
                 setup.cluster().name(),
                 dataGroups,
@@ -143,14 +147,14 @@ final class RaftNode {
                 this::clusterId,
                 groups,
                 ports,
-                name -> name.equals(LocalGroups.COORDINATION) ? leader() : hints.leader(name),
+                this::leader,
                 peerClients,
                 requestRouter::answer);
         this.groupTicker = new GroupTicker(groups::all);
         this.participation = new NodeParticipation(
                 setup,
                 identity,
-                new NodeParticipation.Disk(data, restore, outdatedDisk),
+                new NodeParticipation.Disk(data, restore, outdatedDisk, verifier.rebuild()),
                 groups,
                 clusterBootstrap,
                 clusterMembership,
@@ -252,7 +256,10 @@ final class RaftNode {
             return copy.leader();
         }
         var group = group();
-        return group == null || isSpare() ? clusterMembership.hintedLeader() : group.leader();
+        // A replica that accepts no entries does not hear from the leader.
+        return group == null || isSpare() || !group.state().trust().permits(Duty.VOTE)
+                ? clusterMembership.hintedLeader()
+                : group.leader();
     }
 
     boolean isSpare() {

@@ -18,6 +18,7 @@ import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.peer.LeaderCalls;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.session.SessionCommand.AdvanceSequence;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -49,10 +50,10 @@ final class RoutedDataGroup implements DataGroup {
         return context.group();
     }
 
-    /** This node's replica, if it is a member and so kept up to date, and has not diverged; otherwise null. */
+    /** This node's replica, if it is in service; otherwise null. */
     private @Nullable LocalGroup here() {
         var here = context.here().get();
-        return here != null && here.isMember() && here.state().trust().divergence() == null ? here : null;
+        return here != null && here.isInService() ? here : null;
     }
 
     @Override
@@ -86,15 +87,31 @@ final class RoutedDataGroup implements DataGroup {
         return submit(request, Payload.NONE, context.leaderCalls().own());
     }
 
+    /**
+     * Commits an entry that changes nothing, and can therefore be repeated after a leader change.
+     *
+     * @return the leader that committed it; null if it was this node
+     */
+    @Nullable
+    ClusterNode commitNoOp() {
+        var call = new LeaderRequest(context, context.properties().requestTimeout());
+        call.run(proposal(new Request(null, 0, null, new AdvanceSequence(0)), Payload.NONE, true));
+        return call.responder();
+    }
+
     private DataGroupReply submit(Request request, Payload note, LeaderCalls leaderCalls) {
-        var bytes = codec.encodeRequest(request);
         return new LeaderRequest(context.by(leaderCalls), context.properties().requestTimeout())
-                .run(new LeaderRequest.Task<>(
-                        request.key() != null,
-                        bytes.length + note.bytes().length,
-                        (group, repeated) -> new ReplicaExecution(group).execute(request, bytes, note, repeated),
-                        repeated -> new PeerRequest.Propose(name(), new Payload(bytes), repeated, note),
-                        RoutedDataGroup::replyIn));
+                .run(proposal(request, note, request.key() != null));
+    }
+
+    private LeaderRequest.Task<DataGroupReply> proposal(Request request, Payload note, boolean isRepeatable) {
+        var bytes = codec.encodeRequest(request);
+        return new LeaderRequest.Task<>(
+                isRepeatable,
+                bytes.length + note.bytes().length,
+                (group, repeated) -> new ReplicaExecution(group).execute(request, bytes, note, repeated),
+                repeated -> new PeerRequest.Propose(name(), new Payload(bytes), repeated, note),
+                RoutedDataGroup::replyIn);
     }
 
     private static @Nullable DataGroupReply replyIn(PeerResponse answer) {
@@ -115,7 +132,7 @@ final class RoutedDataGroup implements DataGroup {
             try {
                 return typed(new ReplicaExecution(here).query(remoteQuery));
             } catch (RuntimeException e) {
-                if (here.isMember()) {
+                if (here.isInService()) {
                     throw e;
                 }
             }

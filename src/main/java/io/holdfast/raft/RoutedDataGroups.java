@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeSetup;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Provides access to all data groups by number. */
-record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
+record RoutedDataGroups(List<RoutedDataGroup> groups) implements DataGroups {
 
     RoutedDataGroups {
         groups = List.copyOf(groups);
@@ -26,7 +25,7 @@ record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
             LeaderCalls leaderCalls,
             Codec codec,
             ToLongFunction<String> divergences) {
-        var made = new ArrayList<DataGroup>();
+        var made = new ArrayList<RoutedDataGroup>();
         for (int number = 0; number < setup.groups().dataGroups(); number++) {
             var name = LocalGroups.dataGroup(number);
             var context = new LeaderRequest.Dependencies(
@@ -48,7 +47,7 @@ record RoutedDataGroups(List<DataGroup> groups) implements DataGroups {
     }
 
     @Override
-    public DataGroup group(int number) {
+    public RoutedDataGroup group(int number) {
         return groups.get(number);
     }
 }

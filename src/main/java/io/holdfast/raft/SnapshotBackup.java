@@ -5,7 +5,6 @@ import io.holdfast.backup.ArchiveWriter;
 import io.holdfast.cluster.ClusterBackup;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.core.Request;
 import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.backup.CopyRenewal;
 import io.holdfast.raft.backup.SnapshotCopies;
@@ -14,7 +13,6 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.SnapshotCopied;
-import io.holdfast.session.SessionCommand.AdvanceSequence;
 import io.holdfast.store.SnapshotCopy;
 import io.holdfast.store.StoreFile;
 import java.io.ByteArrayInputStream;
@@ -57,11 +55,10 @@ final class SnapshotBackup implements ClusterBackup {
     private final Supplier<String> clusterId;
     private final LocalGroups localGroups;
     private final RoutedDataGroups dataGroups;
-    private final Function<String, @Nullable ClusterNode> leaders;
+    private final Supplier<@Nullable ClusterNode> coordinationLeader;
     private final Nodes nodes;
 
     /**
-     * @param leaders returns the leader of a group that this node has no replica of
      * @param own answers the requests to this node
      */
     SnapshotBackup(
@@ -69,14 +66,14 @@ final class SnapshotBackup implements ClusterBackup {
             Supplier<String> clusterId,
             LocalGroups localGroups,
             RoutedDataGroups dataGroups,
-            Function<String, @Nullable ClusterNode> leaders,
+            Supplier<@Nullable ClusterNode> coordinationLeader,
             PeerClients peerClients,
             Function<PeerRequest, PeerResponse> own) {
         this.cluster = cluster;
         this.clusterId = clusterId;
         this.localGroups = localGroups;
         this.dataGroups = dataGroups;
-        this.leaders = leaders;
+        this.coordinationLeader = coordinationLeader;
         this.nodes = (node, request, timeoutMillis) -> node == null
                 ? own.apply(request)
                 : peerClients
@@ -126,19 +123,24 @@ final class SnapshotBackup implements ClusterBackup {
         };
     }
 
-    private CopiedGroup copy(String group) {
+    /** The node that provides the snapshot: null for this one, if its replica is in service, or else the leader. */
+    private @Nullable ClusterNode source(String group) {
         int number = LocalGroups.numberOf(group);
-        if (number >= 0) {
-            // A no-op entry: a group that has never been used has nothing to snapshot.
-            dataGroups.group(number).submit(new Request(null, 0, null, new AdvanceSequence(0)));
+        // A data group that has never been used needs an entry before it can take a snapshot.
+        var leader =
+                number < 0 ? coordinationLeader.get() : dataGroups.group(number).commitNoOp();
+        var local = localGroups.named(group);
+        if (local != null && local.isInService()) {
+            return null;
         }
-        var local = localGroups.all().stream()
-                .filter(one -> one.name().equals(group) && one.isOpen() && one.isMember())
-                .findFirst();
-        var node = local.isPresent() ? null : leaders.apply(group);
-        if (local.isEmpty() && node == null) {
+        if (leader == null) {
             throw new NoLeaderException("no known node has a replica of " + group);
         }
+        return leader;
+    }
+
+    private CopiedGroup copy(String group) {
+        var node = source(group);
         var answer = nodes.ask(node, new PeerRequest.CopySnapshot(group), SnapshotCopies.TIMEOUT.toMillis());
         if (answer instanceof SnapshotCopied copied) {
             return new CopiedGroup(group, node, copied);

@@ -1,5 +1,6 @@
 package io.holdfast.store;
 
+import io.holdfast.core.NodeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,15 +10,17 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
  * The data that a node has moved aside because a replica had diverged. Each time it gets a directory below {@code
  * quarantine}, which has the layout of a data directory and stays until an operator deletes it.
- *
- * <p>A running node only records its decision. The data is moved at the next start, when no file is open.
  */
 public final class Quarantine {
+
+    /** The name prefix of the file that holds the verdict on a group's replica. */
+    public static final String VERDICT = "diverged-";
 
     /** One directory of quarantined data. */
     public record Entry(String name, Instant since, String cause) {}
@@ -38,30 +41,77 @@ public final class Quarantine {
     }
 
     /**
-     * Records durably that the data is to be moved at the next start.
+     * Moves all groups and the identity; no group may be open.
      *
      * @param cause one word in lower case
-     * @return the directory in which the data will be
+     * @return the directory that has the data
      */
-    public Path schedule(Instant now, String cause) {
-        var name = TIME.format(now) + "-" + cause;
+    public Path moveAll(Instant now, String cause) {
+        var name = name(now, cause);
         try {
-            AtomicFile.forceDirectoryOf(Files.createDirectories(dataDir.resolve(PENDING + name)));
+            finish(dataDir.resolve(PENDING + name));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot prepare the quarantine in " + dataDir, e);
+            throw new UncheckedIOException("cannot quarantine the data in " + dataDir, e);
         }
         return dataDir.resolve(DIRECTORY).resolve(name);
     }
 
-    /** Moves the data if that was scheduled, or completes a move that was interrupted. */
+    /**
+     * Moves the directory of one closed group, after copying the identity and these files of the data directory.
+     *
+     * @return the directory that has the data
+     */
+    public Path moveGroup(Instant now, String cause, Path groupDirectory, List<Path> files) {
+        var directory = dataDir.resolve(DIRECTORY).resolve(name(now, cause));
+        var target = directory.resolve(dataDir.relativize(groupDirectory));
+        try {
+            Files.createDirectories(Objects.requireNonNull(target.getParent()));
+            copy(dataDir.resolve(NodeFiles.IDENTITY), directory);
+            for (var file : files) {
+                copy(file, directory);
+            }
+            AtomicFile.forceDirectoryOf(directory);
+            FileTree.forceFile(dataDir);
+            AtomicFile.move(groupDirectory, target);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot move " + groupDirectory + " to " + directory, e);
+        }
+        return directory;
+    }
+
+    private static void copy(Path file, Path directory) throws IOException {
+        AtomicFile.write(directory.resolve(file.getFileName()), out -> Files.copy(file, out));
+    }
+
+    private static String name(Instant now, String cause) {
+        return TIME.format(now) + "-" + cause;
+    }
+
+    /** Completes an interrupted {@link #moveAll}. One that has moved nothing is cancelled: its approval is out of date. */
     public void complete() throws IOException {
         for (var pending : list(dataDir, PENDING + "*")) {
-            OutdatedFiles.moveData(dataDir, pending);
-            var name = pending.getFileName().toString().substring(PENDING.length());
-            AtomicFile.move(
-                    pending, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
-            FileTree.forceFile(dataDir);
+            if (list(pending, "*").isEmpty()) {
+                Files.delete(pending);
+            } else {
+                finish(pending);
+            }
         }
+    }
+
+    private void finish(Path pending) throws IOException {
+        OutdatedFiles.moveData(dataDir, pending);
+        var name = pending.getFileName().toString().substring(PENDING.length());
+        AtomicFile.move(
+                pending, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
+        FileTree.forceFile(dataDir);
+    }
+
+    /** The quarantined data in which the replica of this group had diverged. */
+    public List<Entry> entriesOf(String group) {
+        return entries().stream()
+                .filter(entry -> Files.exists(
+                        dataDir.resolve(DIRECTORY).resolve(entry.name()).resolve(VERDICT + group)))
+                .toList();
     }
 
     /** The quarantined data, the oldest first. */

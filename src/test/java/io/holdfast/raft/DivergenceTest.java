@@ -11,19 +11,25 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodePrimitive;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.VerifyProperties.DivergenceAction;
 import io.holdfast.raft.group.LocalGroup;
+import io.holdfast.raft.storage.Divergence;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.store.Quarantine;
 import io.holdfast.store.SnapshotCopy;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -48,7 +54,11 @@ class DivergenceTest {
     private LocalCluster cluster;
 
     private void start(Duration interval, DivergenceAction action) throws IOException {
-        cluster = new LocalCluster(root, 3, List.of(STORE, NodePrimitive.NODES))
+        start(3, interval, action);
+    }
+
+    private void start(int nodes, Duration interval, DivergenceAction action) throws IOException {
+        cluster = new LocalCluster(root, nodes, List.of(STORE, NodePrimitive.NODES))
                 .verifying(interval, action, false)
                 .startAll();
         fill();
@@ -138,17 +148,33 @@ class DivergenceTest {
         cluster.start(node);
     }
 
-    private void rebuild(String node) {
-        Eventually.until(() -> cluster.exitCode(node) != null, () -> node + " has not ended: " + report(node));
-        assertThat(cluster.exitCode(node)).isEqualTo(NodeLifecycle.REBUILD);
-        restart(node);
-        cluster.awaitReady(node);
+    private void awaitRebuild(String node) {
+        Eventually.until(() -> Files.exists(quarantine(node)), () -> node + " was not rebuilt: " + report(node));
         awaitAll(ReplicaVerdict.MATCHING);
+        cluster.awaitReady(node);
+        assertThat(cluster.exitCode(node)).isNull();
     }
 
-    private void assertNobodyEnds() throws InterruptedException {
-        Thread.sleep(2_500);
-        assertThat(cluster.running()).allMatch(node -> cluster.exitCode(node) == null);
+    private void awaitExit(String node) {
+        Eventually.until(() -> cluster.exitCode(node) != null, () -> node + " has not ended: " + report(node));
+        assertThat(cluster.exitCode(node)).isEqualTo(NodeLifecycle.REBUILD);
+    }
+
+    /** Waits longer than a rebuild takes to begin. */
+    private void assertVerdictLasts(ReplicaVerdict verdict, String... nodes) throws InterruptedException {
+        Thread.sleep(4_500);
+        for (var node : nodes) {
+            assertThat(report(node).map(ReplicaReport::verdict)).contains(verdict);
+            assertThat(cluster.exitCode(node)).isNull();
+        }
+    }
+
+    private void assertBackupSucceedsThrough(String node) throws IOException {
+        try (var archive = LocalCluster.acrossElections(cluster.raftNode(node).backup()::take)) {
+            var bytes = new ByteArrayOutputStream();
+            archive.writeTo(bytes, Map.of());
+            assertThat(bytes.toString(StandardCharsets.ISO_8859_1)).contains("coordination/", DATA + "/");
+        }
     }
 
     private Path quarantine(String node) {
@@ -157,7 +183,7 @@ class DivergenceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aChangedRowValueOrResultIsFoundAndTheNodeIsRebuilt(boolean onLeader) throws IOException {
+    void aChangedRowValueOrResultIsFoundAndOnlyThatReplicaIsRebuilt(boolean onLeader) throws IOException {
         start(NEVER, DivergenceAction.REBUILD);
         List<Consumer<StoreTestPrimitive.StoreMachine>> damages = List.of(
                 StoreTestPrimitive.StoreMachine::miscount,
@@ -179,7 +205,7 @@ class DivergenceTest {
             await(victim, ReplicaVerdict.DIVERGED);
             assertThatThrownBy(replica(victim)::awaitFresh).isInstanceOf(NoLeaderException.class);
             assertThat(replica(victim).leads()).isFalse();
-            rebuild(victim);
+            awaitRebuild(victim);
             assertThat(cluster.group(witness, 0).divergences())
                     .as("so that cached copies are dropped")
                     .isEqualTo(divergences + 1);
@@ -211,25 +237,97 @@ class DivergenceTest {
         check();
 
         awaitAll(ReplicaVerdict.DISPUTED);
-        assertNobodyEnds();
+        assertVerdictLasts(ReplicaVerdict.DISPUTED, "n1", "n2", "n3");
         fill();
     }
 
     @Test
-    void aSecondNodeIsNotRebuiltWithinADayUnlessTheQuarantineIsDeleted() throws Exception {
+    void disputedStateIsNotCopiedUntilTheOperatorDecides() throws Exception {
         start(NEVER, DivergenceAction.REBUILD);
-        Files.createDirectories(quarantine("n1"));
-        var earlier =
-                new Quarantine(root.resolve("elsewhere")).schedule(Instant.now().minusSeconds(3_600), "diverged");
-        Files.createDirectory(quarantine("n1").resolve(earlier.getFileName()));
-        plant("n2", keeper -> keeper.corrupt(3, (byte) 1));
+        cluster.stop("n2");
+        plant("n3", StoreTestPrimitive.StoreMachine::misreport);
+        fill();
+        awaitAll(ReplicaVerdict.DISPUTED);
+
+        restart("n3");
+        await("n3", ReplicaVerdict.DISPUTED);
+        cluster.wipe("n2");
+        cluster.start("n2");
+        Eventually.until(() ->
+                !cluster.raftNode("n2").groups().isEmpty() && replica("n2").isOpen());
+
+        assertVerdictLasts(ReplicaVerdict.DISPUTED, "n1", "n3");
+        assertThat(replica("n2").state().index()).isNegative();
+        assertThatThrownBy(replica("n3")::awaitFresh).isInstanceOf(NoLeaderException.class);
+        assertThat(dataNode(true)).isEqualTo("n1");
+
+        Files.writeString(cluster.data("n3").resolve("diverged-" + DATA), "");
+        restart("n3");
+        restart("n1");
+        awaitRebuild("n3");
+        assertThat(quarantine("n1")).doesNotExist();
+    }
+
+    @Test
+    void twoDivergedReplicasOfFiveNeverLeadAndAreRebuiltOnceTheirQuarantinesAreDeleted() throws Exception {
+        start(5, NEVER, DivergenceAction.REBUILD);
+        var victims = List.of("n1", "n2");
+        for (var victim : victims) {
+            var data = cluster.data(victim);
+            var verdict = Files.writeString(root.resolve("diverged-" + DATA), "");
+            new Quarantine(data)
+                    .moveGroup(
+                            Instant.now(),
+                            "diverged",
+                            Files.createDirectory(data.resolve("earlier")),
+                            List.of(verdict));
+            plant(victim, keeper -> keeper.corrupt(3, (byte) 1));
+        }
 
         check();
 
-        await("n2", ReplicaVerdict.DIVERGED);
-        assertNobodyEnds();
-        SnapshotCopy.deleteAll(quarantine("n1"));
-        rebuild("n2");
+        victims.forEach(victim -> await(victim, ReplicaVerdict.DIVERGED));
+        assertVerdictLasts(ReplicaVerdict.DIVERGED, "n1", "n2");
+        for (var leader : List.of("n3", "n4", "n5")) {
+            var balancer = cluster.raftNode(leader).clusterMembership().leaderBalancer();
+            var successor = LocalCluster.awaitValue(
+                    () -> {
+                        cluster.transferLeadership(0, leader);
+                        return balancer.successor(replica(leader));
+                    },
+                    () -> leader + " has no successor");
+            assertThat(successor).isNotIn(victims);
+        }
+        assertThatThrownBy(() -> replica("n5").handOver("n1", 1_000))
+                .isInstanceOfAny(IllegalStateException.class, UncheckedIOException.class);
+        fill();
+        victims.forEach(victim -> SnapshotCopy.deleteAll(quarantine(victim)));
+        victims.forEach(this::awaitRebuild);
+    }
+
+    @Test
+    void nodeIsRebuiltDespiteADeadEdgeNodeButOnlyWithAMajorityAtItsStart() throws Exception {
+        start(NEVER, DivergenceAction.REBUILD);
+        cluster.role("e1", NodeRole.EDGE).join("e1");
+        cluster.awaitReady("e1");
+        cluster.stop("e1");
+        var coordination = cluster.raftNode("n3").groups().getFirst();
+        coordination.awaitFresh();
+
+        coordination.state().trust().revoke(new Divergence(ReplicaVerdict.DIVERGED, "planted"));
+
+        awaitExit("n3");
+        cluster.stop("n3");
+        cluster.transferLeadership(LocalCluster.COORDINATION, "n1");
+        cluster.stop("n2");
+        cluster.start("n3");
+        assertThat(quarantine("n3")).doesNotExist();
+        assertBackupSucceedsThrough("n3");
+
+        cluster.start("n2");
+        awaitExit("n3");
+        restart("n3");
+        awaitRebuild("n3");
     }
 
     @Test
@@ -243,9 +341,9 @@ class DivergenceTest {
         assertThat(dataNode(true)).isNotEqualTo(victim);
         restart(victim);
         await(victim, ReplicaVerdict.DIVERGED);
-        assertNobodyEnds();
+        assertVerdictLasts(ReplicaVerdict.DIVERGED, victim);
         assertThat(cluster.node(victim).view().groups().getLast().ready()).isFalse();
-        assertThatThrownBy(() -> cluster.raftNode(victim).backup().take()).isInstanceOf(NoLeaderException.class);
+        assertBackupSucceedsThrough(victim);
         fill();
     }
 }

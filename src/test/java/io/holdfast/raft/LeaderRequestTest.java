@@ -150,6 +150,14 @@ class LeaderRequestTest {
     }
 
     @Test
+    void theNoOpOfABackupIsRetriedAndNamesTheNewLeader() {
+        bob.answers(UNKNOWN);
+        carol.answers(DONE);
+
+        assertThat(port(TIME).commitNoOp().node()).isEqualTo("n3");
+    }
+
+    @Test
     void anUnknownOutcomeIsNeverReportedAsNoChange() {
         bob.answers(DONE, UNKNOWN, UNKNOWN);
         carol.answers(NOBODY_LEADS);

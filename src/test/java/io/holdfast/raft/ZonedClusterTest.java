@@ -97,7 +97,7 @@ class ZonedClusterTest {
     }
 
     private static boolean survives(ClusterView view, String summary) {
-        var tolerance = FaultTolerance.of(view);
+        var tolerance = FaultTolerance.of(view, List.of());
         return tolerance != null && tolerance.summary().equals(summary);
     }
 

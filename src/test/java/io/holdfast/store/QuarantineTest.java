@@ -33,9 +33,10 @@ class QuarantineTest {
 
     /** @param moved the number of steps completed before the crash */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 3, 4})
+    @ValueSource(ints = {1, 3, 4})
     void anInterruptedMoveIsCompletedAtTheNextStart(int moved) throws IOException {
-        var directory = quarantine.schedule(NOW, "diverged");
+        var directory = data.resolve("quarantine/20260304T050607Z-diverged");
+        Files.createDirectory(data.resolve("quarantine-pending-" + directory.getFileName()));
         for (var name : List.of("raft", "durable-data-0", "diverged-data-0", "identity.json")
                 .subList(0, moved)) {
             Files.move(
@@ -51,6 +52,29 @@ class QuarantineTest {
                 .containsExactlyInAnyOrder("raft", "identity.json", "durable-data-0", "diverged-data-0");
         assertThat(quarantine.entries())
                 .containsExactly(new Quarantine.Entry("20260304T050607Z-diverged", NOW, "diverged"));
+    }
+
+    @Test
+    void aMoveThatHasNotBegunIsCancelled() throws IOException {
+        var pending = Files.createDirectory(data.resolve("quarantine-pending-20260304T050607Z-diverged"));
+
+        quarantine.complete();
+
+        assertThat(pending).doesNotExist();
+        assertThat(data.resolve("raft/log")).exists();
+    }
+
+    @Test
+    void oneGroupIsMovedWithCopiesOfItsFiles() throws IOException {
+        var group = Files.createDirectory(data.resolve("raft/group"));
+
+        var directory = quarantine.moveGroup(NOW, "diverged", group, List.of(data.resolve("diverged-data-0")));
+
+        assertThat(directory.resolve("raft/group")).exists();
+        assertThat(data.resolve("raft").toFile().list()).containsExactly("log");
+        assertThat(directory.resolve("identity.json")).hasSameTextualContentAs(data.resolve("identity.json"));
+        assertThat(quarantine.entriesOf("data-0")).hasSize(1);
+        assertThat(quarantine.entriesOf("data-1")).isEmpty();
     }
 
     @Test

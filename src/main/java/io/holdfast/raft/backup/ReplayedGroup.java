@@ -3,6 +3,7 @@ package io.holdfast.raft.backup;
 import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
+import io.holdfast.raft.log.EntryChecksum;
 import io.holdfast.raft.storage.GroupStorage;
 import io.holdfast.raft.storage.ReplicaSnapshots;
 import io.holdfast.raft.storage.SnapshotStorage;
@@ -15,6 +16,7 @@ import io.holdfast.store.SnapshotHeader;
 import io.holdfast.store.StoreDirectory;
 import io.holdfast.store.StoreFile;
 import io.holdfast.store.StoreFiles;
+import io.holdfast.store.UnsafeStorageException;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,6 +80,10 @@ final class ReplayedGroup {
         }
         if (logged.getIndex() <= last.getIndex()) {
             return;
+        }
+        if (EntryChecksum.of(logged) == EntryChecksum.INVALID) {
+            throw new UnsafeStorageException(
+                    "entry " + logged.getIndex() + " does not match the checksum of its proposer");
         }
         if (logged.hasStateMachineLogEntry()) {
             replica.apply(

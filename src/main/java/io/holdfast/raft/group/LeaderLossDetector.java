@@ -2,6 +2,7 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerNames;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest.AskLeaderLoss;
 import io.holdfast.raft.peer.PeerResponse;
@@ -134,12 +135,9 @@ public final class LeaderLossDetector {
                 || !isGone(leader.address(), peerClients.roundTrips())) {
             return new LeaderLoss("", false, 0, 0);
         }
-        return at(here);
-    }
-
-    private static LeaderLoss at(RaftServer.Division here) {
+        // A replica that may not lead reports an empty log, so that another becomes the candidate.
         var last = here.getRaftLog().getLastEntryTermIndex();
-        return last == null
+        return last == null || !group.state().trust().permits(Duty.LEAD)
                 ? new LeaderLoss(here.getId().toString(), true, 0, -1)
                 : new LeaderLoss(here.getId().toString(), true, last.getTerm(), last.getIndex());
     }

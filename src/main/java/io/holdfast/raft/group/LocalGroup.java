@@ -8,6 +8,8 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.ProposalGate;
 import io.holdfast.cluster.TermConfirmation;
+import io.holdfast.cluster.TrustLevel;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
@@ -21,6 +23,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerVerdicts;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.ratis.RatisServer;
@@ -54,6 +57,7 @@ public final class LocalGroup implements AutoCloseable {
     private final ClientId proposer = ClientId.randomId();
     private final PeerDirectory peerDirectory;
     private final RoundTrips roundTrips;
+    private final PeerVerdicts verdicts;
     private final AppliedState state;
     private final LeaderTasks leaderTasks;
     private final ReadIndex readIndex;
@@ -75,6 +79,7 @@ public final class LocalGroup implements AutoCloseable {
             ConsensusProperties tuning,
             Duration requestTimeout,
             PeerClients peerClients,
+            PeerVerdicts verdicts,
             io.holdfast.wire.Codec codec,
             List<LeaderResponder> responders,
             GroupGates gates,
@@ -87,6 +92,7 @@ public final class LocalGroup implements AutoCloseable {
         this.id = id;
         this.peerDirectory = dependencies.members();
         this.roundTrips = dependencies.peerClients().roundTrips();
+        this.verdicts = dependencies.verdicts();
         this.state = state;
         this.responders = dependencies.responders();
         var timeout = dependencies.tuning().readTimeout();
@@ -159,6 +165,16 @@ public final class LocalGroup implements AutoCloseable {
         return here != null && RaftGroupStatuses.isMember(here);
     }
 
+    /** Whether requests should use this replica: it is kept up to date, and is not out of service. */
+    public boolean isInService() {
+        return isMember() && state.trust().level().isInService();
+    }
+
+    /** The trust level of the replica on this node or another, which reports it every second. */
+    public TrustLevel trustOf(String node) {
+        return node.equals(peerDirectory.self().node()) ? state.trust().level() : verdicts.trustOf(node, name);
+    }
+
     /** Does the periodic work and never blocks. Called by the {@link GroupTicker}. */
     void tick() {
         leaderTasks.tick();
@@ -218,7 +234,7 @@ public final class LocalGroup implements AutoCloseable {
         return here != null
                 && here.getInfo().isLeaderReady()
                 && leaderTasks.isLeading()
-                && state.trust().mayAnswer();
+                && state.trust().permits(Duty.SERVE);
     }
 
     /**
@@ -346,7 +362,7 @@ public final class LocalGroup implements AutoCloseable {
     /** A confirmation of this node's current term; null unless it has a replica that may take part in consensus. */
     public @Nullable TermConfirmation ownTermConfirmation() {
         var here = division();
-        return here == null || !state.trust().mayParticipate()
+        return here == null || !state.trust().permits(Duty.VOTE)
                 ? null
                 : new TermConfirmation(here.getId().toString(), here.getInfo().getCurrentTerm());
     }

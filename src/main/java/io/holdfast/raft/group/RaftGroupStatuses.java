@@ -3,6 +3,7 @@ package io.holdfast.raft.group;
 import io.holdfast.cluster.PeerView;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class RaftGroupStatuses {
                         && isMember(here)
                         && committed - applied <= READY_LAG_MAX
                         && !group.isApplyStalled()
-                        && group.state().trust().mayAnswer();
+                        && group.state().trust().permits(Duty.SERVE);
         var snapshot = group.digest();
         return new RaftGroupView(
                 group.name(),

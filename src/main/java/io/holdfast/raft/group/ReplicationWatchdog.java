@@ -1,6 +1,8 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,7 +54,7 @@ public final class ReplicationWatchdog {
         long committed = here.getRaftLog().getLastCommittedIndex();
         var contacts = PeerContacts.ofMembers(here);
         for (var contact : contacts) {
-            if (isReceiving(here, contact.peer())) {
+            if (isReceiving(here, contact.peer()) || !permits(group, contact, Duty.VOTE)) {
                 progress.remove(contact.peer());
                 continue;
             }
@@ -76,12 +78,17 @@ public final class ReplicationWatchdog {
                         committed);
                 contacts.stream()
                         .filter(other -> !other.peer().equals(contact.peer())
+                                && permits(group, other, Duty.LEAD)
                                 && other.millis() < CONTACT_MILLIS_MAX
                                 && other.matchIndex() >= committed)
                         .max(Comparator.comparingLong(PeerContacts.Contact::matchIndex))
                         .ifPresent(healthy -> handOver(group, healthy.peer()));
             }
         }
+    }
+
+    private static boolean permits(LocalGroup group, PeerContacts.Contact member, Duty duty) {
+        return group.trustOf(PeerDirectory.nodeOf(member.peer())).permits(duty);
     }
 
     /** Whether a snapshot or a large append is on its way to the peer, whose match index moves only at the end. */

@@ -44,9 +44,9 @@ public final class ProposalBatch implements Message {
     private boolean appended;
     private boolean withdrawn;
 
-    /** @param call the proposer's number for this batch */
-    ProposalBatch(long call, List<Proposal> proposals, long millis, ByteString content) {
-        this.call = call;
+    /** @param number the proposer's number for this batch */
+    ProposalBatch(long number, List<Proposal> proposals, long millis, ByteString content) {
+        this.call = EntryChecksum.callId(number, content);
         this.proposals = proposals;
         this.entry =
                 new LogEntry(millis, proposals.stream().map(Proposal::request).toList());

@@ -303,6 +303,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto logged = transaction.getLogEntry();
+        state.trust().check(logged);
         var batch = listener.takeBatch(ClientInvocationId.valueOf(logged.getStateMachineLogEntry()));
         var entry = batch != null
                 ? batch.entry()

@@ -2,11 +2,15 @@ package io.holdfast.raft.log;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.ReplicaVerdict;
+import io.holdfast.cluster.TrustLevel;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.storage.Divergence;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks which operations a replica may perform, depending on whether its state has been verified. Thread-safe. */
+/** Tracks the evidence against a local replica, and derives its {@link TrustLevel}. Thread-safe. */
 public final class ReplicaTrust {
 
     private final AtomicReference<@Nullable Divergence> divergence = new AtomicReference<>();
@@ -15,6 +19,7 @@ public final class ReplicaTrust {
     private volatile long uncomparedIndex = -1;
 
     private volatile boolean awaitsNodes;
+    private volatile boolean isDisputed;
 
     /** Withholds responses until the entries up to this index, which were read from disk, have been compared. */
     public void awaitComparison(long lastIndex) {
@@ -36,6 +41,34 @@ public final class ReplicaTrust {
         awaitsNodes = awaits;
     }
 
+    /** Records whether another replica differs without a majority for either. */
+    public void disputed(boolean disputed) {
+        isDisputed = disputed;
+    }
+
+    /** Checks an entry of the local log; a damaged one takes the replica out of service. */
+    EntryChecksum check(LogEntryProto entry) {
+        var checksum = EntryChecksum.of(entry);
+        if (checksum == EntryChecksum.INVALID) {
+            revoke(new Divergence(
+                    ReplicaVerdict.DIVERGED,
+                    "entry " + entry.getIndex() + " does not match the checksum of its proposer"));
+        }
+        return checksum;
+    }
+
+    /** {@linkplain #check Checks} the entries, and returns whether another replica may copy them. */
+    public boolean maySend(List<LogEntryProto> entries) {
+        for (var entry : entries) {
+            var checksum = check(entry);
+            if (checksum == EntryChecksum.INVALID
+                    || (checksum == EntryChecksum.ABSENT && !permits(Duty.SEND_UNCHECKED_ENTRY))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Takes the replica out of service permanently. The first cause is kept. */
     public void revoke(Divergence cause) {
         divergence.compareAndSet(null, cause);
@@ -46,31 +79,35 @@ public final class ReplicaTrust {
         return divergence.get();
     }
 
-    /** Whether the replica's state may be served: to clients, in a backup, or as a snapshot for another replica. */
-    public boolean mayAnswer() {
-        return uncomparedIndex < 0 && divergence.get() == null;
-    }
-
-    /**
-     * Whether the replica may vote and accept entries. A diverged replica may, since its group would otherwise lose a
-     * voter. A replica in conflict with its leader may not: its log may be the only copy of acknowledged entries.
-     */
-    public boolean mayParticipate() {
+    public TrustLevel level() {
+        if (awaitsNodes) {
+            return TrustLevel.EXCLUDED;
+        }
         var known = divergence.get();
-        return !awaitsNodes && (known == null || known.verdict() != ReplicaVerdict.CONFLICTING);
+        if (known != null) {
+            return TrustLevel.of(known.verdict());
+        }
+        if (uncomparedIndex >= 0) {
+            return isDisputed ? TrustLevel.DISTRUSTED : TrustLevel.UNCOMPARED;
+        }
+        return isDisputed ? TrustLevel.DISPUTED : TrustLevel.TRUSTED;
     }
 
-    /** Throws a {@link NoLeaderException} unless the replica {@link #mayAnswer may answer}. */
+    public boolean permits(Duty duty) {
+        return level().permits(duty);
+    }
+
+    /** Throws a {@link NoLeaderException} unless the replica may serve. */
     public void requireToAnswer() {
         requireNotRevoked();
-        if (uncomparedIndex >= 0) {
+        if (!permits(Duty.SERVE)) {
             throw new NoLeaderException("this node has restarted, and is comparing its state with the other nodes");
         }
     }
 
     /** Throws a {@link NoLeaderException} if the replica has been taken out of service. */
     public void requireNotRevoked() {
-        if (divergence.get() != null) {
+        if (divergence.get() != null || level() == TrustLevel.DISTRUSTED) {
             throw new NoLeaderException("the state of this node differs from that of the others; use another node");
         }
     }

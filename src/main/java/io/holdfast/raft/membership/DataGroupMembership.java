@@ -13,6 +13,7 @@ import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.store.Identity;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A founder opens the group with the other founders. Any other node opens it without members, once the leader has
  * confirmed that this peer is not in the group, and catches up before it is added. When the assignment ends, the node
- * closes the group and deletes its data.
+ * closes the group and deletes its data. A diverged replica is rebuilt by leaving the group and joining it again.
  */
 public final class DataGroupMembership {
 
@@ -62,6 +63,7 @@ public final class DataGroupMembership {
      * @param leaving whether this node is shutting down, or was removed
      * @param mayHoldData whether this node is a voter or a registered data node; data groups admit no others
      * @param isCoordinated whether this node is up to date with the coordination group
+     * @param mayRebuild whether the replica has diverged and may be discarded now
      */
     public record Dependencies(
             LocalGroups groups,
@@ -70,7 +72,8 @@ public final class DataGroupMembership {
             AdmissionRequests admissions,
             BooleanSupplier leaving,
             BooleanSupplier mayHoldData,
-            BooleanSupplier isCoordinated) {}
+            BooleanSupplier isCoordinated,
+            Predicate<LocalGroup> mayRebuild) {}
 
     DataGroupMembership(String name, Identity identity, Dependencies context) {
         this.name = name;
@@ -147,6 +150,9 @@ public final class DataGroupMembership {
         }
         openMillis = now();
         unanswered = 0;
+        if (context.mayRebuild().test(group)) {
+            return withdraw(ratisServer, group);
+        }
         if (here.getInfo().getLeaderId() != null) {
             leaderMillis = now();
         }
@@ -159,7 +165,7 @@ public final class DataGroupMembership {
     private boolean isSettled(LocalGroup group) {
         var assignedNodes = context.nodeRegistry().assignedNodes(name);
         if (!group.isMember()) {
-            return isFounder() && assignedNodes == null;
+            return false;
         }
         return assignedNodes == null
                 || (assignedNodes.contains(identity.node()) && now() - leaderMillis < LEADERLESS_MILLIS)
@@ -171,12 +177,25 @@ public final class DataGroupMembership {
             return POLL_MILLIS;
         }
         var answer = admission(Part.NOTHING, 0);
+        if (answer != null && answer.stage() == Stage.ADDED && context.groups().isFormerMember(name)) {
+            // The node stopped after it was added again, but before it had caught up.
+            answer = admission(Part.DISCARDED, 0);
+        }
         boolean isConfirmed =
                 answer != null && (answer.term() > 0 || !context.groups().isFormerMember(name));
         boolean mayOpen = answer != null && (answer.stage() == Stage.REMOVED || answer.stage() == Stage.ADDED);
         if (answer != null && isConfirmed && mayOpen) {
             context.groups().open(ratisServer, group, answer);
             leaderMillis = now();
+        }
+        return RETRY_MILLIS;
+    }
+
+    /** The replica keeps its data and its vote until the other members have committed its removal. */
+    private long withdraw(RatisServer ratisServer, LocalGroup group) {
+        var answer = admission(Part.DISCARDED, 0);
+        if (answer != null && answer.term() > 0) {
+            leave(ratisServer, group, answer);
         }
         return RETRY_MILLIS;
     }

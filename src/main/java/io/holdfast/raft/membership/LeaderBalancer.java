@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterNode;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.placement.Placement;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -139,10 +140,15 @@ public final class LeaderBalancer {
         var responsive = PeerContacts.of(here).stream()
                 .filter(contact -> contact.millis() < AWAY_MILLIS)
                 .map(contact -> PeerDirectory.nodeOf(contact.peer()))
+                .filter(node -> group.trustOf(node).permits(Duty.COUNT))
                 .filter(node -> nowMillis >= declinedUntil.getOrDefault(node, Long.MIN_VALUE))
                 .toList();
         var wanted = wanted(group.name(), nodes(group, here), responsive);
-        return wanted == null || wanted.equals(peerDirectory.self().node()) ? null : candidate(here, wanted);
+        return wanted == null
+                        || wanted.equals(peerDirectory.self().node())
+                        || !group.trustOf(wanted).permits(Duty.COUNT)
+                ? null
+                : candidate(here, wanted);
     }
 
     /**
@@ -201,8 +207,8 @@ public final class LeaderBalancer {
     }
 
     /**
-     * The peer that should take over when this node leaves: the one with the most entries; if several are fully caught
-     * up, the preferred leader.
+     * The peer that should take over from this node: of those that may lead, the one with the most entries; if several
+     * are fully caught up, an undisputed one, and then the preferred leader.
      */
     public Optional<String> successor(LocalGroup group) {
         var here = group.division();
@@ -213,6 +219,8 @@ public final class LeaderBalancer {
         var nodes = others(group, here);
         var next = best(group.name(), nodes);
         var readiest = Comparator.<PeerContacts.Contact>comparingLong(contact -> Math.min(contact.matchIndex(), last))
+                .thenComparing(contact ->
+                        group.trustOf(PeerDirectory.nodeOf(contact.peer())).permits(Duty.COUNT))
                 .thenComparing(contact -> PeerDirectory.nodeOf(contact.peer()).equals(next))
                 .thenComparingLong(PeerContacts.Contact::matchIndex);
         return PeerContacts.of(here).stream()
@@ -225,6 +233,7 @@ public final class LeaderBalancer {
     private List<String> others(LocalGroup group, RaftServer.Division here) {
         return nodes(group, here).stream()
                 .filter(node -> !node.equals(peerDirectory.self().node()))
+                .filter(node -> group.trustOf(node).permits(Duty.LEAD))
                 .toList();
     }
 }

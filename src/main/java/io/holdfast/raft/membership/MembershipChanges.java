@@ -105,8 +105,10 @@ public final class MembershipChanges implements Reconfiguration {
         var current = List.copyOf(here.getRaftConf().getCurrentPeers());
         boolean isIn = current.stream().anyMatch(peer -> peer.getId().toString().equals(newcomer.peer()));
         if (!isIn && !features.mayJoin(newcomer.address())) {
-            return new PeerResponse.Declined(newcomer.node()
-                    + " has not confirmed the cluster's feature level; run the same version as on the other nodes");
+            return new PeerResponse.Declined(
+                    newcomer.node() + " has not confirmed the cluster's feature level; it must be reachable at "
+                            + newcomer.address()
+                            + " (with TLS, its certificate must name that host), and run the same version as on the other nodes");
         }
         var older = current.stream()
                 .map(peer -> peer.getId().toString())
@@ -114,6 +116,11 @@ public final class MembershipChanges implements Reconfiguration {
                 .toList();
         if (!older.isEmpty()) {
             return replace(ratisServer, group, here, older);
+        }
+        if (isIn && asked.part() == Part.DISCARDED) {
+            LOG.info("membership group={} removing={} reason=rebuild", group.name(), newcomer.peer());
+            remove(ratisServer, group, here, newcomer.peer()::equals);
+            return outside(Stage.REMOVED, group, here, newcomer);
         }
         if (isIn) {
             // A peer that left a data group and has none of its data joins as a new member, even if the group still

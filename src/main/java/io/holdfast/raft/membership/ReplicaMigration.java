@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.nodes.NodeMachine;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -83,7 +84,7 @@ final class ReplicaMigration {
     }
 
     private void relocate(LocalGroup group, RaftServer.Division here, List<String> wanted) {
-        if (!mayShrink(here, wanted)) {
+        if (!mayShrink(group, here, wanted)) {
             return;
         }
         var surplus = surplus(here, wanted);
@@ -96,15 +97,17 @@ final class ReplicaMigration {
             LOG.info("membership group={} moving away from={} to={}", group.name(), peer, wanted);
             group.removePeers(
                     peer::equals,
-                    () -> wanted.equals(nodeRegistry.assignedNodes(group.name())) && mayShrink(here, wanted));
+                    () -> wanted.equals(nodeRegistry.assignedNodes(group.name())) && mayShrink(group, here, wanted));
         } else if (!surplus.isEmpty()) {
             handOver(group, here, wanted);
         }
     }
 
-    /** Whether enough nodes are assigned, and all of them are up to date. */
-    private boolean mayShrink(RaftServer.Division here, List<String> wanted) {
-        return wanted.size() >= nodeRegistry.copies() && upToDate(here, wanted).containsAll(wanted);
+    /** Whether enough nodes are assigned, and all of them are up to date and intact. */
+    private boolean mayShrink(LocalGroup group, RaftServer.Division here, List<String> wanted) {
+        return wanted.size() >= nodeRegistry.copies()
+                && upToDate(here, wanted).containsAll(wanted)
+                && wanted.stream().allMatch(node -> group.trustOf(node).permits(Duty.COUNT));
     }
 
     /** The assigned nodes that are members, are in contact, and have nearly all committed entries. */

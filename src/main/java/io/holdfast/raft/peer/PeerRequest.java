@@ -60,7 +60,9 @@ public sealed interface PeerRequest {
         /** The peer has opened the group, and can receive entries and snapshots. */
         OPEN,
         /** The group has closed on the peer, and the peer only asks whether it is a member. */
-        CLOSED
+        CLOSED,
+        /** The peer is discarding its replica of a data group, and asks to be removed. Releases up to 0.1.0-M3 do not support this. */
+        DISCARDED
     }
 
     /**
@@ -144,10 +146,7 @@ public sealed interface PeerRequest {
     /** Sends the verdicts on the sender's replicas, and requests those on the recipient's. */
     record ExchangeVerdicts(ReplicaVerification.NodeReport own) implements PeerRequest {}
 
-    /**
-     * Sends the verdicts on the sender's replicas, and asks whether the recipient objects to the sender rebuilding its
-     * replicas now.
-     */
+    /** Sent only by release 0.1.0-M3, before it discards all its data; always declined. */
     record AskToRebuild(ReplicaVerification.NodeReport own) implements PeerRequest {}
 
     /**

@@ -1,6 +1,7 @@
 package io.holdfast.raft.ratis;
 
 import io.holdfast.cluster.ReplicaVerdict;
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.storage.Divergence;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     }
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        var unused = participating(server, request.getServerRequest());
+        var unused = replicaFor(Duty.VOTE, server, request.getServerRequest());
         var reply = server.requestVote(request);
         tieBreak.answered(request, reply, System.nanoTime());
         return reply;
@@ -58,7 +59,12 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     @Override
     public void startLeaderElection(
             StartLeaderElectionRequestProto request, StreamObserver<StartLeaderElectionReplyProto> replies) {
-        answerOnce(server::startLeaderElection, request, replies);
+        answerOnce(this::acceptLeadership, request, replies);
+    }
+
+    private StartLeaderElectionReplyProto acceptLeadership(StartLeaderElectionRequestProto request) throws IOException {
+        var unused = replicaFor(Duty.LEAD, server, request.getServerRequest());
+        return server.startLeaderElection(request);
     }
 
     @Override
@@ -73,7 +79,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        var group = participating(server, request.getServerRequest());
+        var group = replicaFor(Duty.VOTE, server, request.getServerRequest());
         StoredTerm.require(group);
         var conflict = CommittedEntries.conflict(group, request);
         if (conflict != null && group.getStateMachine() instanceof ReplicaStateMachine machine) {
@@ -84,18 +90,18 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     }
 
     private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
-        var group = participating(server, request.getServerRequest());
+        var group = replicaFor(Duty.VOTE, server, request.getServerRequest());
         StoredTerm.require(group);
         return chunks.install(server, group, request);
     }
 
-    /** The replica that a request concerns; throws if it must not take part in consensus now. */
-    static RaftServer.Division participating(RaftServer server, RaftRpcRequestProto header) throws IOException {
+    /** The replica that a request concerns; throws if its trust level does not permit the duty. */
+    static RaftServer.Division replicaFor(Duty duty, RaftServer server, RaftRpcRequestProto header) throws IOException {
         var group =
                 server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
         if (group.getStateMachine() instanceof ReplicaStateMachine machine
-                && !machine.trust().mayParticipate()) {
-            throw new IOException("this replica is currently excluded from consensus");
+                && !machine.trust().permits(duty)) {
+            throw new IOException("this replica is currently " + machine.trust().level());
         }
         return group;
     }

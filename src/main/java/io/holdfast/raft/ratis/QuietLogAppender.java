@@ -1,5 +1,6 @@
 package io.holdfast.raft.ratis;
 
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerTls;
 import java.io.IOException;
@@ -81,8 +82,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private void step() throws InterruptedException, RaftLogIOException {
         // Do not send a snapshot to an unresponsive follower: if it recovered during the attempt, it would not hear
         // from the leader.
-        var snapshot =
-                isInContact() && (machine == null || machine.trust().mayAnswer()) ? shouldInstallSnapshot() : null;
+        var snapshot = isInContact() && maySendSnapshot() ? shouldInstallSnapshot() : null;
         if (snapshot != null) {
             install(snapshot);
             return;
@@ -133,7 +133,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         }
         var made = newAppendEntriesRequest(nextCall, !entries);
         // Checked last: once this node has stepped down, its log may hold the entries of another leader.
-        if (made == null || !isRunning()) {
+        if (made == null || (machine != null && !machine.trust().maySend(made.getEntriesList())) || !isRunning()) {
             failed();
             return;
         }
@@ -167,7 +167,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         wakesSoon = false;
         long now = System.nanoTime();
         long retry = pace.untilRetry(now);
-        if (retry > 0 || stream == null || (isInContact() && awaitsSnapshot())) {
+        if (retry > 0 || stream == null || (isInContact() && awaitsSnapshot() && maySendSnapshot())) {
             return Math.max(1, retry);
         }
         long heartbeat = getHeartbeatWaitTimeMs();
@@ -350,6 +350,10 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
         var follower = getFollower();
         return follower.getNextIndex() < getRaftLog().getStartIndex()
                 || (isNewPeer() && !follower.hasAttemptedToInstallSnapshot());
+    }
+
+    private boolean maySendSnapshot() {
+        return machine == null || machine.trust().permits(Duty.SEND_SNAPSHOT);
     }
 
     private boolean isNewPeer() {

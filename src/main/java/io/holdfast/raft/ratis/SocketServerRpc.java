@@ -1,5 +1,6 @@
 package io.holdfast.raft.ratis;
 
+import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.transport.PeerPort;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -73,6 +74,7 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        var unused = ConsensusMethods.replicaFor(Duty.LEAD, server, request.getServerRequest());
         var address = addressOf(request.getServerRequest());
         try {
             var reply = voteStreams.request(address, request);
@@ -97,7 +99,9 @@ final class SocketServerRpc implements RaftServerRpc {
 
     private String addressOf(RaftRpcRequestProto header) throws IOException {
         var id = RaftPeerId.valueOf(header.getReplyId());
-        var peer = ConsensusMethods.participating(server, header).getRaftConf().getPeer(id);
+        var peer = ConsensusMethods.replicaFor(Duty.VOTE, server, header)
+                .getRaftConf()
+                .getPeer(id);
         if (peer == null) {
             throw new IOException(id + " is not a member of the group");
         }

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -108,7 +109,7 @@ public final class DataDirectory {
 
     /** The file that keeps a diverged replica out of service across restarts. */
     public Path divergenceFile(String name) {
-        return root.resolve("diverged-" + name);
+        return root.resolve(Quarantine.VERDICT + name);
     }
 
     /** Why the replica of this group was taken out of service; null if it was not. */
@@ -225,7 +226,7 @@ public final class DataDirectory {
 
     /**
      * Deletes the data of a group that this node is no longer a member of, except for its term and vote. If it is
-     * interrupted, it is repeated when the node starts.
+     * interrupted, it is repeated when the node starts. A diverged replica is quarantined instead.
      *
      * @param term the term of the leader that confirmed the removal
      * @param index the index of the configuration without this peer
@@ -241,6 +242,16 @@ public final class DataDirectory {
     private void deleteReplica(
             String name, RaftGroupId group, DurableIndex durableIndex, FormerMembership formerMembership) {
         formerMembership.store(absenceFile(name));
+        var divergence = divergence(name);
+        if (divergence != null && hasLog(group)) {
+            var kept = quarantine()
+                    .moveGroup(
+                            Instant.now(),
+                            divergence.cause(),
+                            directory(group),
+                            List.of(durableFile(name), divergenceFile(name)));
+            LOG.warn("the {} replica of group={} was moved to {}", divergence.cause(), name, kept);
+        }
         FormerMembership.deleteGroup(directory(group));
         durableIndex.lower(DurableIndex.NONE);
         try {

@@ -1,177 +1,172 @@
 package io.holdfast.raft.verify;
 
-import io.holdfast.cluster.ReplicaVerdict;
-import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.store.Quarantine;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a node with a diverged replica discards its data now. It loses its replicas of all groups, so every
- * other node has to agree. If two nodes diverge at the same time, each reports its divergence before asking, so at
- * least one of them is refused.
+ * Collects the {@link RebuildEvidence} from a group's members, immediately before a diverged replica is discarded.
+ *
+ * <p>The replica of a data group is rebuilt alone, while the node runs. A peer cannot return to the coordination group,
+ * and has one id for all groups, so rebuilding that replica takes a restart with an empty disk.
  */
-final class RebuildDecision {
+public final class RebuildDecision {
 
-    /**
-     * The minimum interval between rebuilds in the cluster, unless the previous rebuild's quarantined data is deleted.
-     */
-    static final Duration PAUSE = Duration.ofDays(1);
+    /** The minimum interval between two rebuilds of a replica, unless the quarantined data is deleted. */
+    private static final Duration PAUSE = Duration.ofDays(1);
 
-    /** With fewer voters, the others do not form a majority without this node. */
-    private static final int VOTERS_MIN = 3;
+    /** How long a starting node tries to obtain the evidence; its first connections can be slow. */
+    private static final Duration STARTUP_WAIT = Duration.ofSeconds(5);
 
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration RETRY = Duration.ofSeconds(1);
     private static final long RPC_TIMEOUT_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(RebuildDecision.class);
 
+    private final boolean isEnabled;
     private final Quarantine quarantine;
-    private final PeerDirectory peerDirectory;
+    private final Containment containment;
     private final PeerClients peerClients;
-    private final Supplier<List<LocalGroup>> groups;
+    private final Supplier<NodeReport> own;
     private final AtomicBoolean isAsking = new AtomicBoolean();
-    private long askedNanos = System.nanoTime() - RETRY_NANOS;
-    private String lastObjection = "";
-    private volatile @Nullable Path scheduled;
+    private final Map<String, String> loggedObjections = new ConcurrentHashMap<>();
+    private volatile boolean isRestartDue;
 
     RebuildDecision(
+            boolean isEnabled,
             Quarantine quarantine,
-            PeerDirectory peerDirectory,
+            Containment containment,
             PeerClients peerClients,
-            Supplier<List<LocalGroup>> groups) {
+            Supplier<NodeReport> own) {
+        this.isEnabled = isEnabled;
         this.quarantine = quarantine;
-        this.peerDirectory = peerDirectory;
+        this.containment = containment;
         this.peerClients = peerClients;
-        this.groups = groups;
+        this.own = own;
     }
 
-    /** The directory to which the data will be moved at the next start; null unless that has been decided. */
-    @Nullable
-    Path scheduled() {
-        return scheduled;
+    /** Whether this replica of a data group has diverged and may be discarded now. Blocks only if it has diverged. */
+    public boolean approvesReplica(LocalGroup group) {
+        return containment.isAnnounced(group) && approves(group.name(), Map.of(group.name(), members(group)));
     }
 
     /**
-     * Requests the other nodes' approval for a rebuild if a local replica is out of service; called several times a
-     * second by one thread.
+     * Whether a starting node, whose replica of the coordination group has diverged, may discard all its data now. It
+     * answers no peer yet, so no other node relies on its replicas meanwhile.
      */
-    void tick(NodeReport own) {
-        var cause = own.replicas().stream()
-                .map(ReplicaVerification.ReplicaReport::verdict)
-                .filter(ReplicaVerdict::isContained)
-                .max(Comparator.naturalOrder());
-        if (cause.isEmpty()
-                || scheduled != null
-                || System.nanoTime() - askedNanos < RETRY_NANOS
-                || !isAsking.compareAndSet(false, true)) {
+    public boolean approvesNode(List<Prepared> prepared) {
+        var members = new TreeMap<String, Collection<RaftPeer>>();
+        prepared.forEach(one -> members.put(one.group().name(), one.members()));
+
+        members.values().removeIf(Collection::isEmpty);
+        long deadline = System.nanoTime() + STARTUP_WAIT.toNanos();
+        while (!approves(LocalGroups.COORDINATION, members)) {
+            if (!isEnabled || System.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            LockSupport.parkNanos(RETRY.toNanos());
+        }
+        return true;
+    }
+
+    /** Whether the node should exit, because {@link #approvesNode} is likely to succeed. */
+    public boolean isRestartDue() {
+        return isRestartDue;
+    }
+
+    /** Checks in the background whether a restart is due; called about every second. */
+    void tick(List<LocalGroup> groups) {
+        if (groups.isEmpty() || !containment.isAnnounced(groups.getFirst()) || !isAsking.compareAndSet(false, true)) {
             return;
         }
-        askedNanos = System.nanoTime();
         Thread.ofVirtual().name("rebuild").start(() -> {
             try {
-                decide(own, cause.get());
+                var members = new TreeMap<String, Collection<RaftPeer>>();
+                groups.forEach(group -> members.put(group.name(), members(group)));
+                members.values().removeIf(Collection::isEmpty);
+                isRestartDue = approves(LocalGroups.COORDINATION, members);
             } finally {
                 isAsking.set(false);
             }
         });
     }
 
-    private void decide(NodeReport own, ReplicaVerdict cause) {
-        var objection = ownObjection().or(() -> objectionOfOthers(own));
+    private static Collection<RaftPeer> members(LocalGroup group) {
+        var here = group.division();
+        return here == null ? List.of() : here.getRaftConf().getCurrentPeers();
+    }
+
+    private boolean approves(String diverged, Map<String, Collection<RaftPeer>> members) {
+        if (!members.containsKey(diverged)) {
+            return false;
+        }
+        var objection = ownObjection(diverged).or(() -> collect(members).objection());
         if (objection.isEmpty()) {
-            scheduled = quarantine.schedule(Instant.now(), cause.name().toLowerCase(Locale.ROOT));
-        } else if (!objection.get().equals(lastObjection)) {
-            lastObjection = objection.get();
-            LOG.warn("postponing the rebuild of this node's replicas: {}", lastObjection);
+            loggedObjections.remove(diverged);
+        } else if (!objection.get().equals(loggedObjections.put(diverged, objection.get()))) {
+            LOG.warn("postponing the rebuild of group={}: {}", diverged, objection.get());
         }
+        return objection.isEmpty();
     }
 
-    private Optional<String> ownObjection() {
-        for (var group : groups.get()) {
-            var here = group.division();
-            if (here != null
-                    && group.isMember()
-                    && here.getRaftConf().getCurrentPeers().size() < VOTERS_MIN) {
-                return Optional.of(group.name() + " would have no majority without this node");
-            }
+    private Optional<String> ownObjection(String group) {
+        if (!isEnabled) {
+            return Optional.of("restart this node with holdfast.verify.on-divergence=rebuild to allow it");
         }
-        return recentRebuild();
-    }
-
-    private Optional<String> objectionOfOthers(NodeReport own) {
-        var answers = peerDirectory.others().stream()
-                .map(other -> peerClients
-                        .ask(other.address(), new PeerRequest.AskToRebuild(own), RPC_TIMEOUT_MILLIS)
-                        .handle((answer, _) -> objection(other.node(), answer)))
-                .toList();
-        return answers.stream()
-                .map(CompletableFuture::join)
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private static Optional<String> objection(String node, @Nullable PeerResponse answer) {
-        if (answer instanceof PeerResponse.Verdicts agreed
-                && agreed.own().node().equals(node)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                answer instanceof PeerResponse.Declined declined ? declined.reason() : node + " does not respond");
-    }
-
-    /** Why another node must not rebuild its replicas now; empty if this node has no objection. */
-    Optional<String> objectionToOther(NodeReport own, NodeReport asker) {
-        for (var replica : asker.replicas()) {
-            if (lacksReplica(replica.group())) {
-                return Optional.of(own.node() + " has not caught up in " + replica.group());
-            }
-        }
-        for (var replica : own.replicas()) {
-            if (replica.verdict().isContained() || replica.verdict() == ReplicaVerdict.PENDING) {
-                return Optional.of(
-                        "the replica of " + replica.group() + " on " + own.node() + " is " + replica.verdict());
-            }
-        }
-        return recentRebuild();
-    }
-
-    /**
-     * Whether this node is joining the group, and so cannot replace another replica yet. A node that applied for a
-     * vote which another node received keeps an empty replica of the coordination group, and is not joining.
-     */
-    private boolean lacksReplica(String name) {
-        return groups.get().stream()
-                .filter(group ->
-                        !LocalGroups.isCoordination(group) || group.state().index() >= 0)
-                .anyMatch(group -> group.name().equals(name) && group.isOpen() && !group.isMember());
-    }
-
-    private Optional<String> recentRebuild() {
         var since = Instant.now().minus(PAUSE);
-        return quarantine.entries().stream()
+        return quarantine.entriesOf(group).stream()
                 .filter(entry -> entry.since().isAfter(since))
-                .map(entry -> peerDirectory.self().node()
-                        + " was rebuilt less than a day ago; delete its directory quarantine/" + entry.name()
-                        + " to allow another rebuild")
+                .map(entry -> "this replica was rebuilt less than a day ago; delete the directory quarantine/"
+                        + entry.name() + " to allow another rebuild")
                 .findFirst();
+    }
+
+    private RebuildEvidence collect(Map<String, Collection<RaftPeer>> members) {
+        var report = own.get();
+        var answers = members.values().stream()
+                .flatMap(Collection::stream)
+                .filter(peer -> !nodeOf(peer).equals(report.node()))
+                .map(RaftPeer::getAddress)
+                .distinct()
+                .map(address -> reportOf(address, report))
+                .toList();
+        var nodes = new TreeMap<String, List<String>>();
+        members.forEach((group, peers) -> nodes.put(
+                group, peers.stream().map(RebuildDecision::nodeOf).sorted().toList()));
+        return new RebuildEvidence(
+                report.node(),
+                nodes,
+                answers.stream().flatMap(answer -> answer.join().stream()).toList());
+    }
+
+    private CompletableFuture<Optional<NodeReport>> reportOf(String address, NodeReport report) {
+        return peerClients
+                .ask(address, new PeerRequest.ExchangeVerdicts(report), RPC_TIMEOUT_MILLIS)
+                .handle((answer, _) ->
+                        answer instanceof PeerResponse.Verdicts theirs ? Optional.of(theirs.own()) : Optional.empty());
+    }
+
+    private static String nodeOf(RaftPeer peer) {
+        return PeerDirectory.nodeOf(peer.getId().toString());
     }
 }

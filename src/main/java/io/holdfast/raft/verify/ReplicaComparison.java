@@ -3,6 +3,7 @@ package io.holdfast.raft.verify;
 import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.cluster.ReplicaVerification.FullCheckReport;
 import io.holdfast.cluster.ReplicaVerification.ReplicaReport;
+import io.holdfast.cluster.TrustLevel;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.log.ReplicaHashes;
 import io.holdfast.raft.log.ReplicaTrust;
@@ -50,6 +51,7 @@ final class ReplicaComparison {
     private @Nullable Long comparedNanos;
     private ReplicaVerdict check = ReplicaVerdict.PENDING;
     private long checkIndex = -1;
+    private boolean isCheckDisputed;
     private boolean hasOtherOrigin;
 
     ReplicaComparison(LocalGroup group, ReplicaHashes hashes, PeerClients peerClients) {
@@ -80,13 +82,22 @@ final class ReplicaComparison {
         var own = hashes.running().newest();
         if (own.index() < uncompared || here.getInfo().getLeaderId() == null) {
             caughtUpNanos = now;
-        } else if (!trust.mayAnswer() && now - caughtUpNanos >= UNDECIDED_NANOS) {
+        } else if (isUncompared() && now - caughtUpNanos >= UNDECIDED_NANOS) {
             admitUndecided();
         }
-        if (round == null && own.index() >= uncompared && (!trust.mayAnswer() || now - roundNanos >= INTERVAL_NANOS)) {
+        if (round == null && own.index() >= uncompared && (isUncompared() || now - roundNanos >= INTERVAL_NANOS)) {
             roundNanos = now;
             begin(here, own);
         }
+    }
+
+    private boolean isUncompared() {
+        return trust.level() == TrustLevel.UNCOMPARED;
+    }
+
+    /** A dispute lasts until a majority decides it, even if the other party stops responding. */
+    private boolean isDisputed() {
+        return running == ReplicaVerdict.DISPUTED || isCheckDisputed;
     }
 
     private void begin(RaftServer.Division here, RunningHash.Value own) {
@@ -129,9 +140,10 @@ final class ReplicaComparison {
             comparedNanos = System.nanoTime();
         }
         evaluateCheck(begun);
+        trust.disputed(isDisputed());
         if (verdict == ReplicaVerdict.MATCHING) {
             trust.compared();
-        } else if (begun.isConclusive() && trust.uncomparedIndex() >= 0 && trust.divergence() == null) {
+        } else if (begun.isConclusive() && isUncompared()) {
             admitUndecided();
         }
         if (begun.isComplete()) {
@@ -155,13 +167,15 @@ final class ReplicaComparison {
         if (verdict.isDecisive() || (isOpen && verdict != ReplicaVerdict.PENDING)) {
             warnIfNewlyDisputed(check, verdict, begun::checkEvidence);
             check = verdict;
+            isCheckDisputed = verdict == ReplicaVerdict.DISPUTED || (isCheckDisputed && !verdict.isDecisive());
         }
     }
 
     private void warnIfNewlyDisputed(ReplicaVerdict before, ReplicaVerdict now, Supplier<String> evidence) {
         if (now == ReplicaVerdict.DISPUTED && before != now) {
             LOG.error(
-                    "verdict=DISPUTED group={}: {}. No hash has a majority, so no action is taken",
+                    "verdict=DISPUTED group={}: {}. No hash has a majority; start all nodes and run holdfast verify."
+                            + " If the dispute remains, see docs/operate/verification.md#disputes",
                     group.name(),
                     evidence.get());
         }
@@ -192,10 +206,10 @@ final class ReplicaComparison {
         if (divergence != null) {
             return divergence.verdict();
         }
-        if (check == ReplicaVerdict.DISPUTED) {
-            return check;
+        if (isDisputed()) {
+            return ReplicaVerdict.DISPUTED;
         }
-        if (!trust.mayAnswer()) {
+        if (trust.uncomparedIndex() >= 0) {
             return ReplicaVerdict.PENDING;
         }
         return ageMillis > VALID_MILLIS ? ReplicaVerdict.UNVERIFIED : running;

@@ -13,14 +13,13 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.peer.PeerVerdicts;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.RunningHash;
 import io.holdfast.store.Quarantine;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the comparisons of this node's replicas, acts on their verdicts, and answers the other nodes' requests. */
 public final class ReplicaVerifier {
@@ -37,11 +36,11 @@ public final class ReplicaVerifier {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final Quarantine quarantine;
-    private final boolean rebuilds;
+
     private final FullCheckRunner fullChecks;
     private final Containment containment;
     private final RebuildDecision rebuild;
-    private final PeerVerdicts verdicts = new PeerVerdicts();
+    private final PeerVerdicts verdicts;
     private volatile List<ReplicaComparison> comparisons = List.of();
     private volatile List<QuarantineReport> quarantined = List.of();
     private long exchangedNanos = System.nanoTime() - EXCHANGE_NANOS;
@@ -51,34 +50,33 @@ public final class ReplicaVerifier {
             DataDirectory data,
             LocalGroups groups,
             PeerClients peerClients,
+            PeerVerdicts verdicts,
             ClusterMembership membership) {
         this.groups = groups;
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
         this.quarantine = data.quarantine();
-        this.rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
+        this.verdicts = verdicts;
+        boolean rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
         this.fullChecks = new FullCheckRunner(setup.verify().interval(), membership.features());
         this.containment = new Containment(data, membership.leaderBalancer());
-        this.rebuild = new RebuildDecision(quarantine, peerDirectory, peerClients, groups::all);
+        this.rebuild = new RebuildDecision(rebuilds, quarantine, containment, peerClients, this::own);
     }
 
     /** Called several times a second by one thread. */
     public void tick() {
         comparisons = groups.all().stream().map(this::comparisonOf).toList();
         comparisons.forEach(ReplicaComparison::tick);
-        // Runs before Containment, so that a verdict is on disk before it triggers a rebuild.
         var own = own();
         for (var comparison : comparisons) {
             containment.tick(comparison.group());
             fullChecks.tick(comparison);
         }
         verdicts.heard(own);
-        if (rebuilds) {
-            rebuild.tick(own);
-        }
         if (System.nanoTime() - exchangedNanos >= EXCHANGE_NANOS) {
             exchangedNanos = System.nanoTime();
             peerDirectory.others().forEach(other -> exchangeWith(other, own));
+            rebuild.tick(groups.all());
             quarantined =
                     quarantine.entries().stream().map(ReplicaVerifier::describe).toList();
         }
@@ -128,12 +126,8 @@ public final class ReplicaVerifier {
         return verdicts.divergences(group);
     }
 
-    /**
-     * The directory to which this node's data moves at the next start; null unless the node has to restart for a
-     * rebuild.
-     */
-    public @Nullable Path scheduledQuarantine() {
-        return rebuild.scheduled();
+    public RebuildDecision rebuild() {
+        return rebuild;
     }
 
     /** Answers {@link PeerRequest.AskHash}; may block briefly. */
@@ -146,6 +140,9 @@ public final class ReplicaVerifier {
         var here = group.division();
         var value = hashes.running().at(index);
         var check = hashes.fullCheck();
+        if (group.state().trust().divergence() != null) {
+            return new PeerResponse.Declined("this replica has diverged, so its hashes do not count");
+        }
         return new PeerResponse.Hash(
                 here == null ? "" : here.getId().toString(),
                 RunningHash.VERSION,
@@ -159,14 +156,5 @@ public final class ReplicaVerifier {
     public PeerResponse exchange(NodeReport theirs) {
         verdicts.heard(theirs);
         return new PeerResponse.Verdicts(own());
-    }
-
-    /** Answers {@link PeerRequest.AskToRebuild}: with this node's verdicts if it agrees. */
-    public PeerResponse judgeRebuild(NodeReport theirs) {
-        verdicts.heard(theirs);
-        var own = own();
-        return rebuild.objectionToOther(own, theirs)
-                .<PeerResponse>map(PeerResponse.Declined::new)
-                .orElseGet(() -> new PeerResponse.Verdicts(own));
     }
 }

@@ -199,7 +199,7 @@ class ClusterController {
                 VerdictResponses.quarantined(reports),
                 name.value(),
                 view.layout().leaderRegions(),
-                SurvivalView.of(view),
+                SurvivalView.of(view, reports),
                 RebalancingView.of(view),
                 links == null ? null : LinksView.of(links.status()),
                 featureLevel.agreed(),

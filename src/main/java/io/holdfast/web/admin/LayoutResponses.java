@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.ClusterView;
 import io.holdfast.cluster.FaultTolerance;
 import io.holdfast.cluster.LinkMonitor;
+import io.holdfast.cluster.ReplicaVerification.NodeReport;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,8 +30,8 @@ final class LayoutResponses {
             String reason,
             List<String> warnings) {
 
-        static @Nullable SurvivalView of(ClusterView view) {
-            var tolerance = FaultTolerance.of(view);
+        static @Nullable SurvivalView of(ClusterView view, List<NodeReport> reports) {
+            var tolerance = FaultTolerance.of(view, reports);
             return tolerance == null
                     ? null
                     : new SurvivalView(

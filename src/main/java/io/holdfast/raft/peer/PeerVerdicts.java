@@ -1,6 +1,8 @@
-package io.holdfast.raft.verify;
+package io.holdfast.raft.peer;
 
+import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.cluster.ReplicaVerification.NodeReport;
+import io.holdfast.cluster.TrustLevel;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** The reports that other nodes have sent recently, and how many divergences this node has heard of. */
-final class PeerVerdicts {
+public final class PeerVerdicts {
 
     /** A report that has not been renewed for this long is dropped. */
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -25,11 +27,11 @@ final class PeerVerdicts {
     private final Map<String, Long> divergences = new ConcurrentHashMap<>();
 
     /** Records a report from any node, including this one. */
-    synchronized void heard(NodeReport report) {
+    public synchronized void heard(NodeReport report) {
         reports.put(report.node(), new ReceivedReport(report, System.nanoTime()));
         for (var replica : report.replicas()) {
             var id = new ReplicaId(report.node(), replica.group());
-            if (!replica.verdict().isContained()) {
+            if (!replica.verdict().needsRebuild()) {
                 contained.remove(id);
             } else if (contained.add(id)) {
                 divergences.merge(replica.group(), 1L, Long::sum);
@@ -38,7 +40,7 @@ final class PeerVerdicts {
     }
 
     /** The current reports, ordered by node. */
-    synchronized List<NodeReport> all() {
+    public synchronized List<NodeReport> all() {
         long now = System.nanoTime();
         reports.values().removeIf(heard -> now - heard.nanos() > VALID_NANOS);
         return reports.values().stream()
@@ -47,7 +49,15 @@ final class PeerVerdicts {
                 .toList();
     }
 
-    long divergences(String group) {
+    /** The trust level of the node's replica according to its current report; that of an unverified one if there is none. */
+    public synchronized TrustLevel trustOf(String node, String group) {
+        var heard = reports.get(node);
+        return heard == null || System.nanoTime() - heard.nanos() > VALID_NANOS
+                ? TrustLevel.of(ReplicaVerdict.UNVERIFIED)
+                : heard.report().trustIn(group);
+    }
+
+    public long divergences(String group) {
         return divergences.getOrDefault(group, 0L);
     }
 }

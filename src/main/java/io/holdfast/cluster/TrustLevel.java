@@ -1,7 +1,7 @@
 package io.holdfast.cluster;
 
 /** How far a replica is trusted. {@link #permits} alone decides what it may do, on its own node and on the others. */
-public enum ReplicaStanding {
+public enum TrustLevel {
     /** Nothing contradicts the replica. */
     TRUSTED,
     /** The replica was read from disk, and has not been compared yet. */
@@ -13,7 +13,7 @@ public enum ReplicaStanding {
     /** The replica's log conflicts with the leader's, or may be an older copy. */
     EXCLUDED;
 
-    /** A task that depends on the standing. */
+    /** A task that depends on the trust level. */
     public enum Duty {
         /** Answer clients, and provide backups. */
         SERVE,
@@ -29,8 +29,8 @@ public enum ReplicaStanding {
         SEND_UNCHECKED_ENTRY
     }
 
-    /** The standing of a replica with this verdict. Its own node may know of a reason for a lower one. */
-    public static ReplicaStanding of(ReplicaVerdict verdict) {
+    /** The trust level of a replica with this verdict. Its own node may know of a reason for a lower one. */
+    public static TrustLevel of(ReplicaVerdict verdict) {
         return switch (verdict) {
             case MATCHING, UNVERIFIED -> TRUSTED;
             case PENDING -> UNCOMPARED;
