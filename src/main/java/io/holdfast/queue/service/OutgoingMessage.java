@@ -5,6 +5,8 @@ import io.holdfast.web.RequestInput;
 import io.holdfast.web.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A message to send, parsed from a request and not checked against the limits yet. */
@@ -22,6 +24,9 @@ public record OutgoingMessage(
     /** Requests that the message never expire. */
     public static final long TTL_UNLIMITED = -1;
 
+    /** The attributes in which tracers propagate a W3C or B3 context. Each send of a message has another one. */
+    private static final Pattern TRACE_ATTRIBUTE = Pattern.compile("traceparent|tracestate|baggage|b3|x-b3-.+");
+
     OutgoingMessage withTtl(long millis) {
         return new OutgoingMessage(group, deduplicationId, priority, delayMillis, millis, envelope);
     }
@@ -33,12 +38,21 @@ public record OutgoingMessage(
             return new NewMessage(
                     group,
                     deduplicationId,
-                    deduplicationId == null ? 0 : fingerprint(payload.bytes()),
+                    deduplicationId == null ? 0 : fingerprint(withoutTraceContext(payload.bytes())),
                     priority,
                     delayMillis,
                     ttlMillis,
                     payload);
         });
+    }
+
+    private byte[] withoutTraceContext(byte[] payload) {
+        var attributes = new TreeMap<>(envelope.attributes());
+        return attributes.keySet().removeIf(TRACE_ATTRIBUTE.asMatchPredicate())
+                ? new Envelope(envelope.contentType(), attributes, envelope.body())
+                        .seal()
+                        .bytes()
+                : payload;
     }
 
     /**

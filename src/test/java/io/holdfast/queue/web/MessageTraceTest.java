@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -72,6 +73,16 @@ class MessageTraceTest {
 
         assertThat(retry.status()).as(retry.text()).isIn(200, 201);
         assertThat(received("traceparent")).containsExactly(PARENT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"traceparent,200", "tracestate,200", "baggage,200", "b3,200", "x-b3-spanid,200", "tenant,422"})
+    void onlyTraceAttributesMayDifferInADuplicate(String attribute, int status) {
+        var path = queue + "/messages?deduplicationId=1&attribute." + attribute;
+        http.post(path + "=first", "1");
+
+        assertThat(http.post(path + "=second", "1").status()).isEqualTo(status);
+        assertThat(received(attribute)).containsExactly("first");
     }
 
     @Test
