@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.core.ResolvableType;
 
@@ -32,9 +33,13 @@ final class CacheLoads {
         this.executors = executors;
     }
 
-    /** Returns the cached or loaded value. An unusable entry is discarded once; if it reappears, the cache is bypassed. */
-    Object get(CacheKey key, ResolvableType type, Supplier<?> loader) {
-        var load = new BlockingLoad(key, loader);
+    /**
+     * Returns the cached or loaded value. An unusable entry is discarded once; if it reappears, the cache is bypassed.
+     *
+     * @param mayCache tested under the fill lease; if it fails, the lease is released and the cache is bypassed
+     */
+    Object get(CacheKey key, ResolvableType type, Supplier<?> loader, Predicate<CacheKey> mayCache) {
+        var load = new BlockingLoad(key, loader, mayCache);
         for (boolean mayDiscard = true; ; mayDiscard = false) {
             var entry = load.run();
             if (load.isLoaded) {
@@ -45,7 +50,7 @@ final class CacheLoads {
                 store.hits.increment();
                 return hit.get();
             }
-            if (!mayDiscard) {
+            if (!mayDiscard || load.isBypassed) {
                 store.misses.increment();
                 return loader.get();
             }
@@ -70,12 +75,15 @@ final class CacheLoads {
 
         private final CacheKey key;
         private final Supplier<?> loader;
+        private final Predicate<CacheKey> mayCache;
+        private boolean isBypassed;
         private boolean isLoaded;
         private Object value;
 
-        BlockingLoad(CacheKey key, Supplier<?> loader) {
+        BlockingLoad(CacheKey key, Supplier<?> loader, Predicate<CacheKey> mayCache) {
             this.key = key;
             this.loader = loader;
+            this.mayCache = mayCache;
         }
 
         /** Returns the entry found or loads the value. */
@@ -92,6 +100,10 @@ final class CacheLoads {
         }
 
         private Content load() {
+            if (!mayCache.test(key)) {
+                isBypassed = true;
+                throw new UncacheableException();
+            }
             store.misses.increment();
             value = loader.get();
             isLoaded = true;

@@ -38,15 +38,25 @@ final class CacheStore {
     private final Map<String, ?> settings;
     private final EntryOptions options;
     private final boolean keepsCopies;
+
+    /** Null unless the cache is transaction-aware. */
+    private final EvictionMarkers evictions;
+
     private volatile boolean isCreated;
 
     /** The time of the next attempt to allow client copies; null if none is needed. */
     private final AtomicReference<Long> allowCopiesAtNanos = new AtomicReference<>();
 
     /** @param initialTtl the time to live of the cache if it must be created, or null for the cluster's default */
-    CacheStore(SharedCache cache, CacheEntryFormat format, Duration initialTtl, CacheOptions chosen) {
+    CacheStore(
+            SharedCache cache,
+            CacheEntryFormat format,
+            Duration initialTtl,
+            CacheOptions chosen,
+            boolean isTransactionAware) {
         this.cache = chosen.localCopies ? cache.withLocalCopies() : cache;
         this.format = format;
+        evictions = isTransactionAware ? new EvictionMarkers(cache) : null;
         keepsCopies = chosen.localCopies;
         settings = initialTtl == null ? Map.of() : Map.of("ttl", initialTtl.toMillis() + "ms");
         var tagged = EntryOptions.defaults().tags(TAG);
@@ -161,8 +171,19 @@ final class CacheStore {
                     return true;
                 });
         if (!isStored) {
+            if (isTransactionAware()) {
+                run(() -> evictions.beforeEviction(key));
+            }
             run(() -> cache.delete(key.slot()));
         }
+    }
+
+    boolean isTransactionAware() {
+        return evictions != null;
+    }
+
+    boolean mayBeEvictedSince(CacheKey key, long startNanos) {
+        return call(() -> evictions.mayBeEvictedSince(key, startNanos));
     }
 
     boolean putIfAbsent(CacheKey key, Content content) {
@@ -199,6 +220,9 @@ final class CacheStore {
     }
 
     void clear() {
+        if (isTransactionAware()) {
+            run(evictions::beforeClear);
+        }
         run(() -> cache.purge(TAG));
     }
 }

@@ -27,6 +27,7 @@ final class CacheTransaction implements TransactionSynchronization {
 
     private final CacheStore store;
     private final Map<String, Change> changes = new LinkedHashMap<>();
+    private final long startNanos = TransactionObserver.startNanos();
     private boolean isCleared;
 
     private CacheTransaction(CacheStore store) {
@@ -35,18 +36,15 @@ final class CacheTransaction implements TransactionSynchronization {
 
     /** Returns the changes of the current thread's transaction, or null if there is no transaction. */
     static CacheTransaction current(CacheStore store) {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()
-                || !TransactionSynchronizationManager.isActualTransactionActive()) {
-            return null;
-        }
-        for (var registered : TransactionSynchronizationManager.getSynchronizations()) {
-            if (registered instanceof CacheTransaction transaction && transaction.store == store) {
-                return transaction;
-            }
-        }
-        var transaction = new CacheTransaction(store);
-        TransactionSynchronizationManager.registerSynchronization(transaction);
-        return transaction;
+        return Transactions.isActive()
+                ? Transactions.synchronization(
+                        CacheTransaction.class, found -> found.store == store, () -> new CacheTransaction(store))
+                : null;
+    }
+
+    /** Tests whether a value loaded now may be cached, although it can be as old as this transaction. */
+    boolean mayCache(CacheKey key) {
+        return !store.mayBeEvictedSince(key, startNanos);
     }
 
     boolean isReadOnly() {

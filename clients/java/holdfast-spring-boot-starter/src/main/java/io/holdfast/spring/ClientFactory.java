@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ final class ClientFactory implements ApplicationListener<ContextClosedEvent>, Di
     private final ConfigurableListableBeanFactory beans;
     private final HoldfastClientProperties properties;
     private final String sessionName;
+    private final TransactionWarning earlyUnlock = new TransactionWarning(
+            "Lock {} was released before its transaction committed, so the next holder can read outdated data;"
+                    + " use @WithLock or HoldfastTemplate.lockForTransaction");
     private final List<Holdfast> clients = new CopyOnWriteArrayList<>();
     private final Supplier<Holdfast> shedLockClient = SingletonSupplier.of(() -> create(SESSION_TTL_MAX));
 
@@ -45,7 +49,8 @@ final class ClientFactory implements ApplicationListener<ContextClosedEvent>, Di
 
     Holdfast create(Duration sessionTtl) {
         var connection = beans.getBean(HoldfastConnectionDetails.class);
-        var builder = Holdfast.builder().key(connection.key());
+        var builder = Holdfast.builder().key(connection.key()).lockObserver(earlyUnlock::prepare);
+        apply("key-file", connection.keyFile(), builder::keyFile);
         apply("nodes", connection.nodes(), nodes -> {
             Assert.notEmpty(
                     nodes, "list the nodes of the cluster, such as http://127.0.0.1:8081,http://127.0.0.1:8082");
@@ -61,7 +66,9 @@ final class ClientFactory implements ApplicationListener<ContextClosedEvent>, Di
                 .ifUnique(registry -> builder.sendInterceptor(new SendObservations(registry)));
         var sslBundle = connection.sslBundle();
         if (sslBundle != null) {
-            builder.tls(sslBundle.createSslContext());
+            var tls = new AtomicReference<>(sslBundle.createSslContext());
+            connection.onSslBundleUpdate(updated -> tls.set(updated.createSslContext()));
+            builder.tls(tls::get);
         }
         var client = builder.build();
         clients.add(client);

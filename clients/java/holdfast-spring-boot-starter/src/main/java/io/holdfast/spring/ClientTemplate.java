@@ -15,6 +15,9 @@ final class ClientTemplate implements HoldfastTemplate {
     private final MessageMapper mapper;
     private final Locks locks;
     private final String lockPrefix;
+    private final TransactionWarning earlySend = new TransactionWarning(
+            "A message was sent to {} inside a transaction, so it can arrive before the commit or despite a rollback;"
+                    + " use HoldfastTemplate.sendAfterCommit or an outbox");
 
     ClientTemplate(QueueResolver queues, MessageMapper mapper, Locks locks, String lockPrefix) {
         this.queues = queues;
@@ -34,20 +37,28 @@ final class ClientTemplate implements HoldfastTemplate {
     }
 
     private MessageQueue open(String name) {
-        var queue = queues.resolve(name);
-        queues.createIfDeclared(queue);
-        return queue;
+        earlySend.report(name);
+        return queues.open(name);
     }
 
     @Override
     public Message message(Object body) {
         Assert.notNull(body, "the message body must not be null");
-        return body instanceof Message message ? message : Message.of(mapper.write(body));
+        return mapper.message(body);
     }
 
     @Override
     public HoldfastLock lock(String name) {
+        return locks.lock(prefixed(name));
+    }
+
+    @Override
+    public HoldfastLock readLock(String name) {
+        return locks.readLock(prefixed(name));
+    }
+
+    private String prefixed(String name) {
         Assert.hasText(name, "the lock name must not be empty");
-        return locks.lock(lockPrefix + name);
+        return lockPrefix + name;
     }
 }

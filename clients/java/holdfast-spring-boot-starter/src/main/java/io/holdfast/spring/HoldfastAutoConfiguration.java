@@ -15,11 +15,14 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.transaction.TransactionExecutionListener;
 
 /** Auto-configures the client, which connects on first use and is closed with the application context. */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @EnableConfigurationProperties(HoldfastClientProperties.class)
+@Import(LockAnnotationConfiguration.class)
 public final class HoldfastAutoConfiguration {
 
     @Bean
@@ -45,6 +48,16 @@ public final class HoldfastAutoConfiguration {
     @ConditionalOnBooleanProperty("holdfast.client.cache.enabled")
     static BeanFactoryPostProcessor holdfastJacksonCheck() {
         return beans -> MessageMapper.requireJackson3("holdfast.client.cache.enabled", beans.getBeanClassLoader());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(TransactionExecutionListener.class)
+    static class TransactionSupport {
+
+        @Bean
+        static TransactionObserver holdfastTransactionObserver() {
+            return new TransactionObserver();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

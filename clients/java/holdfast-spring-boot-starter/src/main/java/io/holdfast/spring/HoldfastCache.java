@@ -5,6 +5,7 @@ import io.holdfast.client.Content;
 import io.holdfast.client.SharedCache;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.cache.Cache;
 import org.springframework.core.ResolvableType;
@@ -21,14 +22,15 @@ final class HoldfastCache implements Cache {
     private final String name;
     private final CacheExecutors executors;
     private final CacheLoads loads;
-    private final boolean isTransactionAware;
+    private final Consumer<String> onWrite;
     private final ResolvableType valueType;
 
-    HoldfastCache(String name, CacheStore store, CacheExecutors executors, boolean isTransactionAware) {
+    /** @param onWrite receives the name of the cache for each put, eviction and load */
+    HoldfastCache(String name, CacheStore store, CacheExecutors executors, Consumer<String> onWrite) {
         this.name = name;
         this.store = store;
         this.executors = executors;
-        this.isTransactionAware = isTransactionAware;
+        this.onWrite = onWrite;
         writes = new CacheWriteQueue(name, executors.requests);
         loads = new CacheLoads(store, executors);
         valueType = ResolvableType.NONE;
@@ -38,7 +40,7 @@ final class HoldfastCache implements Cache {
         name = cache.name;
         store = cache.store;
         executors = cache.executors;
-        isTransactionAware = cache.isTransactionAware;
+        onWrite = cache.onWrite;
         writes = cache.writes;
         loads = cache.loads;
         this.valueType = valueType;
@@ -80,6 +82,7 @@ final class HoldfastCache implements Cache {
     public <T> T get(Object key, Callable<T> loader) {
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
         Supplier<T> unchecked = () -> {
+            onWrite.accept(name);
             try {
                 return loader.call();
             } catch (Exception e) {
@@ -95,7 +98,11 @@ final class HoldfastCache implements Cache {
         return cast(
                 maySeeUncommittedData
                         ? getOrLoadDeferred(cacheKey, unchecked, transaction)
-                        : loads.get(cacheKey, valueType, unchecked));
+                        : loads.get(
+                                cacheKey,
+                                valueType,
+                                unchecked,
+                                transaction == null ? any -> true : transaction::mayCache));
     }
 
     /** Detects evictions by the entry's version, because holding a fill lease until the commit would block other readers. */
@@ -108,7 +115,9 @@ final class HoldfastCache implements Cache {
         }
         long version = entry.map(CacheEntry::version).orElseGet(() -> store.reserve(key));
         var value = loader.get();
-        transaction.fill(key, store.format.encode(key, value), version);
+        if (transaction.mayCache(key)) {
+            transaction.fill(key, store.format.encode(key, value), version);
+        }
         return value;
     }
 
@@ -146,6 +155,7 @@ final class HoldfastCache implements Cache {
     }
 
     private void write(CacheKey key, Content content) {
+        onWrite.accept(name);
         var transaction = transaction();
         if (transaction != null) {
             transaction.write(afterQueuedWrites(key), content);
@@ -182,6 +192,7 @@ final class HoldfastCache implements Cache {
     /** Evicts immediately, and again after a commit, because other threads can reload the old value until then. */
     @Override
     public boolean evictIfPresent(Object key) {
+        onWrite.accept(name);
         var cacheKey = afterQueuedWrites(CacheKey.of(key));
         var transaction = transaction();
         if (transaction != null) {
@@ -208,6 +219,7 @@ final class HoldfastCache implements Cache {
     /** Clears immediately, and again after a commit. Returns false, because the number of entries is unknown. */
     @Override
     public boolean invalidate() {
+        onWrite.accept(name);
         var transaction = transaction();
         if (transaction != null) {
             transaction.clear();
@@ -223,7 +235,7 @@ final class HoldfastCache implements Cache {
     }
 
     private CacheTransaction transaction() {
-        return isTransactionAware ? CacheTransaction.current(store) : null;
+        return store.isTransactionAware() ? CacheTransaction.current(store) : null;
     }
 
     private boolean isChangedInTransaction(CacheKey key) {

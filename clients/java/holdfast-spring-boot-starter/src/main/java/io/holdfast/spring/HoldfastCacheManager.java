@@ -36,6 +36,7 @@ public final class HoldfastCacheManager
     private final String namePrefix;
     private final Duration initialTtl;
     private final boolean isTransactionAware;
+    private final Consumer<String> onWrite;
     private final CacheOptions defaults;
     private final Map<String, CacheOptions> options;
     private final CacheCodec defaultCodec;
@@ -59,7 +60,11 @@ public final class HoldfastCacheManager
         holdfast = builder.holdfast;
         namePrefix = builder.namePrefix;
         initialTtl = builder.initialTtl;
-        isTransactionAware = builder.isTransactionAware;
+        isTransactionAware = Boolean.TRUE.equals(builder.isTransactionAware);
+        var earlyWrite = new TransactionWarning(
+                "Cache {} was changed inside a transaction, so it can keep outdated or rolled-back values;"
+                        + " set holdfast.client.cache.transaction-aware to true, or to false to accept that");
+        onWrite = builder.isTransactionAware == null ? earlyWrite::report : name -> {};
         defaults = builder.defaults;
         options = Map.copyOf(builder.options);
         defaultCodec = new DefaultCacheCodec(builder.packages, builder.classLoader);
@@ -89,8 +94,8 @@ public final class HoldfastCacheManager
         var chosen = options.getOrDefault(name, defaults);
         var format = new CacheEntryFormat(
                 name, Objects.requireNonNullElse(chosen.codec, defaultCodec), chosen.cacheNullValues);
-        var store = new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen);
-        return new HoldfastCache(name, store, executors, isTransactionAware);
+        var store = new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen, isTransactionAware);
+        return new HoldfastCache(name, store, executors, onWrite);
     }
 
     /** Returns the names of the caches that this manager has returned so far. */
@@ -127,7 +132,7 @@ public final class HoldfastCacheManager
         private final Map<String, CacheOptions> options = new HashMap<>();
         private String namePrefix = "";
         private Duration initialTtl = Duration.ofHours(1);
-        private boolean isTransactionAware;
+        private Boolean isTransactionAware;
         private CacheOptions defaults = CacheOptions.defaults();
         private ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
         private Consumer<HoldfastCache> listener = cache -> {};
@@ -159,7 +164,10 @@ public final class HoldfastCacheManager
             return this;
         }
 
-        /** Sets whether puts and evictions in a transaction are deferred until it has committed. The default is false. */
+        /**
+         * Sets whether puts and evictions in a transaction are deferred until it has committed. If this is not set, they
+         * are not deferred, and the first one logs a warning.
+         */
         public Builder transactionAware(boolean transactionAware) {
             isTransactionAware = transactionAware;
             return this;
@@ -195,7 +203,7 @@ public final class HoldfastCacheManager
          * @throws IllegalStateException if it is to be transaction-aware and spring-tx is missing
          */
         public HoldfastCacheManager build() {
-            if (isTransactionAware
+            if (Boolean.TRUE.equals(isTransactionAware)
                     && !ClassUtils.isPresent("org.springframework.transaction.TransactionManager", classLoader)) {
                 throw new IllegalStateException(
                         "transaction-aware caches require org.springframework:spring-tx; add the"

@@ -14,7 +14,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param enabled whether the results of cached methods are stored in the cluster
  * @param ttl the time to live of caches that the application creates; existing caches keep theirs; 0 for no expiry
  * @param packages the packages whose classes may be cached, in addition to those of the application
- * @param transactionAware whether puts and evictions in a transaction are deferred until it has committed
+ * @param transactionAware whether puts and evictions in a transaction are deferred until it has committed; if unset,
+ *     they are not, and the first one logs a warning
  * @param defaults the options of all caches
  * @param caches the options of individual caches by name, which override the defaults
  */
@@ -23,7 +24,7 @@ record HoldfastCacheProperties(
         @DefaultValue("false") boolean enabled,
         @DefaultValue("1h") Duration ttl,
         @DefaultValue List<String> packages,
-        @DefaultValue("false") boolean transactionAware,
+        Boolean transactionAware,
         @DefaultValue Options defaults,
         @DefaultValue Map<String, Options> caches) {
 
@@ -70,10 +71,10 @@ record HoldfastCacheProperties(
 
     void applyTo(HoldfastCacheManager.Builder builder, BeanFactory beans) {
         var inherited = defaults.override(CacheOptions.defaults(), ".defaults", beans);
-        builder.initialTtl(ttl)
-                .packages(packages)
-                .transactionAware(transactionAware)
-                .defaults(inherited);
+        builder.initialTtl(ttl).packages(packages).defaults(inherited);
+        if (transactionAware != null) {
+            builder.transactionAware(transactionAware);
+        }
         caches.forEach((name, options) -> builder.cache(name, options.override(inherited, ".caches." + name, beans)));
     }
 }

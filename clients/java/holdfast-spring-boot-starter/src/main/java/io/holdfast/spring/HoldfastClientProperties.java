@@ -6,6 +6,7 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -14,12 +15,14 @@ import org.springframework.util.unit.DataSize;
  *
  * @param nodes URLs of the nodes, such as http://10.0.0.1:8081.
  * @param key API key, if the cluster requires one.
+ * @param keyFile Path of a file with the API key or token, which is reread while the application runs.
  * @param sslBundle Name of the SSL bundle to use for TLS.
  * @param requestLimit Maximum time for a request, including retries on other nodes.
  * @param cacheRequestLimit Maximum time for a cache request. Defaults to the request limit.
  * @param localCopyBytes Memory for the local copies of all caches.
  * @param shutdownTimeout Maximum time to wait at shutdown for running work to release its locks.
- * @param namePrefix Prefix for the names of caches and of the locks of ShedLock, Spring Integration and the template.
+ * @param namePrefix Prefix for the names of caches and of the locks of annotated methods, ShedLock, Spring Integration
+ *     and the template.
  * @param queuePrefix Prefix for the queue names of listeners, declarations and the template.
  * @param queues Queues to create if they do not exist.
  * @param listeners Settings of individual listeners, by listener ID.
@@ -28,6 +31,7 @@ import org.springframework.util.unit.DataSize;
 record HoldfastClientProperties(
         @DefaultValue List<String> nodes,
         String key,
+        String keyFile,
         String sslBundle,
         @DefaultValue("15s") Duration requestLimit,
         Duration cacheRequestLimit,
@@ -42,6 +46,9 @@ record HoldfastClientProperties(
         @DefaultValue Map<String, ListenerOverrides> listeners) {
 
     HoldfastClientProperties {
+        Assert.isTrue(
+                !StringUtils.hasText(key) || !StringUtils.hasText(keyFile),
+                "set either holdfast.client.key or holdfast.client.key-file, not both");
         Assert.isTrue(!shutdownTimeout.isNegative(), "holdfast.client.shutdown-timeout must not be negative");
     }
 

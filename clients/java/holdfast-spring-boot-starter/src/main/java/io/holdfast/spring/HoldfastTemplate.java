@@ -2,21 +2,26 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Content;
 import io.holdfast.client.HoldfastLock;
+import io.holdfast.client.LockMode;
 import io.holdfast.client.Message;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.LongFunction;
+import org.springframework.util.Assert;
 
 /**
  * Sends objects to queues and provides locks, using the application's JSON mapper and name prefixes. The auto-configured
  * implementation is thread-safe.
  *
  * <p>A {@code String} is sent as plain text, a {@code byte[]} as binary data, and a {@link Content} or {@link Message}
- * unchanged. Any other object is sent as JSON. Sending does not take part in transactions.
+ * unchanged. Any other object is sent as JSON.
  */
 public interface HoldfastTemplate {
 
     /**
-     * Sends one message.
+     * Sends one message immediately, even in a transaction.
      *
      * @return the message ID
      * @throws IllegalArgumentException if the body is null or cannot be written as JSON
@@ -24,17 +29,87 @@ public interface HoldfastTemplate {
     String send(String queue, Object body);
 
     /**
-     * Sends up to 100 messages in one request.
+     * Sends any number of messages immediately, in as many requests as they need.
      *
      * @return the message IDs, in iteration order
-     * @throws IllegalArgumentException if there are too many bodies or one cannot be converted; nothing is sent
+     * @throws IllegalArgumentException if a body cannot be converted; nothing is sent
      * @throws io.holdfast.client.BatchException if individual messages were rejected
      */
     List<String> sendAll(String queue, Collection<?> bodies);
+
+    /**
+     * Sends a message after the current transaction has committed, or immediately if there is none. A rollback discards
+     * the message. It is lost if the process dies after the commit or the send then fails, which is only logged.
+     *
+     * @throws IllegalArgumentException if the body is null or cannot be written as JSON
+     */
+    default void sendAfterCommit(String queue, Object body) {
+        if (Transactions.isActive()) {
+            sendAllAfterCommit(queue, Collections.singleton(body));
+        } else {
+            send(queue, body);
+        }
+    }
+
+    /** Sends any number of messages like {@link #sendAfterCommit}. The bodies are converted immediately. */
+    default void sendAllAfterCommit(String queue, Collection<?> bodies) {
+        if (Transactions.isActive()) {
+            Assert.hasText(queue, "the queue name must not be empty");
+            DeferredSends.add(this, queue, bodies.stream().map(this::message).toList());
+        } else {
+            sendAll(queue, bodies);
+        }
+    }
 
     /** Converts a body to a message, so that options such as a group or a delay can be set before it is sent. */
     Message message(Object body);
 
     /** Returns the lock with the given name, prefixed with {@code holdfast.client.name-prefix}. */
     HoldfastLock lock(String name);
+
+    /**
+     * Returns the shared counterpart of {@link #lock}.
+     *
+     * @throws UnsupportedOperationException if an application's own implementation does not override this method
+     */
+    default HoldfastLock readLock(String name) {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement readLock for shared locks");
+    }
+
+    /** Runs an action under an exclusive lock; see {@link #withLock(String, LockMode, Duration, LongFunction)}. */
+    default <T> T withLock(String name, Duration wait, LongFunction<T> action) {
+        return withLock(name, LockMode.X, wait, action);
+    }
+
+    /**
+     * Runs an action like a {@link WithLock} method, and returns its result.
+     *
+     * @param mode {@link LockMode#X} or {@link LockMode#S}
+     * @param action receives the fencing token
+     * @throws io.holdfast.client.LockHeldException if the wait timed out
+     */
+    default <T> T withLock(String name, LockMode mode, Duration wait, LongFunction<T> action) {
+        try (var scope = LockScope.enter(LockScope.isShared(mode) ? readLock(name) : lock(name), wait)) {
+            return action.apply(scope.token);
+        }
+    }
+
+    /** Acquires an exclusive lock; see {@link #lockForTransaction(String, LockMode, Duration)}. */
+    default long lockForTransaction(String name, Duration wait) {
+        return lockForTransaction(name, LockMode.X, wait);
+    }
+
+    /**
+     * Acquires a lock until the current transaction completes. The transaction is rolled back if the lock is known to be
+     * lost before the commit.
+     *
+     * @param mode {@link LockMode#X} or {@link LockMode#S}
+     * @return the fencing token
+     * @throws IllegalStateException if no transaction is active
+     * @throws io.holdfast.client.LockHeldException if the wait timed out
+     */
+    default long lockForTransaction(String name, LockMode mode, Duration wait) {
+        Assert.state(Transactions.isActive(), "no transaction is active; add @Transactional, or use withLock");
+        return withLock(name, mode, wait, token -> token);
+    }
 }

@@ -3,16 +3,17 @@ package io.holdfast.spring;
 import io.holdfast.client.ReceivedMessage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Future;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.handler.HandlerMethod;
+import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /** Converts messages to the parameter types of a {@link QueueListener} method and invokes it. */
@@ -24,35 +25,58 @@ final class ListenerMethod {
     private final Object bean;
     private final Method method;
     private final boolean isBatch;
-    private final List<Type> types;
-    private final MessageMapper mapper;
+    private final List<ListenerArgument> arguments = new ArrayList<>();
+    private final ReplySender replies;
 
-    /** @param isBatch whether the parameters are lists with one element per message */
-    ListenerMethod(Object bean, ResolvableType beanType, Method declared, boolean isBatch, MessageMapper mapper) {
+    /**
+     * @param isBatch whether the parameters are lists with one element per message
+     * @throws IllegalArgumentException if the declaration cannot work
+     */
+    ListenerMethod(
+            Object bean,
+            ResolvableType beanType,
+            Method declared,
+            boolean isBatch,
+            ConfigurableBeanFactory beans,
+            QueueResolver queues,
+            MessageMapper mapper) {
         this.bean = bean;
         this.isBatch = isBatch;
-        this.mapper = mapper;
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
-        var result = method.getReturnType();
-        if (Future.class.isAssignableFrom(result)
-                || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
-                || AnnotatedElementUtils.hasAnnotation(declared, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(beanType.toClass(), Async.class)) {
-            throw new IllegalStateException("the queue listener " + declared
-                    + " is asynchronous, so messages would be acknowledged too early; make it synchronous");
-        }
+        Assert.isTrue(
+                !AsyncMethods.hasDeferredResult(declared) && !AsyncMethods.isAnnotated(declared, beanType.toClass()),
+                "it is asynchronous, so messages would be acknowledged too early; make it synchronous");
         var owner = beanType.as(declared.getDeclaringClass());
-        types = Arrays.stream(declared.getGenericParameterTypes())
-                .map(type -> resolve(ResolvableType.forType(type, owner), 0).getType())
-                .map(type -> isBatch ? elements(type, declared) : type)
-                .toList();
-        long bodies =
-                types.stream().filter(type -> type != ReceivedMessage.class).count();
-        if (bodies > 1 || types.size() > bodies + 1) {
-            throw new IllegalStateException("the queue listener " + declared
-                    + " must have at most one body parameter and one ReceivedMessage parameter");
+        // These parameters include the annotations of overridden methods.
+        for (var parameter : new HandlerMethod(bean, declared).getMethodParameters()) {
+            parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
+            var type = resolve(ResolvableType.forType(parameter.getGenericParameterType(), owner), 0);
+            arguments.add(argument(parameter, type, beans, mapper));
         }
+        long bodies = arguments.stream()
+                .filter(argument -> argument instanceof PayloadArgument payload && !payload.isMessage())
+                .count();
+        Assert.isTrue(bodies <= 1, "it must have at most one body parameter; annotate headers with @Header");
+        replies = ReplySender.of(declared, beanType.toClass(), beans, queues, mapper);
+    }
+
+    private ListenerArgument argument(
+            MethodParameter parameter, ResolvableType type, ConfigurableBeanFactory beans, MessageMapper mapper) {
+        if (HeaderArgument.supports(parameter)) {
+            Assert.isTrue(!isBatch, "a batch has no headers; declare a List<Message<T>> instead");
+            return new HeaderArgument(parameter, beans);
+        }
+        Assert.isTrue(!isBatch || type.resolve() == List.class, "it receives batches, so its parameters must be lists");
+        var single = isBatch ? type.getGeneric() : type;
+        if (single.resolve() == ReceivedMessage.class) {
+            return message -> message;
+        }
+        var element = single.asCollection().getGeneric().toClass();
+        Assert.isTrue(
+                element != ReceivedMessage.class && element != Message.class,
+                "a list of messages requires batch in the annotation");
+        return new PayloadArgument(parameter, single, mapper, beans);
     }
 
     /** Replaces the type variables of a generic bean class with their actual types. */
@@ -67,36 +91,29 @@ final class ListenerMethod {
         return ResolvableType.forClassWithGenerics(type.toClass(), arguments.toArray(ResolvableType[]::new));
     }
 
-    private static Type elements(Type list, Method declared) {
-        var type = ResolvableType.forType(list);
-        if (type.resolve() != List.class || !type.hasGenerics()) {
-            throw new IllegalStateException(
-                    "the queue listener " + declared + " receives batches, so its parameters must be lists");
-        }
-        return type.getGeneric().getType();
-    }
-
     /**
-     * Invokes the method and propagates any exception that it throws.
+     * Invokes the method, sends its result, and propagates any exception that it throws.
      *
      * @param messages exactly one message, unless this is a batch listener
-     * @throws UnprocessableMessageException if a body cannot be converted to the parameter type
+     * @throws UnprocessableMessageException if a body cannot be converted to the parameter type, or is invalid
      */
     void call(List<ReceivedMessage> messages) throws Exception {
-        var arguments = new ArrayList<Object>();
-        for (var type : types) {
-            var values = messages.stream().map(message -> value(message, type)).toList();
-            arguments.add(isBatch ? values : values.get(0));
+        var values = new ArrayList<Object>();
+        for (var argument : arguments) {
+            var each = new ArrayList<Object>();
+            for (var message : messages) {
+                each.add(argument.resolve(message));
+            }
+            values.add(isBatch ? each : each.get(0));
         }
         try {
-            method.invoke(bean, arguments.toArray());
+            var result = method.invoke(bean, values.toArray());
+            if (result != null && replies != null) {
+                replies.send(messages.get(0), result);
+            }
         } catch (InvocationTargetException e) {
             ReflectionUtils.rethrowException(e.getTargetException());
         }
-    }
-
-    private Object value(ReceivedMessage message, Type type) {
-        return type == ReceivedMessage.class ? message : mapper.read(message.body(), type);
     }
 
     @Override

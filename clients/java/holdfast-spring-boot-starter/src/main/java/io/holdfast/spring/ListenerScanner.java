@@ -14,6 +14,7 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.expression.ExpressionException;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Finds and validates the {@link QueueListener} methods of all beans. */
@@ -51,8 +52,16 @@ final class ListenerScanner {
             throw new IllegalStateException(
                     "bean '" + bean + "' must be a singleton, because it has the queue listener " + method);
         }
-        var queue = resolve(listener.value(), method);
-        var id = listener.id().isEmpty() ? queue : resolve(listener.id(), method);
+        try {
+            return endpoint(beans.getBean(bean), genericType(bean, type), method, listener);
+        } catch (IllegalArgumentException | ExpressionException e) {
+            throw new IllegalStateException("invalid queue listener " + method + ": " + e.getMessage(), e);
+        }
+    }
+
+    private ListenerEndpoint endpoint(Object bean, ResolvableType type, Method method, QueueListener listener) {
+        var queue = Placeholders.resolve(listener.value(), beans);
+        var id = listener.id().isEmpty() ? queue : Placeholders.resolve(listener.id(), beans);
         var settings = overrides.getOrDefault(id, ListenerOverrides.NONE);
         int concurrency = Objects.requireNonNullElse(settings.concurrency(), listener.concurrency());
         int batch = Objects.requireNonNullElse(settings.batch(), listener.batch());
@@ -62,17 +71,8 @@ final class ListenerScanner {
             throw new IllegalStateException("holdfast.client.listeners." + id
                     + ".batch requires a batch listener; set batch in the annotation of " + method);
         }
-        var invoker = new ListenerMethod(beans.getBean(bean), genericType(bean, type), method, isBatch, mapper.get());
+        var invoker = new ListenerMethod(bean, type, method, isBatch, beans, queues, mapper.get());
         return new ListenerEndpoint(id, queues.resolve(queue), concurrency, batch, invoker);
-    }
-
-    private String resolve(String text, Method method) {
-        var value = beans.resolveEmbeddedValue(text);
-        if (value == null || value.isBlank() || value.contains("${")) {
-            throw new IllegalStateException(
-                    "'" + text + "' on the queue listener " + method + " is empty or refers to an undefined property");
-        }
-        return value;
     }
 
     /** The type arguments of a bean such as {@code new Importer<Order>()} are known only from its factory method. */

@@ -2,12 +2,15 @@ package io.holdfast.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.Content;
+import io.holdfast.client.Message;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -47,7 +50,11 @@ abstract class MessageMapper {
         }
     }
 
-    final Content write(Object body) {
+    final Message message(Object body) {
+        return body instanceof Message message ? message : Message.of(write(body));
+    }
+
+    private Content write(Object body) {
         if (body instanceof Content content) {
             return content;
         }
@@ -80,6 +87,34 @@ abstract class MessageMapper {
         } catch (IOException e) {
             throw new UnprocessableMessageException(
                     "cannot convert the body to " + type.getTypeName() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Checks that the type and its elements can be constructed from an object or a number. The object is truncated, so
+     * that no constructor is called with missing arguments.
+     *
+     * @throws UnreadableTypeException if they cannot
+     */
+    final void requireReadable(ResolvableType type) {
+        var problem = probe("{\"\":0,", type);
+        if (problem != null && probe("0.5", type) != null) {
+            throw problem;
+        }
+        if (type.isArray()) {
+            requireReadable(type.getComponentType());
+        } else if (type.hasGenerics() && type.toClass().getPackageName().equals("java.util")) {
+            var arguments = type.getGenerics(); // the last one is the element of a collection, map or optional
+            requireReadable(arguments[arguments.length - 1]);
+        }
+    }
+
+    private UnreadableTypeException probe(String json, ResolvableType type) {
+        try {
+            read(Content.jsonText(json), type.getType());
+            return null;
+        } catch (RuntimeException e) {
+            return e instanceof UnreadableTypeException problem ? problem : null;
         }
     }
 
@@ -123,6 +158,8 @@ abstract class MessageMapper {
         Object readJson(byte[] json, Type type) throws IOException {
             try {
                 return mapper.readValue(json, mapper.constructType(type));
+            } catch (InvalidDefinitionException e) {
+                throw new UnreadableTypeException(type, e);
             } catch (JacksonException e) {
                 throw new IOException(e.getMessage(), e);
             }
@@ -150,7 +187,11 @@ abstract class MessageMapper {
 
         @Override
         Object readJson(byte[] json, Type type) throws IOException {
-            return mapper.readValue(json, mapper.constructType(type));
+            try {
+                return mapper.readValue(json, mapper.constructType(type));
+            } catch (com.fasterxml.jackson.databind.exc.InvalidDefinitionException e) {
+                throw new UnreadableTypeException(type, e);
+            }
         }
     }
 }

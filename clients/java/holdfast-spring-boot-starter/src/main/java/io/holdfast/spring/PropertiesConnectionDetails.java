@@ -1,9 +1,12 @@
 package io.holdfast.spring;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.util.StringUtils;
 
 /** Connection details taken from the application properties. */
 record PropertiesConnectionDetails(HoldfastClientProperties properties, ObjectProvider<SslBundles> bundles)
@@ -17,6 +20,16 @@ record PropertiesConnectionDetails(HoldfastClientProperties properties, ObjectPr
     @Override
     public String key() {
         return properties.key();
+    }
+
+    @Override
+    public Path keyFile() {
+        return StringUtils.hasText(properties.keyFile()) ? Path.of(properties.keyFile()) : null;
+    }
+
+    @Override
+    public void onSslBundleUpdate(Consumer<SslBundle> action) {
+        bundles.getObject().addBundleUpdateHandler(properties.sslBundle(), action);
     }
 
     @Override

@@ -11,9 +11,13 @@ import java.lang.annotation.Target;
  *
  * <p>The method may declare a body parameter and a {@link io.holdfast.client.ReceivedMessage} parameter. The body can
  * be a {@code String}, a {@code byte[]}, a {@link io.holdfast.client.Content} or any type that can be read from JSON.
- * The message is acknowledged after the method has returned and its transaction, if any, has committed. If the method
+ * Spring's {@code Message<T>}, {@code @Header}, {@code @Headers}, {@code @Payload}, {@code @Valid} and {@code @SendTo} are
+ * supported too. A declaration that cannot work fails at startup.
+ *
+ * <p>The message is acknowledged after the method has returned and its transaction, if any, has committed. If the method
  * throws an exception, the message is redelivered.
  *
+ * @see QueueHeaders
  * @see RetryLaterException
  * @see UnprocessableMessageException
  */

@@ -102,7 +102,7 @@ final class QueueListeners
         var predecessors = workersOf(id);
         for (var endpoint : endpoints.get(id)) {
             for (int number = 1; number <= endpoint.concurrency(); number++) {
-                var worker = new QueueWorker(endpoint, queues, observations, number);
+                var worker = new QueueWorker(endpoint, queues, observations, number, () -> stop(id));
                 workers.add(worker);
                 worker.startAfter(predecessors);
             }

@@ -72,6 +72,13 @@ final class QueueResolver implements SmartInitializingSingleton {
         return client.get().queue(prefix + name);
     }
 
+    /** Returns the queue for a name without prefix, after creating it if necessary. */
+    MessageQueue open(String name) {
+        var queue = resolve(name);
+        createIfDeclared(queue);
+        return queue;
+    }
+
     /** Creates the queue if it is declared and not yet known to exist. Creation is idempotent, so threads may race. */
     void createIfDeclared(MessageQueue queue) {
         var settings = pending.get().get(queue.name());

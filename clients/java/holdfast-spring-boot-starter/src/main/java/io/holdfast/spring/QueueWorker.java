@@ -34,6 +34,7 @@ final class QueueWorker implements Runnable {
     private final int batch;
     private final ListenerMethod method;
     private final ObservationRegistry observations;
+    private final Runnable stopListener;
     private final Thread thread;
     /** The messages of the current batch that were redelivered to another consumer. */
     private final Set<ReceivedMessage> lost = new HashSet<>();
@@ -47,13 +48,19 @@ final class QueueWorker implements Runnable {
     private volatile boolean isStopping;
     private volatile boolean isCancelled;
 
-    QueueWorker(ListenerEndpoint endpoint, QueueResolver queues, ObservationRegistry observations, int number) {
+    QueueWorker(
+            ListenerEndpoint endpoint,
+            QueueResolver queues,
+            ObservationRegistry observations,
+            int number,
+            Runnable stopListener) {
         listenerId = endpoint.id();
         queue = endpoint.queue();
         batch = endpoint.batch();
         method = endpoint.method();
         this.queues = queues;
         this.observations = observations;
+        this.stopListener = stopListener;
         thread = new Thread(this, queue.name() + "-" + number);
     }
 
@@ -219,15 +226,32 @@ final class QueueWorker implements Runnable {
             // The exception may have been caused by the interrupt.
             return message::release;
         }
-        if (problem instanceof RetryLaterException later) {
+        if (problem instanceof UnreadableTypeException) {
+            LOG.error("{} stops, because its parameter type cannot hold {}", method, message, problem);
+            stopListener.run();
+            return message::release;
+        }
+        var decisive = decisiveCause(problem);
+        if (decisive instanceof RetryLaterException later) {
             return () -> message.fail(later.toString(), later.delay());
         }
-        if (problem instanceof UnprocessableMessageException) {
+        if (decisive instanceof UnprocessableMessageException) {
             LOG.warn("{} cannot process {}; moving it to the dead letters", method, message, problem);
-            return () -> message.bury(problem.toString());
+            return () -> message.bury(decisive.toString());
         }
         LOG.warn("{} failed to process {}", method, message, problem);
         return () -> message.fail(problem.toString());
+    }
+
+    /** Returns the outermost exception in the chain of causes that selects a settlement, or else the given one. */
+    private static Throwable decisiveCause(Throwable problem) {
+        var seen = new HashSet<Throwable>();
+        for (var cause = problem; cause != null && seen.add(cause); cause = cause.getCause()) {
+            if (cause instanceof RetryLaterException || cause instanceof UnprocessableMessageException) {
+                return cause;
+            }
+        }
+        return problem;
     }
 
     private synchronized void begin(List<ReceivedMessage> messages) {

@@ -30,10 +30,20 @@ abstract class CacheContract {
     /** The clients of two processes. */
     abstract List<Holdfast> processes();
 
+    abstract CacheOptions options();
+
     @BeforeEach
     void open() {
-        cache = new HoldfastCacheManager(processes().get(0), "", MINUTE, List.of()).getCache(name);
-        remote = new HoldfastCacheManager(processes().get(1), "", MINUTE, List.of()).getCache(name);
+        cache = HoldfastCacheManager.builder(processes().get(0))
+                .initialTtl(MINUTE)
+                .defaults(options())
+                .build()
+                .getCache(name);
+        remote = HoldfastCacheManager.builder(processes().get(1))
+                .initialTtl(MINUTE)
+                .defaults(options())
+                .build()
+                .getCache(name);
     }
 
     @Test

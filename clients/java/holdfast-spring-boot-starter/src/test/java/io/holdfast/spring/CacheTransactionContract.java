@@ -9,10 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionSystemException;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -20,45 +16,26 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests a transaction-aware cache, observed through a second cache manager that ignores transactions. */
 abstract class CacheTransactionContract {
 
-    /** Runs synchronizations without a resource. Every transaction is new and suspends the current one. */
-    @SuppressWarnings("serial")
-    private static final class Transactions extends AbstractPlatformTransactionManager {
-
-        private boolean failsToCommit;
-
-        @Override
-        protected Object doGetTransaction() {
-            return new Object();
-        }
-
-        @Override
-        protected void doBegin(Object transaction, TransactionDefinition definition) {}
-
-        @Override
-        protected void doCommit(DefaultTransactionStatus status) {
-            if (failsToCommit) {
-                throw new TransactionSystemException("connection lost");
-            }
-        }
-
-        @Override
-        protected void doRollback(DefaultTransactionStatus status) {}
-    }
-
-    private final Transactions transactions = new Transactions();
+    private final FakeTransactions transactions = new FakeTransactions();
     private final TransactionTemplate template = new TransactionTemplate(transactions);
     private Cache cache;
     private Cache observer;
 
     abstract Holdfast holdfast();
 
+    abstract CacheOptions options();
+
     @BeforeEach
     void open() {
         cache = HoldfastCacheManager.builder(holdfast())
+                .defaults(options())
                 .transactionAware(true)
                 .build()
                 .getCache("transactions");
-        observer = HoldfastCacheManager.builder(holdfast()).build().getCache("transactions");
+        observer = HoldfastCacheManager.builder(holdfast())
+                .defaults(options())
+                .build()
+                .getCache("transactions");
         cache.clear();
         cache.put("a", "old");
     }
@@ -134,6 +111,28 @@ abstract class CacheTransactionContract {
         template.setReadOnly(true);
         rollBack(() -> cache.get("b", () -> "loaded"));
         assertThat(observed("b")).isEqualTo("loaded");
+    }
+
+    @Test
+    void valueIsNotCachedIfItsKeyWasEvictedSinceTheTransactionBegan() {
+        transactions.addListener(new TransactionObserver());
+        var remote = HoldfastCacheManager.builder(holdfast())
+                .transactionAware(true)
+                .build()
+                .getCache("transactions");
+        for (boolean isReadOnly : List.of(false, true)) {
+            template.setReadOnly(isReadOnly);
+            for (var eviction : List.<Runnable>of(() -> remote.evict("a"), remote::clear, () -> cache.evict("a"))) {
+                commit(() -> {
+                    CompletableFuture.runAsync(eviction, task -> new Thread(task).start())
+                            .join();
+                    assertThat(cache.get("a", () -> "outdated")).isEqualTo("outdated");
+                });
+                assertThat(observed("a")).isNull();
+                commit(() -> cache.get("a", () -> "current"));
+                assertThat(observed("a")).isEqualTo("current");
+            }
+        }
     }
 
     @Test

@@ -62,9 +62,14 @@ abstract class CacheUpgradeContract {
 
     abstract Holdfast holdfast();
 
+    abstract CacheOptions options();
+
     @BeforeEach
     void open() {
-        cache = HoldfastCacheManager.builder(holdfast()).build().getCache("upgrade");
+        cache = HoldfastCacheManager.builder(holdfast())
+                .defaults(options())
+                .build()
+                .getCache("upgrade");
         cache.clear();
         released = holdfast().cache("upgrade");
     }

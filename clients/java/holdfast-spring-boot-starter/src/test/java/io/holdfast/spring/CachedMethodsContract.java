@@ -182,14 +182,20 @@ abstract class CachedMethodsContract {
 
     abstract Holdfast holdfast();
 
+    abstract CacheOptions options();
+
     @BeforeEach
     void open() {
         context = new AnnotationConfigApplicationContext();
         context.registerBean(
                 "cacheManager",
                 CacheManager.class,
-                () -> new HoldfastCacheManager(
-                        holdfast(), UUID.randomUUID() + "-", Duration.ofMinutes(1), List.of("io.holdfast.spring")));
+                () -> HoldfastCacheManager.builder(holdfast())
+                        .namePrefix(UUID.randomUUID() + "-")
+                        .initialTtl(Duration.ofMinutes(1))
+                        .packages(List.of("io.holdfast.spring"))
+                        .defaults(options())
+                        .build());
         context.registerBean(
                 "joined",
                 KeyGenerator.class,

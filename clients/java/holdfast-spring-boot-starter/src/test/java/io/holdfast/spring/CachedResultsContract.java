@@ -81,9 +81,12 @@ abstract class CachedResultsContract {
 
     abstract Holdfast holdfast();
 
+    abstract CacheOptions options();
+
     @BeforeEach
     void open() {
         var manager = HoldfastCacheManager.builder(holdfast())
+                .defaults(options())
                 .packages(List.of("io.holdfast.spring"))
                 .classLoader(loader)
                 .build();

@@ -1,22 +1,17 @@
 package io.holdfast.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.HoldfastException;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
@@ -163,35 +159,25 @@ class HoldfastAutoConfigurationTest {
     }
 
     @Test
-    void clientUsesTheTrustStoreOfTheSslBundle(@TempDir Path directory) throws Exception {
-        var store = directory.resolve("node.p12");
-        try (var secured = new FakeNode(certificate(store))) {
-            application
-                    .withPropertyValues(
-                            "holdfast.client.nodes=" + secured.address(),
-                            "holdfast.client.ssl-bundle=cluster",
-                            "spring.ssl.bundle.jks.cluster.truststore.location=file:" + store,
-                            "spring.ssl.bundle.jks.cluster.truststore.password=secret")
-                    .run(HoldfastAutoConfigurationTest::assertConnects);
+    void clientUsesTheCurrentTrustStoreOfTheSslBundle(@TempDir Path directory) throws Exception {
+        var current = new TestCertificate(directory.resolve("current.p12"));
+        var outdated = new TestCertificate(directory.resolve("outdated.p12"));
+        try (var secured = new FakeNode(current.bundle().createSslContext())) {
+            var connected = application.withPropertyValues("holdfast.client.nodes=" + secured.address());
+            connected.withPropertyValues(current.trustProperties()).run(HoldfastAutoConfigurationTest::assertConnects);
+            connected.withPropertyValues(outdated.trustProperties()).run(context -> {
+                assertThatThrownBy(() -> assertConnects(context)).isInstanceOf(HoldfastException.class);
+                context.getBean(SslBundleRegistry.class).updateBundle("cluster", current.bundle());
+                assertThat(context.getBean(Holdfast.class).locks().lock("demo").tryLock())
+                        .isTrue();
+            });
         }
     }
 
-    private static SSLContext certificate(Path store)
-            throws IOException, InterruptedException, GeneralSecurityException {
-        var options = "-genkeypair -alias node -keyalg EC -dname CN=node -ext san=ip:127.0.0.1 -storepass secret";
-        var command = new ArrayList<>(List.of(options.split(" ")));
-        command.add(
-                0, Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString()));
-        assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
-        var keys = KeyStore.getInstance("PKCS12");
-        try (InputStream content = Files.newInputStream(store)) {
-            keys.load(content, "secret".toCharArray());
-        }
-        var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(keys, "secret".toCharArray());
-        var context = SSLContext.getInstance("TLS");
-        context.init(managers.getKeyManagers(), null, null);
-        return context;
+    @Test
+    void unusableKeyFileFailsStartup(@TempDir Path directory) {
+        var missing = application.withPropertyValues(nodes(), "holdfast.client.key-file=" + directory.resolve("key"));
+        Applications.assertStartupFails(missing, "holdfast.client.key-file");
+        Applications.assertStartupFails(missing.withPropertyValues("holdfast.client.key=hf_1_x"), "not both");
     }
 }

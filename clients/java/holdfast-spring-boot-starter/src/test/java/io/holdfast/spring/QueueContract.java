@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.holdfast.client.QueueSettings;
-import io.holdfast.client.ServerCluster;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -65,10 +64,10 @@ abstract class QueueContract {
     private final String prefix = UUID.randomUUID() + ".";
     private final OrderInbox inbox = new OrderInbox();
 
-    abstract ServerCluster server();
+    abstract TestNode node();
 
     private ApplicationContextRunner application(String... properties) {
-        return Applications.connectedTo(server().addresses()[0])
+        return node().application()
                 .withUserConfiguration(Declarations.class)
                 .withPropertyValues("holdfast.client.queue-prefix=" + prefix, "holdfast.client.queues[0].name=single")
                 .withPropertyValues(
@@ -89,11 +88,21 @@ abstract class QueueContract {
         application(Stream.of(settings.split("\\s")).map("queues[0]."::concat).toArray(String[]::new))
                 .run(context -> {
                     assertThat(context).hasNotFailed();
-                    var actual = JsonMapper.shared().readTree(server().get("/api/v1/queues/" + prefix + "single"));
+                    var actual = JsonMapper.shared().readTree(node().server.get("/api/v1/queues/" + prefix + "single"));
                     assertThat(actual.properties()).containsAll(expected.properties());
-                    assertThat(server().get("/api/v1/queues/" + prefix + "batches"))
+                    assertThat(node().server.get("/api/v1/queues/" + prefix + "batches"))
                             .contains("\"failuresMax\":3");
                 });
+    }
+
+    @Test
+    void sendAllAcceptsMoreThanOneRequestHolds() {
+        application().run(context -> {
+            var template = context.getBean(HoldfastTemplate.class);
+            assertThat(template.sendAll("single", Collections.nCopies(101, "x".repeat(30_000))))
+                    .hasSize(101)
+                    .doesNotHaveDuplicates();
+        });
     }
 
     @Test

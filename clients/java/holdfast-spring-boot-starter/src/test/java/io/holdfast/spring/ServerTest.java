@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.Holdfast;
 import io.holdfast.client.LockOptions;
 import io.holdfast.client.ServerCluster;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -26,29 +29,38 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the adapters against a real node. The lock tests use short leases, so they run last and one at a time. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Execution(ExecutionMode.CONCURRENT)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServerTest {
 
-    private static ServerCluster server;
-    private static Holdfast holdfast;
-    private static Holdfast other;
+    TestNode node;
+
+    private ServerCluster server;
+    private Holdfast holdfast;
+    private Holdfast other;
+
+    TestNode startNode(Path directory) throws Exception {
+        return new TestNode(new ServerCluster(1));
+    }
 
     @BeforeAll
-    static void start() throws IOException {
-        server = new ServerCluster(1);
+    void start(@TempDir Path directory) throws Exception {
+        node = startNode(directory);
+        server = node.server;
         holdfast = server.client().build();
         other = server.client().build();
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         if (server != null) {
             holdfast.close(Duration.ZERO);
             other.close(Duration.ZERO);
-            server.close();
+            node.close();
         }
     }
 
@@ -57,8 +69,28 @@ class ServerTest {
     class Queues extends QueueContract {
 
         @Override
-        ServerCluster server() {
-            return server;
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Listeners extends ListenerContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class LockedMethods extends LockedMethodsContract {
+
+        @Override
+        TestNode node() {
+            return node;
         }
     }
 
@@ -117,6 +149,11 @@ class ServerTest {
     class Caches extends CacheContract {
 
         @Override
+        CacheOptions options() {
+            return node.cacheOptions();
+        }
+
+        @Override
         List<Holdfast> processes() {
             return List.of(holdfast, other);
         }
@@ -125,6 +162,11 @@ class ServerTest {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class CachedMethods extends CachedMethodsContract {
+
+        @Override
+        CacheOptions options() {
+            return node.cacheOptions();
+        }
 
         @Override
         Holdfast holdfast() {
@@ -137,6 +179,11 @@ class ServerTest {
     class CachedResults extends CachedResultsContract {
 
         @Override
+        CacheOptions options() {
+            return node.cacheOptions();
+        }
+
+        @Override
         Holdfast holdfast() {
             return holdfast;
         }
@@ -145,6 +192,11 @@ class ServerTest {
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
     class CacheTransactions extends CacheTransactionContract {
+
+        @Override
+        CacheOptions options() {
+            return node.cacheOptions();
+        }
 
         @Override
         Holdfast holdfast() {
@@ -157,6 +209,11 @@ class ServerTest {
     class CacheUpgrade extends CacheUpgradeContract {
 
         @Override
+        CacheOptions options() {
+            return node.cacheOptions();
+        }
+
+        @Override
         Holdfast holdfast() {
             return holdfast;
         }
@@ -167,7 +224,7 @@ class ServerTest {
 
     @Test
     void onePropertyKeepsLocalCopiesThatFollowOtherInstances() {
-        var application = Applications.connectedTo(server.addresses()[0])
+        var application = node.application()
                 .withConfiguration(AutoConfigurations.of(HoldfastCacheAutoConfiguration.class))
                 .withUserConfiguration(Caching.class)
                 .withPropertyValues(
@@ -184,6 +241,32 @@ class ServerTest {
             writer.clear();
             assertThat(reader.get("tea")).isNull();
         }));
+    }
+
+    @Test
+    void programCompiledAgainstTheLastReleaseRuns(@TempDir Path classes) throws Exception {
+        try (var loader = ReleasedApi.compile("ReleasedProgram", classes)) {
+            var program = loader.loadClass("com.example.ReleasedProgram");
+            node.application()
+                    .withClassLoader(loader)
+                    .withConfiguration(AutoConfigurations.of(HoldfastCacheAutoConfiguration.class))
+                    .withUserConfiguration(program)
+                    .withPropertyValues(
+                            "holdfast.client.cache.enabled=true", "holdfast.client.cache.defaults.codec=codec")
+                    .run(context -> {
+                        var results = (Callable<?>) context.getBean(program);
+                        var template = context.getBean(HoldfastTemplate.class);
+                        template.send("released", "old");
+                        assertThat(results.call()).isEqualTo("old");
+
+                        new TransactionTemplate(new FakeTransactions()).executeWithoutResult(status -> {
+                            assertThat(template.lockForTransaction("released", Duration.ofMinutes(1)))
+                                    .isPositive();
+                            template.sendAfterCommit("released", "new");
+                        });
+                        assertThat(results.call()).isEqualTo("new");
+                    });
+        }
     }
 
     private static LockRegistryLeaderInitiator candidate(Holdfast holdfast, Duration heartbeat) {

@@ -1,8 +1,10 @@
 package io.holdfast.sample;
 
 import io.holdfast.client.ReceivedMessage;
+import io.holdfast.spring.CurrentLock;
 import io.holdfast.spring.HoldfastTemplate;
 import io.holdfast.spring.QueueListener;
+import io.holdfast.spring.WithLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -29,13 +31,8 @@ class Billing {
     }
 
     @QueueListener("invoices")
+    @WithLock("'accounts/' + #invoice.customer")
     void book(Invoice invoice, ReceivedMessage message) {
-        var account = holdfast.lock("accounts/" + invoice.customer());
-        account.lock();
-        try {
-            ledger.book(message.id(), customers.find(invoice.customer()), invoice.cents(), account.token());
-        } finally {
-            account.unlock();
-        }
+        ledger.book(message.id(), customers.find(invoice.customer()), invoice.cents(), CurrentLock.token());
     }
 }

@@ -28,9 +28,9 @@ class FreshProjectTest {
                 clients.resolve("pom.xml"),
                 pom.replaceAll("<module>(?!holdfast-client<|holdfast-spring).*</module>", ""));
         for (var module : MODULES) {
-            copy(ROOT.resolve("clients/java").resolve(module), clients.resolve(module));
+            copy(ROOT.resolve("clients/java").resolve(module), clients.resolve(module), false);
         }
-        copy(ROOT.resolve("clients/java/sample/src/test/fresh"), directory.resolve("fresh"));
+        copy(ROOT.resolve("clients/java/sample/src/test/fresh"), directory.resolve("fresh"), true);
 
         maven(
                 "clients",
@@ -43,11 +43,11 @@ class FreshProjectTest {
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    private static void copy(Path from, Path to, boolean withTests) throws IOException {
         try (var files = Files.walk(from)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 var name = from.relativize(file);
-                if (!name.startsWith("target")) {
+                if (!name.startsWith("target") && (withTests || !name.startsWith("src/test"))) {
                     Files.createDirectories(to.resolve(name).getParent());
                     Files.copy(file, to.resolve(name));
                 }

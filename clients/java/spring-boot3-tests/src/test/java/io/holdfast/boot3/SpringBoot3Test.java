@@ -2,18 +2,25 @@ package io.holdfast.boot3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.Holdfast;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.ServerCluster;
+import io.holdfast.spring.CurrentLock;
 import io.holdfast.spring.HoldfastCacheManager;
 import io.holdfast.spring.HoldfastTemplate;
 import io.holdfast.spring.QueueListener;
+import io.holdfast.spring.WithLock;
 import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterAll;
@@ -35,17 +42,28 @@ import org.springframework.data.domain.PageImpl;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.integration.transaction.PseudoTransactionManager;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.SendTo;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Uses each integration once in a Spring Boot 3.5 application that is connected to a real node. */
 @Timeout(120)
 class SpringBoot3Test {
 
-    record Order(String customerName) {}
+    record Order(@NotBlank String customerName) {}
 
     @EnableAutoConfiguration
     @EnableCaching
     @EnableSchedulerLock(defaultLockAtMostFor = "10m")
     static class Application {
+
+        @Bean
+        PseudoTransactionManager transactionManager() {
+            return new PseudoTransactionManager();
+        }
 
         @Bean
         Shop shop() {
@@ -58,6 +76,15 @@ class SpringBoot3Test {
         @QueueListener("orders")
         public void receive(Order order, ReceivedMessage message) {
             RECEIVED.add(List.of(order, message.body().text()));
+        }
+
+        @QueueListener("requests")
+        @SendTo("replies")
+        @WithLock("'tenants/' + #p1")
+        @Transactional
+        public String reply(@Valid Message<Order> order, @Header("tenant") int tenant) {
+            return order.getPayload().customerName() + " under "
+                    + CurrentLock.get().name();
         }
 
         @Cacheable("pages")
@@ -85,6 +112,8 @@ class SpringBoot3Test {
                 "--holdfast.client.nodes=" + server.addresses()[0],
                 "--holdfast.client.cache.enabled=true",
                 "--holdfast.client.queues[0].name=orders",
+                "--holdfast.client.queues[1].name=requests",
+                "--holdfast.client.queues[2].name=replies",
                 "--spring.jackson.property-naming-strategy=SNAKE_CASE",
                 "--spring.main.banner-mode=off",
                 "--logging.level.root=warn");
@@ -106,9 +135,23 @@ class SpringBoot3Test {
         assertThat(RECEIVED.take()).containsExactly(new Order("Ann"), "{\"customer_name\":\"Ann\"}");
         assertThat(context.getBean(MeterRegistry.class)
                         .get("holdfast.queue.send")
+                        .tag("queue", "orders")
                         .timer()
                         .count())
                 .isOne();
+    }
+
+    @Test
+    void lockedListenerRepliesToValidMessagesOfACommittedTransaction() throws InterruptedException {
+        var template = context.getBean(HoldfastTemplate.class);
+        var requests = Stream.of("", "Ann")
+                .map(name -> template.message(new Order(name)).group("g").attribute("tenant", "7"))
+                .toList();
+        context.getBean(TransactionTemplate.class)
+                .executeWithoutResult(status -> template.sendAllAfterCommit("requests", requests));
+        assertThat(context.getBean(Holdfast.class).queue("replies").receive(10, Duration.ofMinutes(1)))
+                .extracting(reply -> reply.body().text())
+                .containsExactly("Ann under tenants/7");
     }
 
     @Test

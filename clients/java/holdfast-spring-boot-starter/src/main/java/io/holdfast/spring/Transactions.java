@@ -1,0 +1,35 @@
+package io.holdfast.spring;
+
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** Provides access to the current thread's transaction. Only {@link #isActive} may be called without spring-tx. */
+final class Transactions {
+
+    private static final boolean IS_SUPPORTED = ClassUtils.isPresent(
+            "org.springframework.transaction.TransactionManager", Transactions.class.getClassLoader());
+
+    private Transactions() {}
+
+    static boolean isActive() {
+        return IS_SUPPORTED
+                && TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    /** Returns the matching synchronization of the active transaction, registering a new one if there is none. */
+    static <S extends TransactionSynchronization> S synchronization(
+            Class<S> type, Predicate<S> filter, Supplier<S> factory) {
+        for (var registered : TransactionSynchronizationManager.getSynchronizations()) {
+            if (type.isInstance(registered) && filter.test(type.cast(registered))) {
+                return type.cast(registered);
+            }
+        }
+        var created = factory.get();
+        TransactionSynchronizationManager.registerSynchronization(created);
+        return created;
+    }
+}

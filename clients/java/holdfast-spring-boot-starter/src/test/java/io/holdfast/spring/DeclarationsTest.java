@@ -1,0 +1,225 @@
+package io.holdfast.spring;
+
+import static io.holdfast.spring.Applications.assertStartupFails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.holdfast.client.FakeNode;
+import io.holdfast.client.LockMode;
+import io.holdfast.client.ReceivedMessage;
+import jakarta.validation.Valid;
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.Headers;
+import org.springframework.messaging.handler.annotation.Payload;
+import org.springframework.messaging.handler.annotation.SendTo;
+import org.springframework.messaging.support.MessageHeaderAccessor;
+
+/** Tests which listeners and locked methods are refused at startup. */
+class DeclarationsTest {
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Refused {
+        String value();
+    }
+
+    @Refused("cannot construct")
+    static class InterfaceBody {
+        @QueueListener("q")
+        void on(Runnable body) {}
+    }
+
+    @Refused("cannot construct")
+    static class InterfaceElements {
+        @QueueListener("q")
+        void on(Message<List<Runnable>> body) {}
+    }
+
+    @Refused("cannot construct")
+    static class OutgoingMessage {
+        @QueueListener("q")
+        void on(io.holdfast.client.Message body) {}
+    }
+
+    @Refused("requires batch")
+    static class MessagesWithoutBatch {
+        @QueueListener("q")
+        void on(List<ReceivedMessage> messages) {}
+    }
+
+    @Refused("must have a name")
+    static class UnnamedHeader {
+        @QueueListener("q")
+        void on(@Header String tenant) {}
+    }
+
+    @Refused("cannot be converted")
+    static class UnconvertibleHeader {
+        @QueueListener("q")
+        void on(@Header("a") Runnable a) {}
+    }
+
+    @Refused("many")
+    static class InvalidDefault {
+        @QueueListener("q")
+        void on(@Header(name = "a", defaultValue = "many") int a) {}
+    }
+
+    @Refused("Map")
+    static class HeadersWithoutMap {
+        @QueueListener("q")
+        void on(@Headers String all) {}
+    }
+
+    @Refused("a batch has no headers")
+    static class BatchHeader {
+        @QueueListener(value = "q", batch = 2)
+        void on(@Header("a") List<String> a) {}
+    }
+
+    @Refused("must not have an expression")
+    static class PayloadExpression {
+        @QueueListener("q")
+        void on(@Payload("a.b") String body) {}
+    }
+
+    @Refused("spring-boot-starter-validation")
+    static class MissingValidator {
+        @QueueListener("q")
+        void on(@Valid Integer body) {}
+    }
+
+    @Refused("put it on the parameter")
+    static class ValidatedTypeArgument {
+        @QueueListener(value = "q", batch = 2)
+        void on(List<@Valid Integer> bodies) {}
+    }
+
+    @Refused("requires a result")
+    static class ReplyWithoutResult {
+        @QueueListener("q")
+        @SendTo("out")
+        void on() {}
+    }
+
+    @Refused("exactly one queue")
+    static class ReplyWithoutQueue {
+        @QueueListener("q")
+        @SendTo
+        int on() {
+            return 1;
+        }
+    }
+
+    @Refused("quote text")
+    static class UnquotedName {
+        @WithLock("accounts/#p0")
+        void run(int id) {}
+    }
+
+    @Refused("#di is not among the parameters")
+    static class UnknownParameter {
+        @WithLock("'a' + #di")
+        void run(int id) {}
+    }
+
+    @Refused("must not be negative")
+    static class NegativeWait {
+        @WithLock(value = "'a'", waitFor = "-1s")
+        void run() {}
+    }
+
+    @Refused("must be X or S")
+    static class UpdateMode {
+        @WithLock(value = "'a'", mode = LockMode.U)
+        void run() {}
+    }
+
+    @Refused("private, static or final")
+    static class FinalMethod {
+        @WithLock("'a'")
+        final void run() {}
+    }
+
+    @Refused("make the method synchronous")
+    static class LockedFuture {
+        @WithLock("'a'")
+        Future<?> run() {
+            return null;
+        }
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+    @JsonSubTypes(@JsonSubTypes.Type(Price.class))
+    interface Polymorphic {}
+
+    record Price(int cents) implements Polymorphic {}
+
+    static class Amount {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        Amount(BigDecimal value) {}
+    }
+
+    static class UnusualTypes {
+        @QueueListener("q")
+        void on(
+                Message<Polymorphic> polymorphic,
+                Message<Amount[]> scalars,
+                Message<Map<String, ?>> map,
+                Message<LockMode> constant,
+                Message<UUID> id,
+                MessageHeaderAccessor headers,
+                int number) {}
+    }
+
+    @AutoClose
+    private final FakeNode node = new FakeNode();
+
+    private final ApplicationContextRunner application =
+            Applications.connectedTo(node.address()).withPropertyValues("holdfast.client.listener.auto-startup=false");
+
+    DeclarationsTest() throws IOException {}
+
+    static Stream<Class<?>> refused() {
+        return Stream.of(DeclarationsTest.class.getDeclaredClasses())
+                .filter(type -> type.isAnnotationPresent(Refused.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refused")
+    void declarationThatCannotWorkFailsStartup(Class<?> bean) {
+        application
+                .withBean(bean)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll(
+                                bean.getSimpleName(),
+                                bean.getAnnotation(Refused.class).value()));
+    }
+
+    @Test
+    void bothJacksonVersionsRefuseOnlyUnconstructibleTypes() {
+        for (var runner : List.of(application, application.withBean(ObjectMapper.class, ObjectMapper::new))) {
+            runner.withBean(UnusualTypes.class)
+                    .run(context -> assertThat(context).hasNotFailed());
+            assertStartupFails(runner.withBean(InterfaceBody.class), "cannot construct");
+        }
+    }
+}

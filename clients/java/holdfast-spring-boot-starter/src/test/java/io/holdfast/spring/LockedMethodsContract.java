@@ -1,0 +1,238 @@
+package io.holdfast.spring;
+
+import static io.holdfast.client.Waits.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.client.GrantLostException;
+import io.holdfast.client.Holdfast;
+import io.holdfast.client.LockHeldException;
+import io.holdfast.client.LockMode;
+import io.holdfast.client.LockOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Tests how locks, sends and warnings are ordered with transactions. */
+abstract class LockedMethodsContract extends SharedContextContract {
+
+    interface Store<T> {
+
+        void update(T id, Runnable work);
+    }
+
+    static class NameStore implements Store<String> {
+
+        @Override
+        @WithLock(value = "#p0", waitFor = "${store.wait:0s}")
+        @Transactional
+        public void update(String id, Runnable work) {
+            work.run();
+        }
+    }
+
+    static class Reports {
+
+        @WithLock(value = "'reports/' + #p0.![#this.trim()][0]", mode = LockMode.S)
+        void read(List<String> ids, Runnable work) {
+            work.run();
+        }
+    }
+
+    @EnableTransactionManagement
+    static class Application {}
+
+    private final FakeTransactions manager = new FakeTransactions();
+    private final TransactionTemplate transactions = new TransactionTemplate(manager);
+    private final List<Object> seen = new ArrayList<>();
+
+    @Override
+    ApplicationContextRunner configure(ApplicationContextRunner application) {
+        return application
+                .withUserConfiguration(Application.class, NameStore.class, Reports.class)
+                .withBean(FakeTransactions.class, () -> manager)
+                .withPropertyValues(
+                        "holdfast.client.name-prefix=app/",
+                        "holdfast.client.queues[0].name=deferred",
+                        "holdfast.client.queues[1].name=warned");
+    }
+
+    @BeforeEach
+    void reset() {
+        seen.clear();
+        manager.failsToCommit = false;
+    }
+
+    @SuppressWarnings("unchecked")
+    private void update(String id, Runnable work) {
+        context.getBean(Store.class).update(id, work);
+    }
+
+    private void inTransaction(Runnable work) {
+        transactions.executeWithoutResult(status -> work.run());
+    }
+
+    private static void afterCommit(Runnable action) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                action.run();
+            }
+        });
+    }
+
+    private boolean isHeld(String name) {
+        return template.lock(name).isHeld();
+    }
+
+    private void lose(String name) {
+        node().server.forceRelease("app/" + name);
+        eventually(() -> !isHeld(name));
+    }
+
+    /** The ways to run work in a transaction under the lock. */
+    private List<Consumer<Runnable>> styles(String name) {
+        return List.of(
+                work -> update(name, work),
+                work -> inTransaction(() -> {
+                    update(name, () -> {});
+                    update(name, () -> {});
+                    work.run();
+                }),
+                work -> inTransaction(() -> {
+                    template.lockForTransaction(name, WAIT);
+                    work.run();
+                }),
+                work -> template.withLock(name, WAIT, token -> {
+                    update(name + "/inner", work);
+                    return token;
+                }));
+    }
+
+    @Test
+    void lockIsHeldUntilTheTransactionCompletes() {
+        for (var style : styles("held")) {
+            style.accept(() -> afterCommit(() -> seen.add(isHeld("held"))));
+            assertThat(isHeld("held")).isFalse();
+            assertThatThrownBy(() -> style.accept(() -> Integer.parseInt("x")))
+                    .isInstanceOf(NumberFormatException.class);
+            assertThat(isHeld("held")).isFalse();
+        }
+        assertThat(seen).containsExactly(true, true, true, true);
+    }
+
+    @Test
+    void lostLockPreventsTheCommit() {
+        for (var style : styles("lost")) {
+            Runnable work = () -> {
+                afterCommit(() -> seen.add("committed"));
+                lose("lost");
+            };
+            assertThatThrownBy(() -> style.accept(work)).isInstanceOf(GrantLostException.class);
+        }
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void lossIsThrownWithoutATransactionAndLoggedAfterACommit() {
+        LongFunction<Long> losing = token -> {
+            lose("late");
+            return token;
+        };
+        assertThatThrownBy(() -> template.withLock("late", WAIT, losing)).isInstanceOf(GrantLostException.class);
+        try (var log = new CapturedLog(WithLock.class)) {
+            update("late", () -> afterCommit(() -> lose("late")));
+            assertThat(log.containing("app/late")).hasSize(1);
+        }
+    }
+
+    @Test
+    void currentLockIsTheInnermost() {
+        update("outer", () -> {
+            update("inner", () -> seen.add(CurrentLock.get().name()));
+            seen.add(CurrentLock.token() == template.lock("outer").token());
+        });
+        assertThat(seen).containsExactly("app/inner", true);
+        assertThatThrownBy(CurrentLock::token).hasMessageContaining("not in a @WithLock method");
+    }
+
+    @Test
+    void sharedHolderAdmitsOnlyReaders() throws InterruptedException {
+        var locks = context.getBean(Holdfast.class).locks();
+        try (var hold = locks.acquire("app/reports/7", LockOptions.atOnce().mode(LockMode.S))) {
+            context.getBean(Reports.class).read(List.of(" 7"), () -> seen.add(CurrentLock.token()));
+            template.withLock("reports/7", LockMode.S, WAIT, seen::add);
+            assertThatThrownBy(() -> update("reports/7", seen::clear)).isInstanceOf(LockHeldException.class);
+            assertThat(seen).containsExactly(hold.token(), hold.token());
+        }
+    }
+
+    @Test
+    void invalidCallsAreRefused() {
+        assertThatThrownBy(() -> update(null, () -> {})).hasMessageContaining("is null or empty");
+        assertThatThrownBy(() -> template.lockForTransaction("a", WAIT)).hasMessageContaining("no transaction");
+        assertThatThrownBy(() -> inTransaction(() -> template.sendAfterCommit("deferred", null)))
+                .hasMessageContaining("must not be null");
+    }
+
+    @Test
+    void deferredMessagesAreSentOnlyAfterADefiniteCommit() throws InterruptedException {
+        Consumer<String> send = body ->
+                template.sendAfterCommit("deferred", template.message(body).group("g"));
+        send.accept("immediate");
+        try (var log = new CapturedLog(HoldfastTemplate.class)) {
+            inTransaction(() -> {
+                template.sendAfterCommit("undeclared", "lost");
+                send.accept("outer");
+                inTransaction(() -> send.accept("inner"));
+                afterCommit(() -> send.accept("callback"));
+            });
+            assertThat(log.containing("not sent to undeclared")).hasSize(1);
+        }
+        manager.failsToCommit = true;
+        assertThatThrownBy(() -> inTransaction(() -> send.accept("unknown"))).hasMessage("connection lost");
+        assertThat(context.getBean(Holdfast.class).queue("deferred").receive(10, WAIT))
+                .extracting(message -> message.body().text())
+                .containsExactly("immediate", "inner", "outer", "callback");
+    }
+
+    @Test
+    void effectsBeforeTheCommitAreWarnedAboutOnce() {
+        var caches = HoldfastCacheManager.builder(context.getBean(Holdfast.class));
+        var cache = caches.build().getCache("warned");
+        var accepting = caches.transactionAware(false).build().getCache("warned");
+        var lock = template.lock("warned");
+        Runnable effects = () -> {
+            assertThat(lock.tryLock()).isTrue();
+            lock.unlock();
+            template.send("warned", "");
+            cache.put("a", "b");
+        };
+        try (var log = new CapturedLog(TransactionWarning.class)) {
+            effects.run();
+            inTransaction(() -> afterCommit(effects));
+            inTransaction(() -> {
+                template.lockForTransaction("warned", WAIT);
+                template.sendAfterCommit("warned", "");
+                accepting.put("a", "b");
+            });
+            assertThat(log.containing("warned")).isEmpty();
+
+            inTransaction(effects);
+            inTransaction(effects);
+            assertThat(log.containing("warned"))
+                    .zipSatisfy(
+                            List.of("@WithLock", "sendAfterCommit", "transaction-aware"),
+                            (message, remedy) -> assertThat(message).contains(remedy));
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.holdfast.spring;
+
+import static io.holdfast.client.Waits.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.client.FakeNode;
+import io.holdfast.client.Holdfast;
+import io.holdfast.client.NotAllowedException;
+import io.holdfast.client.ServerCluster;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.handler.PropagatingReceiverTracingObservationHandler;
+import io.micrometer.tracing.handler.PropagatingSenderTracingObservationHandler;
+import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
+import io.micrometer.tracing.otel.bridge.OtelPropagator;
+import io.micrometer.tracing.otel.bridge.OtelTracer;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
+import io.opentelemetry.context.propagation.ContextPropagators;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** Repeats the tests against a real node with tracing, company login, TLS and local copies. */
+@Isolated("other tests would delay those with short leases")
+class SecuredServerTest extends ServerTest {
+
+    @AutoClose
+    private FakeNode collector;
+
+    private TestCertificate certificate;
+
+    @Override
+    TestNode startNode(Path directory) throws Exception {
+        collector = new FakeNode();
+        collector.on("/v1/traces", call -> new FakeNode.Answer(200, Map.of(), new byte[0], 0));
+        certificate = new TestCertificate(directory.resolve("node.p12"));
+        var publicKey = Files.writeString(directory.resolve("issuer.pem"), certificate.publicKeyPem());
+        var token = Files.writeString(directory.resolve("token"), certificate.token("writer"));
+        var arguments = List.of(
+                "--holdfast.security.authentication=required",
+                "--holdfast.security.cluster-secret=" + UUID.randomUUID(),
+                "--spring.security.oauth2.resourceserver.jwt.public-key-location=file:" + publicKey,
+                "--spring.security.oauth2.resourceserver.jwt.audiences=holdfast",
+                "--spring.ssl.bundle.jks.node.keystore.location=file:" + certificate.store,
+                "--spring.ssl.bundle.jks.node.keystore.password=" + TestCertificate.PASSWORD,
+                "--server.ssl.bundle=node",
+                "--holdfast.tracing.endpoint=" + collector.address(),
+                "--holdfast.tracing.sampling=1");
+        var cluster =
+                new ServerCluster(1, certificate.bundle().createSslContext(), certificate.token("operator"), arguments);
+        return new TestNode(cluster) {
+            @Override
+            ApplicationContextRunner application() {
+                return super.application()
+                        .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
+                        .withBean(ObservationRegistry.class, SecuredServerTest::tracing)
+                        .withPropertyValues(certificate.trustProperties())
+                        .withPropertyValues(
+                                "holdfast.client.key-file=" + token,
+                                "holdfast.client.cache.defaults.local-copies=true");
+            }
+
+            @Override
+            CacheOptions cacheOptions() {
+                return CacheOptions.defaults().localCopies(true);
+            }
+        };
+    }
+
+    private static ObservationRegistry tracing() {
+        var spans = SdkTracerProvider.builder().build().get("test");
+        var tracer = new OtelTracer(spans, new OtelCurrentTraceContext(), event -> {});
+        var propagator = new OtelPropagator(ContextPropagators.create(W3CTraceContextPropagator.getInstance()), spans);
+        var registry = ObservationRegistry.create();
+        registry.observationConfig()
+                .observationHandler(new PropagatingSenderTracingObservationHandler<>(tracer, propagator))
+                .observationHandler(new PropagatingReceiverTracingObservationHandler<>(tracer, propagator));
+        return registry;
+    }
+
+    @Test
+    void messageResentInAnotherTraceIsADuplicate() {
+        node.application()
+                .withPropertyValues("holdfast.client.queues[0].name=traced")
+                .run(context -> {
+                    var template = context.getBean(HoldfastTemplate.class);
+                    var message = template.message("order").deduplicationId("1");
+                    assertThat(template.send("traced", message)).isEqualTo(template.send("traced", message));
+                    assertThat(context.getBean(Holdfast.class).queue("traced").receive(10, Duration.ofMinutes(1)))
+                            .singleElement()
+                            .satisfies(received ->
+                                    assertThat(received.attributes()).containsKey("traceparent"));
+                });
+        eventually(() -> !collector.calls("/v1/traces").isEmpty());
+    }
+
+    @Test
+    void replacedKeyFileTakesEffectWithoutARestart(@TempDir Path directory) throws IOException {
+        var file = Files.writeString(directory.resolve("token"), "outdated");
+        node.application()
+                .withPropertyValues("holdfast.client.key-file=" + file)
+                .run(context -> {
+                    var lock = context.getBean(HoldfastTemplate.class).lock("rotation");
+                    assertThatThrownBy(lock::tryLock).isInstanceOf(NotAllowedException.class);
+                    Files.writeString(file, certificate.token("writer"));
+                    assertThat(lock.tryLock()).isTrue();
+                });
+    }
+}
