@@ -22,6 +22,7 @@
         <module>holdfast-spring-boot-starter</module>
         <module>holdfast-testcontainers</module>
         <module>spring-boot3-tests</module>
+        <module>database-tests</module>
         <module>sample</module>
     </modules>
 

@@ -25,6 +25,9 @@ class DocumentationTest {
     @ValueSource(
             strings = {
                 "README.md",
+                "docs/guides/idempotent-consumer.md",
+                "docs/guides/outbox.md",
+                "docs/reference/spring-transactions.md",
                 "docs/reference/clients.md",
                 "docs/reference/spring.md",
                 "docs/reference/spring-cache.md"
