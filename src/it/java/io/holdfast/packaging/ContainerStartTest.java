@@ -66,6 +66,32 @@ class ContainerStartTest {
                 .containsEntry("HOLDFAST_NODE_DATA_DIR", "/data/holdfast");
     }
 
+    @ParameterizedTest
+    @CsvSource({"n0, true, '', n1:7080", "n0, false, '',", "n0, true, backup.tar,", "n1, true, '', n0:7080"})
+    void soleFounderOfAFormedClusterJoinsUnlessItRestores(String host, String formed, String restore, String join)
+            throws Exception {
+        given.put("HOLDFAST_NODE_ID", host);
+        given.put("HOLDFAST_CLUSTER_MEMBERS", "n0/n0:7080/http://n0:8080");
+        given.put("HOLDFAST_CLUSTER_DISCOVER", "n1:7080");
+        given.put("HOLDFAST_CLUSTER_FORMED", formed);
+        given.put("HOLDFAST_RESTORE", restore);
+
+        var settings = startedOn(host);
+
+        assertThat(settings).containsKey("HOLDFAST_NODE_ID").doesNotContainKey("HOLDFAST_CLUSTER_FORMED");
+        assertThat(settings.get("HOLDFAST_CLUSTER_JOIN")).isEqualTo(join);
+    }
+
+    @Test
+    void formedIsRefusedWithSeveralFounders() throws Exception {
+        given.put("HOLDFAST_CLUSTER_MEMBERS", PODS);
+        given.put("HOLDFAST_CLUSTER_DISCOVER", "holdfast-2.peers:7080");
+        given.put("HOLDFAST_CLUSTER_FORMED", "true");
+
+        assertThat(startedOn("holdfast-0")).isEmpty();
+        assertThat(programs.resolve("output")).content().contains("requires a single founder");
+    }
+
     @Test
     void nodeIdDefaultsToTheHostName() throws Exception {
         given.put("HOLDFAST_NODE_DATA_DIR", "/data");
