@@ -16,6 +16,8 @@ configMapGenerator:
         holdfast-0/holdfast-0.holdfast-peers:7080/http://holdfast-0.holdfast-peers:8080,\
         holdfast-1/holdfast-1.holdfast-peers:7080/http://holdfast-1.holdfast-peers:8080,\
         holdfast-2/holdfast-2.holdfast-peers:7080/http://holdfast-2.holdfast-peers:8080"
+      # Founders with empty volumes join the cluster of these pods, if they exist, instead of forming a second one.
+      - HOLDFAST_CLUSTER_DISCOVER=holdfast-3.holdfast-peers:7080,holdfast-4.holdfast-peers:7080
       # External clients cannot follow a redirect to a pod, so followers forward requests instead.
       - HOLDFAST_ROUTING=forward
       # Authentication is off because the network policy restricts access; the overlay "secure" turns it on.

@@ -16,6 +16,7 @@ image:
 # How many pods form the cluster at its first start: 1, 3 or 5. Never change it later.
 founders: 3
 # The current number of pods. To scale up, raise only this value; new pods join automatically.
+# To scale down, first remove the nodes (k8s/README.md, "Fewer nodes").
 replicas: 3
 # How many pods vote on locks, at most; if null, the server's default of 5
 voters: null
@@ -32,6 +33,8 @@ topology:
 
 # Settings of the server as environment variables, such as HOLDFAST_DATA_REPLICAS: "5"
 settings: {}
+# Settings in the syntax of application.yaml, such as token issuers. They take precedence over all variables.
+properties: {}
 # Settings from existing secrets, such as SPRING_DATA_REDIS_PASSWORD: {name: redis, key: password}
 secretSettings: {}
 # Added to the nodes' containers and pods, in the syntax of Kubernetes
@@ -41,7 +44,7 @@ extraVolumes: []
 extraVolumeMounts: []
 
 storage:
-  # The size of each node's volume. To change it later, patch the claims.
+  # The size of each node's volume. To change it later, see k8s/README.md, "A larger volume".
   size: 5Gi
   # If empty, the cluster's default storage class
   className: ""
@@ -85,7 +88,7 @@ networkPolicy:
   # - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: billing}}
   clients: []
 
-# API keys and TLS, from existing secrets (docs/operate/security.md)
+# API keys and TLS, from existing secrets (docs/operate/security.md). Changing "enabled" requires stopping all nodes.
 secure:
   enabled: false
   # Must contain cluster-secret and admin-key

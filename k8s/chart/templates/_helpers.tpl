@@ -25,10 +25,13 @@ in (.Values.service).port.
 {{- toYaml $labels }}
 {{- end }}
 
-{{- /* The metadata of an object. Takes root, and optionally a suffix for the name, labels and annotations. */}}
+{{- /* The metadata of an object. Takes root, and optionally a suffix for the name, labels, annotations and clusterScoped. */}}
 {{- define "holdfast.metadata" -}}
 metadata:
   name: {{ include "holdfast.name" .root }}{{ with .suffix }}-{{ . }}{{ end }}
+  {{- if not .clusterScoped }}
+  namespace: {{ quote .root.Release.Namespace }}
+  {{- end }}
   labels:
     {{- include "holdfast.labels" (list .root .labels) | nindent 4 }}
   {{- with merge (dict) (.annotations | default dict) (.root.Values.commonAnnotations | default dict) }}

@@ -4,12 +4,34 @@
 {{- range $name, $value := .Values.settings }}
 {{- $_ := set $settings $name (kindIs "string" $value | ternary $value (toJson $value)) }}
 {{- end }}
+{{- with .Values.properties }}{{ $_ := set $settings "SPRING_APPLICATION_JSON" (toJson .) }}{{ end }}
 {{- if (.Values.topology).fromApi }}
 {{- $imports := list "file:/etc/holdfast/topology/node.properties" $settings.SPRING_CONFIG_IMPORT }}
 {{- $_ := set $settings "SPRING_CONFIG_IMPORT" (compact $imports | join ",") }}
 {{- end }}
 {{- toYaml $settings }}
 {{- end }}
+
+{{- /*
+The settings as entries of "env", without those that another source overrides. They are part of the pod template, so that a
+pod of the previous revision restarts with the previous settings.
+*/}}
+{{- define "holdfast.settingsEnv" }}
+{{- $settings := omit (include "holdfast.settings" . | fromYaml) "HOLDFAST_NODE_ID" "HOLDFAST_NODE_HOST" "HOLDFAST_NODE_DATA_DIR" }}
+{{- range $name, $_ := .Values.secretSettings }}{{ $_ := unset $settings $name }}{{ end }}
+{{- range .Values.extraEnv }}{{ $_ := unset $settings .name }}{{ end }}
+{{- range $source := .Values.extraEnvFrom }}
+{{- $object := lookup "v1" (empty .secretRef | ternary "ConfigMap" "Secret") $.Release.Namespace (.secretRef | default .configMapRef).name }}
+{{- range $name, $_ := $object.data }}{{ $_ := unset $settings (print ($source.prefix | default "") $name) }}{{ end }}
+{{- end }}
+{{- range $name, $value := $settings }}
+- name: {{ quote $name }}
+  {{- /* Kubernetes expands $(NAME) in a value, and reads $$ as $. */}}
+  value: {{ replace "$" "$$" $value | toJson }}
+{{- end }}
+{{- end }}
+
+{{- define "holdfast.grownFromOne" }}{{ if and (eq (int .Values.founders) 1) (gt (int .Values.replicas) 1) }}true{{ end }}{{ end }}
 
 {{- define "holdfast.derivedSettings" }}
 {{- $name := include "holdfast.name" . }}
@@ -19,6 +41,11 @@
 {{- $members = append $members (printf "%s-%d/%s:7080/%s://%s:8080" $name . $host (include "holdfast.scheme" $) $host) }}
 {{- end }}
 HOLDFAST_CLUSTER_MEMBERS: {{ join "," $members }}
+{{- /* The two pods after the founders, whether or not they exist: scaling must not restart the nodes. */}}
+HOLDFAST_CLUSTER_DISCOVER: {{ $name }}-{{ .Values.founders }}.{{ $name }}-peers:7080,{{ $name }}-{{ add1 .Values.founders }}.{{ $name }}-peers:7080
+{{- if and (include "holdfast.grownFromOne" .) (include "holdfast.formed" .) }}
+HOLDFAST_CLUSTER_FORMED: "true"
+{{- end }}
 HOLDFAST_ROUTING: forward
 HOLDFAST_SECURITY_TRUSTED_NETWORK: {{ not .Values.secure.enabled | quote }}
 {{- if (.Values.dataNodes).enabled }}

@@ -83,18 +83,20 @@ kind: PersistentVolumeClaim
 {{ include "holdfast.metadata" (dict "root" . "suffix" "backups" "labels" $labels "annotations" (dict "helm.sh/resource-policy" "keep")) }}
 spec:
   {{- include "holdfast.claim" .Values.backup.storage | nindent 2 }}
-{{- if .Release.IsInstall }}
-{{- /* Many storage classes bind a claim only when a pod uses it, and helm install --wait waits for that. */}}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (print (include "holdfast.name" .) "-backups") }}
+{{- if ne (dig "status" "phase" "" $claim) "Bound" }}
+{{- /* Many storage classes bind a claim only when a pod uses it, and Helm's --wait waits for that. */}}
 {{- $pod := include "holdfast.backupPod" . | fromYaml }}
 {{- $container := first $pod.spec.containers }}
 {{- $_ := set $container "command" (list "true") }}
 {{- $_ := unset $container "env" }}
+{{- /* The template of a job is immutable, so another template needs another name. */}}
+{{- $suffix := print "bind-backups-" (toJson $pod | sha256sum | trunc 10) }}
 ---
 apiVersion: batch/v1
 kind: Job
-{{ include "holdfast.metadata" (dict "root" . "suffix" "bind-backups" "labels" $labels) }}
+{{ include "holdfast.metadata" (dict "root" . "suffix" $suffix "labels" $labels) }}
 spec:
-  ttlSecondsAfterFinished: 3600
   template:
     {{- toYaml $pod | nindent 4 }}
 {{- end }}

@@ -25,11 +25,12 @@ spec:
   template:
     metadata:
       labels:
-        {{- /* A new version of the chart alone does not restart the pods; a change of the settings does. */}}
+        {{- /* A new version of the chart alone does not restart the pods. */}}
         {{- omit (include "holdfast.labels" (list . .Values.podLabels) | fromYaml) "helm.sh/chart" | toYaml | nindent 8 }}
+      {{- with .Values.podAnnotations }}
       annotations:
-        holdfast/settings: {{ include "holdfast.settings" . | sha256sum | trunc 16 | quote }}
-        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       {{- include "holdfast.pod" (list . (dict "fsGroupChangePolicy" "OnRootMismatch")) | nindent 6 }}
       terminationGracePeriodSeconds: 60
@@ -72,10 +73,10 @@ spec:
               containerPort: 8080
             - name: raft
               containerPort: 7080
+          {{- with .Values.extraEnvFrom }}
           envFrom:
-            - configMapRef:
-                name: {{ $name }}
-            {{- with .Values.extraEnvFrom }}{{ toYaml . | nindent 12 }}{{ end }}
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           env:
             - name: HOLDFAST_NODE_ID
               valueFrom:
@@ -93,6 +94,7 @@ spec:
                   fieldPath: metadata.labels['topology.kubernetes.io/{{ $label }}']
             {{- end }}
             {{- end }}
+            {{- include "holdfast.settingsEnv" . | trim | nindent 12 }}
             {{- range $variable, $secret := .Values.secretSettings }}
             - name: {{ quote $variable }}
               valueFrom:

@@ -45,7 +45,7 @@
 {{- $suffix := printf "topology-%s" .Release.Namespace }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-{{ include "holdfast.metadata" (dict "root" . "suffix" $suffix) }}
+{{ include "holdfast.metadata" (dict "root" . "suffix" $suffix "clusterScoped" true) }}
 rules:
   - apiGroups: [""]
     resources: ["nodes"]
@@ -53,7 +53,7 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-{{ include "holdfast.metadata" (dict "root" . "suffix" $suffix) }}
+{{ include "holdfast.metadata" (dict "root" . "suffix" $suffix "clusterScoped" true) }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole

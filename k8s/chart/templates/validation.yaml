@@ -35,6 +35,11 @@
 {{- range $name, $_ := .Values.secretSettings }}
 {{- if hasKey $.Values.settings $name }}{{ fail (printf "%s is in both settings and secretSettings: remove one" $name) }}{{ end }}
 {{- end }}
+{{- $variables := concat (keys .Values.settings) (keys (.Values.secretSettings | default dict)) }}
+{{- range .Values.extraEnv }}{{ $variables = append $variables .name }}{{ end }}
+{{- if and .Values.properties (has "SPRING_APPLICATION_JSON" $variables) }}
+{{- fail "properties is passed as the variable SPRING_APPLICATION_JSON, which is also set directly: remove one" }}
+{{- end }}
 {{- $derived := include "holdfast.derivedSettings" . | fromYaml }}
 {{- range $name, $value := dict "HOLDFAST_NODE_ROLE" "dataNodes.enabled" "HOLDFAST_CLUSTER_VOTERS" "voters" }}
 {{- if and (hasKey $derived $name) (hasKey $.Values.settings $name) }}

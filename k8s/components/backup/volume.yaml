@@ -5,6 +5,7 @@ metadata:
   name: holdfast-backups
   labels:
     app.kubernetes.io/name: holdfast-backup
+    holdfast/keep: "true"
 spec:
   accessModes: ["ReadWriteOnce"]
   resources:

@@ -7,3 +7,4 @@ namespace: holdfast
 resources:
   - namespace.yaml
   - ../../base
+  - ../../retention

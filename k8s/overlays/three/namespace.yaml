@@ -4,5 +4,6 @@ kind: Namespace
 metadata:
   name: holdfast
   labels:
+    holdfast/keep: "true"
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/warn: restricted

@@ -19,7 +19,7 @@ final class DocumentedCommands {
             "needs a container engine: .ci/run builds the image, and runs it alone and with Compose";
     private static final String KUBERNETES =
             "needs Kubernetes: KubernetesOverlaysTest renders and checks the objects that are applied";
-    private static final String FOREIGN_NODE = "removes a node that Compose or Kubernetes has added";
+    private static final String FOREIGN_NODE = "removes a node that Compose has added";
     private static final String KEYS = "needs a cluster with authentication: KeysIT";
     private static final String MIRROR = "needs a Redis with the queues of another cluster: MirrorIT";
 
@@ -47,10 +47,6 @@ final class DocumentedCommands {
         reasons.put("curl -s -X DELETE http://127.0.0.1:8081/api/v1/cluster/nodes/64e5a6cf1460", FOREIGN_NODE);
         reasons.put("kubectl ", KUBERNETES);
         reasons.put("for pod in holdfast-0 ", KUBERNETES);
-        reasons.put("export HOLDFAST_URL=https://localhost:8080 ", KUBERNETES);
-        reasons.put("export HOLDFAST_KEY=$(kubectl ", KUBERNETES);
-        reasons.put("cd k8s/base && kustomize ", KUBERNETES);
-        reasons.put("curl -s -X DELETE localhost:8080/api/v1/cluster/nodes/holdfast-4", FOREIGN_NODE);
         reasons.put("curl -sL -X DELETE http://127.0.0.1:8081/api/v1/cluster/nodes/n4", "repeats the line above it");
         reasons.put("HOLDFAST_SECURITY_AUTHENTICATION=required ./holdfast up", KEYS);
         reasons.put("HOLDFAST_KEY=hf_... ./holdfast lock ", KEYS);
@@ -62,8 +58,9 @@ final class DocumentedCommands {
         return reasons;
     }
 
+    /** {@code KubernetesTrial} runs the page on Kubernetes. */
     static boolean runs(ShellExample example) {
-        return NOT_RUN.keySet().stream().noneMatch(example.command()::startsWith);
+        return !example.page().startsWith("k8s") && NOT_RUN.keySet().stream().noneMatch(example.command()::startsWith);
     }
 
     /** The examples by page, in reading order. Pages without examples are omitted. */

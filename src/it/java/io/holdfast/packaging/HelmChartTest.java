@@ -28,7 +28,7 @@ class HelmChartTest {
 
     private static final Tool HELM = new Tool("helm");
 
-    /** The hash suffix that kustomize appends to the name of a ConfigMap. */
+    /** The hash suffix in the name of a generated ConfigMap or Job. */
     private static final String MAP_DIGEST = "-[a-z0-9]{10}$";
 
     private static final Set<String> RELEASE_LABELS = Set.of(
@@ -55,10 +55,9 @@ class HelmChartTest {
         RenderedManifests.KUBECTL.isNeeded();
 
         var chart = byName(chart("image.tag=latest," + values));
-        var kustomized =
-                byName(RenderedManifests.by(Path.of("k8s", "overlays", overlay)).objects());
+        var kustomized = byName(withInlineSettings(RenderedManifests.by(Path.of("k8s", "overlays", overlay))));
 
-        kustomized.remove("Namespace holdfast");
+        kustomized.keySet().removeIf(name -> name.matches("(Namespace|ConfigMap) holdfast|.* holdfast-retention"));
         // Only the chart needs this job, because Helm waits for volume claims to be bound.
         chart.remove("Job holdfast-bind-backups");
         assertThat(chart.keySet()).isEqualTo(kustomized.keySet());
@@ -77,7 +76,8 @@ class HelmChartTest {
         assertThat(objects.container().at("resources").value())
                 .isEqualTo(
                         Map.of("limits", Map.of("memory", "2Gi"), "requests", Map.of("cpu", "250m", "memory", "2Gi")));
-        assertThat(objects.settings()).containsEntry("HOLDFAST_DATA_REPLICAS", "5");
+        assertThat(objects.environment("HOLDFAST_DATA_REPLICAS").at("value").value())
+                .isEqualTo("5");
         assertThat(objects.pod().at("priorityClassName").text()).isEqualTo("high");
         assertThat(objects.nodes()
                         .at("spec.volumeClaimTemplates[0].spec.storageClassName")
@@ -100,6 +100,7 @@ class HelmChartTest {
                 "voters=1 | raise voters",
                 "voters=3,settings.HOLDFAST_CLUSTER_VOTERS=5 | remove one",
                 "settings.A=1,secretSettings.A.name=a,secretSettings.A.key=b | remove one",
+                "properties.a=b,settings.SPRING_APPLICATION_JSON=c | remove one",
                 "topology.fromApi=true | serviceAccount.create",
                 "serviceAccount.annotations.a=b | serviceAccount.create",
                 "secure.issuerRef.name=ca | secure.enabled",
@@ -133,7 +134,8 @@ class HelmChartTest {
         var objects = chart(
                         "backup.enabled=true,backup.image=registry.example/curl,image.pullSecrets[0].name=pull,nodeSelector.disk=ssd,tolerations[0].key=dedicated")
                 .stream()
-                .collect(Collectors.toMap(RenderedManifests::nameOf, object -> object));
+                .collect(Collectors.toMap(
+                        object -> RenderedManifests.nameOf(object).replaceFirst(MAP_DIGEST, ""), object -> object));
 
         assertThat(objects.get("PersistentVolumeClaim holdfast-backups")
                         .at("metadata.annotations")
@@ -164,6 +166,16 @@ class HelmChartTest {
                 HELM.run("template", "holdfast", CHART.toString(), "--namespace", "holdfast", "--set", values));
     }
 
+    /** Copies the settings from their ConfigMap to the pod template, where the chart has them. */
+    private static List<Yaml> withInlineSettings(RenderedManifests overlay) {
+        var variables =
+                new ArrayList<Object>((List<?>) overlay.container().at("env").value());
+        overlay.settings().forEach((name, value) -> variables.add(Map.of("name", name, "value", value)));
+        overlay.container().asMap().put("env", variables);
+        overlay.container().asMap().remove("envFrom");
+        return overlay.objects();
+    }
+
     private static Map<String, Object> byName(List<Yaml> objects) {
         var found = new TreeMap<String, Object>();
         for (var object : objects) {
@@ -176,20 +188,20 @@ class HelmChartTest {
     }
 
     /**
-     * Removes intended differences: Helm sets the namespace itself, restarts pods through an annotation instead of a
-     * renamed ConfigMap, adds the labels of its release, and orders lists differently.
+     * Removes intended differences: each tool has its own labels and annotations, and orders lists differently.
      */
     private static Object comparable(String key, Object value) {
         return switch (value) {
             case Map<?, ?> map -> {
                 var members = new TreeMap<String, Object>();
                 map.forEach((name, member) -> {
-                    if (!Stream.of("namespace", "annotations").anyMatch(name::equals) || isKept(name, member)) {
+                    if (!name.equals("annotations") || isKept(name, member)) {
                         members.put(name.toString(), comparable(name.toString(), member));
                     }
                 });
                 if (key.equals("labels")) {
                     members.keySet().removeAll(RELEASE_LABELS);
+                    members.remove("holdfast/keep");
                 }
                 yield members;
             }

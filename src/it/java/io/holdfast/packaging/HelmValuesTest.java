@@ -51,9 +51,7 @@ class HelmValuesTest {
             spec.topologySpreadConstraints[0].labelSelector        | {matchLabels={app.kubernetes.io/name=locks}}
             spec.initContainers[0].image                           | registry.example/curl
             spec.containers[0].imagePullPolicy                     | Always
-            spec.containers[0].envFrom[1].secretRef.name           | more
-            spec.containers[0].env[3].valueFrom.secretKeyRef       | {key=password, name=redis}
-            spec.containers[0].env[4].name                         | TZ
+            spec.containers[0].envFrom[0].secretRef.name           | more
             spec.containers[0].volumeMounts[5].mountPath           | /etc/extra
             spec.volumes[5].configMap.name                         | extra
             """)
@@ -85,6 +83,8 @@ class HelmValuesTest {
     void everyObjectIsValidAndHasTheCommonMetadata() throws Exception {
         for (var object : custom.objects()) {
             assertThat(object.at("metadata.name").text()).doesNotContain("holdfast");
+            assertThat(object.at("metadata.namespace").value())
+                    .isEqualTo(object.at("kind").text().startsWith("Cluster") ? null : "shop");
             assertThat(object.at("metadata.labels").asMap())
                     .containsEntry("app.kubernetes.io/instance", "prod")
                     .containsKeys("team", "app.kubernetes.io/version", "app.kubernetes.io/managed-by", "helm.sh/chart");
@@ -115,19 +115,50 @@ class HelmValuesTest {
                 .contains("locks", "locks.shop.svc", "locks-0.locks-peers", "locks-3.locks-peers", "locks.example.org");
     }
 
-    /** A variable takes precedence over a file and the ConfigMap, even if it is empty. */
+    /** A variable takes precedence over a file, even if it is empty. */
     @Test
     void podLabelsDoNotHideAZoneOrRegionFromAnotherSource() {
         var fixedRegion = render(HelmChartTest.CHART, "--set", "settings.HOLDFAST_NODE_REGION=eu");
 
         assertThat(fixedRegion.container().at("env").text())
                 .contains("topology.kubernetes.io/zone")
-                .doesNotContain("HOLDFAST_NODE_REGION");
+                .contains("{name=HOLDFAST_NODE_REGION, value=eu}")
+                .doesNotContain("topology.kubernetes.io/region");
         assertThat(pod().at("spec.containers[0].env").text()).doesNotContain("ZONE", "REGION");
-        assertThat(custom.object("ConfigMap", "locks")
-                        .at("data.SPRING_CONFIG_IMPORT")
+        assertThat(pod().at("spec.containers[0].env").text())
+                .contains("value=file:/etc/holdfast/topology/node.properties,file:/etc/extra/more.yaml}");
+    }
+
+    @Test
+    void eachVariableIsSetOnceAndSettingsAreNotExpanded() {
+        var nodes = render(
+                HelmChartTest.CHART,
+                "--set",
+                "settings.A=$(B),settings.TZ=CET,extraEnv[0].name=TZ,extraEnv[0].value=UTC",
+                "--set",
+                "secretSettings.HOLDFAST_ROUTING.name=a,secretSettings.HOLDFAST_ROUTING.key=b,properties.c.d[0]=e");
+
+        assertThat(nodes.container().at("env").items())
+                .extracting(variable -> variable.at("name").text())
+                .doesNotHaveDuplicates();
+        assertThat(Stream.of("A", "TZ", "SPRING_APPLICATION_JSON")
+                        .map(name -> nodes.environment(name).at("value").text()))
+                .containsExactly("$$(B)", "UTC", "{\"c\":{\"d\":[\"e\"]}}");
+        assertThat(nodes.environment("HOLDFAST_ROUTING")
+                        .at("valueFrom.secretKeyRef")
                         .text())
-                .isEqualTo("file:/etc/holdfast/topology/node.properties,file:/etc/extra/more.yaml");
+                .isEqualTo("{key=b, name=a}");
+    }
+
+    @Test
+    void jobThatBindsTheBackupClaimIsRenamedWhenItsTemplateChanges() {
+        var installed = custom.all("Job").getFirst();
+        var upgraded = render(HelmChartTest.CHART, "--values", CUSTOM, "--is-upgrade", "--set", "commonLabels.a=b")
+                .all("Job")
+                .getFirst();
+
+        assertThat(upgraded.at("metadata.name")).isNotEqualTo(installed.at("metadata.name"));
+        assertThat(upgraded.at("spec").asMap()).doesNotContainKey("ttlSecondsAfterFinished");
     }
 
     @Test

@@ -25,7 +25,8 @@ class KubernetesOverlaysTest {
     /** The manifests that docs/operate/backup.md applies directly. */
     private static final Path RESTORE = K8S.resolve("restore");
     /** Cluster-scoped kinds, which have no namespace. */
-    private static final Set<String> WITHOUT_NAMESPACE = Set.of("Namespace");
+    private static final Set<String> WITHOUT_NAMESPACE =
+            Set.of("Namespace", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding");
     /** Objects of other components that "secure" and "openshift" patch if they are present. */
     private static final Set<String> COMPONENT_OBJECTS = Set.of("ServiceMonitor", "Ingress", "CronJob");
     /** The maximum {@code poll} or {@code wait} duration of a request. */
@@ -82,6 +83,23 @@ class KubernetesOverlaysTest {
                                 .equals(namespace.at("metadata.name").text()));
             }
         }
+    }
+
+    /** Both objects must stay in the overlay, or an upgrade with {@code --prune} would delete them. */
+    @Test
+    void retentionPolicySelectsTheNamespaceAndTheBackupClaim() {
+        RenderedManifests.KUBECTL.isNeeded();
+        var backup = overlay("backup");
+        var selector = backup.object("ValidatingAdmissionPolicy", "holdfast-retention")
+                .at("spec.matchConstraints.objectSelector.matchLabels")
+                .asMap();
+
+        assertThat(selector).isNotEmpty();
+        assertThat(List.of(
+                        backup.object("Namespace", "holdfast"),
+                        backup.object("PersistentVolumeClaim", "holdfast-backups")))
+                .allSatisfy(object ->
+                        assertThat(object.at("metadata.labels").asMap()).containsAllEntriesOf(selector));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.holdfast.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Launcher;
+import io.holdfast.kubernetes.Procedure;
 import io.holdfast.testing.Yaml;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,21 +21,25 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the setup commands in the header comments of the secure variants, except those that need Docker or Kubernetes.
+ * Runs the setup commands of the secure variants, except those that need Docker or Kubernetes.
  */
 @DisabledOnOs(OS.WINDOWS)
 class SecretsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path COMPOSE = Path.of("docker", "docker-compose.secure.yml");
-    private static final Path KUBERNETES = Path.of("k8s", "components", "secure", "kustomization.yaml");
 
     @TempDir
     private Path home;
 
     @Test
     void onlyContainersCanReadTheirSecrets() throws Exception {
-        run(COMPOSE, "docker ");
+        run(
+                Files.readAllLines(COMPOSE).stream()
+                        .filter(line -> line.startsWith("#   "))
+                        .map(line -> line.substring(4))
+                        .toList(),
+                "docker ");
         var folder = home.resolve("docker").resolve("secrets");
         var wanted = Yaml.parse(Files.readString(COMPOSE)).getFirst().at("secrets").asMap().values().stream()
                 .map(secret -> new Yaml(secret).at("file").text())
@@ -54,7 +59,7 @@ class SecretsTest {
 
     @Test
     void certificateCoversAllPodAndServiceNames() throws Exception {
-        run(KUBERNETES, "kubectl ");
+        run(Procedure.CREATE_SECRETS.text().lines().toList(), "kubectl ");
         X509Certificate certificate;
         try (InputStream file = Files.newInputStream(home.resolve("certs").resolve("node.pem"))) {
             certificate =
@@ -74,12 +79,9 @@ class SecretsTest {
                         "holdfast-2.holdfast-peers");
     }
 
-    private void run(Path file, String end) throws IOException {
-        List<String> commands = Files.readAllLines(file).stream()
-                .filter(line -> line.startsWith("#   "))
-                .map(line -> line.substring(4))
-                .takeWhile(line -> !line.startsWith(end))
-                .toList();
+    private void run(List<String> lines, String end) throws IOException {
+        List<String> commands =
+                lines.stream().takeWhile(line -> !line.startsWith(end)).toList();
         assertThat(commands).hasSizeGreaterThan(1);
 
         var outcome = new Launcher(home)

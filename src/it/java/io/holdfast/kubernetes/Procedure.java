@@ -1,0 +1,65 @@
+package io.holdfast.kubernetes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The code blocks of {@code k8s/README.md}, each identified by its heading and its position below it. */
+public enum Procedure {
+    INSTALL("Holdfast on Kubernetes", 0),
+    OWN_OVERLAY("Holdfast on Kubernetes", 1),
+    HELM_INSTALL("With Helm", 0),
+    ZONE_VALUES("Zones and regions", 0),
+    DATA_NODE_VALUES("Data nodes", 0),
+    REPLACE_VOLUME("A lost volume", 0),
+    EXPAND_CLAIM("A larger volume", 0),
+    RESIZE("A larger volume", 1),
+    HELM_RESIZE("A larger volume", 2),
+    SCALE_UP("More nodes", 0),
+    HELM_SCALE_UP("More nodes", 1),
+    RESTART("Restart or upgrade", 0),
+    REMOVE_NODE("Fewer nodes", 0),
+    SCALE_DOWN("Fewer nodes", 1),
+    HELM_SCALE_DOWN("Fewer nodes", 2),
+    UNINSTALL("Uninstalling", 0),
+    HELM_UNINSTALL("Uninstalling", 1),
+    DELETE_DATA("Uninstalling", 2),
+    DELETE_POLICY("Uninstalling", 3),
+    CREATE_SECRETS("Keys and TLS", 0),
+    SECURE("Securing a running cluster", 0),
+    HELM_SECURE("Securing a running cluster", 1),
+    MONITORING_KEY("Monitoring", 0),
+    DASHBOARD("Monitoring", 1);
+
+    static final Path PAGE = Path.of("k8s", "README.md");
+
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\\n(.*?)^```");
+
+    private final String heading;
+    private final int position;
+
+    Procedure(String heading, int position) {
+        this.heading = heading;
+        this.position = position;
+    }
+
+    public String text() {
+        return blocksAfter(PAGE, heading).get(position);
+    }
+
+    /** The code blocks from a heading to the end of the page. */
+    static List<String> blocksAfter(Path page, String heading) {
+        try {
+            var text = Files.readString(page);
+            return BLOCK.matcher(text.substring(text.indexOf("# " + heading + "\n")))
+                    .results()
+                    .map(block -> block.group(1))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
