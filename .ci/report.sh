@@ -52,14 +52,16 @@ print_failures() {
 }
 
 # Prints the closing count, and fails unless all is well. A stage that failed outside the tests counts as one failure.
+# A run without tests passes only if it has skipped the stage that needs Kubernetes.
 print_count() { # the failed stage, if any
   touch "$CI_STATE/skipped"
   cat "$CI_STATE/skipped"
-  list_classes | awk -v stage="$1" -v skipped="$(wc -l <"$CI_STATE/skipped")" '
+  list_classes | awk -v stage="$1" -v omitted="$(grep -c "^SKIPPED Kubernetes:" "$CI_STATE/skipped")" \
+    -v skipped="$(wc -l <"$CI_STATE/skipped")" '
     { passed += $2; failed += $3; skipped += $4 }
     END {
       if (stage != "" && failed == 0) failed = 1
       printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
-      exit (failed > 0 || passed == 0)
+      exit (failed > 0 || (passed == 0 && !omitted))
     }'
 }

@@ -16,13 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs a copy of {@code .ci/run} whose stages only write reports. */
 @EnabledOnOs(OS.LINUX)
 class CiScriptTest {
 
-    private static final List<String> STAGES = List.of("static", "unit", "clients", "system", "recovery", "delivery");
+    private static final List<String> STAGES =
+            List.of("static", "unit", "clients", "system", "recovery", "delivery", "kubernetes");
 
     @TempDir
     private Path home;
@@ -45,7 +48,7 @@ class CiScriptTest {
         assertThat(Path.of(".ci/stages").toFile().list()).containsExactlyInAnyOrderElementsOf(STAGES);
         assertThat(run.output())
                 .containsSubsequence(STAGES.stream().map(stage -> "] " + stage).toList())
-                .endsWith("\n12 passed, 0 failed, 6 skipped\n");
+                .endsWith("\n14 passed, 0 failed, 7 skipped\n");
         assertThat(run.exitCode()).isZero();
     }
 
@@ -110,6 +113,30 @@ class CiScriptTest {
             assertThat(scripts.toString()).containsOnlyOnce("start_lane " + field.get(null));
             assertThat(Path.of(".ci/steps.sh")).content().containsPattern("tags='!.*\\b" + field.get(null) + "\\b");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"up, 0, SKIPPED Kubernetes", "load, 1, FAILED with exit code"})
+    void kubernetesIsStoppedWhenItsSetupFails(String failing, int exitCode, String message) throws IOException {
+        var stage = Path.of(".ci/stages/kubernetes");
+        Files.writeString(home.resolve(stage), Files.readString(stage));
+        define("unit", report("unit", 0) + "require containers; require upgrade");
+        install(".ci/provide", "true");
+        install("prove/build-release-image", "true");
+        install("cluster", "echo $1 >>calls; [ $1 != " + failing + " ]");
+
+        var run = run("CI_KUBERNETES=./cluster .ci/run unit kubernetes");
+
+        assertThat(run.output()).contains(message);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+        assertThat(home.resolve("calls")).content().endsWith(failing + "\ndown\n");
+    }
+
+    private void install(String program, String commands) throws IOException {
+        var file = home.resolve(program);
+        Files.createDirectories(file.getParent());
+        assertThat(Files.writeString(file, "#!/bin/sh\n" + commands).toFile().setExecutable(true))
+                .isTrue();
     }
 
     private Outcome run(String command) {

@@ -1,0 +1,106 @@
+package io.holdfast.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.fixture.Launcher.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs commands against the cluster of {@code -Dholdfast.kubeconfig}, and never against that of the environment. {@code
+ * -Dholdfast.cluster-program} names the program through which the cluster is reached, if any; see {@code .ci/cluster.sh}.
+ */
+record OperatorShell(Path directory) {
+
+    static final String KUBECONFIG = "holdfast.kubeconfig";
+
+    private static final int TIMEOUT_MINUTES = 10;
+
+    private static final String PROLOGUE = """
+            set -o pipefail
+            export KUBECONFIG=$1 PATH=$PWD/cli:$PATH
+            trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
+            """;
+
+    /** Waits until the port is forwarded, as a person would, and fails if another program has it. */
+    private static final String PORT_FORWARD = """
+            : >forward.log
+            %s
+            until grep -q 'Forwarding from' forward.log; do kill -0 $! || exit; sleep 0.2; done
+            grep -q 'from 127.0.0.1' forward.log || exit
+            """;
+
+    /** Runs a procedure with the image that the cluster already has, instead of publishing one. */
+    String run(Procedure procedure) {
+        return run(procedure
+                .text()
+                .replaceAll("(?m)^(docker build|cd k8s/base && kustomize edit) .*\\n", "")
+                .replace("registry.example/holdfast,image.tag=0.1.0", "holdfast,image.tag=latest"));
+    }
+
+    /** Asserts that every command succeeds, and returns the standard output. */
+    String run(String commands) {
+        var outcome = attempt(commands);
+        assertThat(outcome.exitCode()).as("%s%n%s", commands, outcome.output()).isZero();
+        return outcome.output();
+    }
+
+    /** Asserts that a command fails, and returns the output with the errors. */
+    String refusal(String commands) {
+        var outcome = attempt(commands);
+        assertThat(outcome.exitCode()).as("%s%n%s", commands, outcome.output()).isNotZero();
+        return outcome.output();
+    }
+
+    /** Runs commands, one on each line, up to the first failure. Only then does the output include the errors. */
+    Outcome attempt(String commands) {
+        System.out.println(Instant.now() + " $ " + commands.strip());
+        var output = directory.resolve("output.log");
+        var errors = directory.resolve("errors.log");
+        var builder = new ProcessBuilder(commandLine(commands))
+                .directory(directory.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(errors.toFile());
+        builder.environment().keySet().removeIf(name -> name.matches("(HOLDFAST|HELM|KUBERNETES_SERVICE)_.*"));
+        try {
+            var process = builder.start();
+            if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+                throw new AssertionError("timed out: " + commands + "\n" + Files.readString(output));
+            }
+            int code = process.exitValue();
+            return new Outcome(code, (Files.readString(output) + (code == 0 ? "" : Files.readString(errors))).strip());
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError("could not run " + commands, e);
+        }
+    }
+
+    private static List<String> commandLine(String commands) {
+        var script = new StringBuilder(PROLOGUE);
+        commands.replace("\\\n", "")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .map(line -> line.startsWith("kubectl port-forward")
+                        ? PORT_FORWARD.formatted(line.replace(" &", " >forward.log &"))
+                        : "{ " + line + "\n} || exit\n")
+                .forEach(script::append);
+        var words = new ArrayList<String>();
+        var program = System.getProperty("holdfast.cluster-program");
+        if (program != null) {
+            words.addAll(List.of(absolute(program), "run"));
+        }
+        words.addAll(List.of("bash", "-c", script.toString(), "bash", absolute(System.getProperty(KUBECONFIG))));
+        return words;
+    }
+
+    private static String absolute(String path) {
+        return Path.of(path).toAbsolutePath().toString();
+    }
+}
