@@ -50,7 +50,7 @@ class DamagedReplicaIT {
     @BeforeEach
     void open() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
-        // Disable the periodic check, so that only the running hash can detect the corruption.
+        // Disable the periodic check, which must not be needed to detect the corruption.
         cluster = artifacts.of(ProcessCluster.open(
                 ClusterPlan.of("damaged", 3).with("holdfast.data-groups", 1).with("holdfast.verify.interval", 0)));
         cluster.expectAlarms();
@@ -86,7 +86,9 @@ class DamagedReplicaIT {
     }
 
     @Test
-    void aNodeWithAnAlteredLogGivesNoWrongAnswerAndIsRebuilt() throws Exception {
+    void alteredEntriesAreNeitherServedNorCopiedAndTheirNodeIsRebuilt() throws Exception {
+        // n2 misses the entries, so that only one intact copy of them remains.
+        cluster.kill("n2");
         api.put("n1", "/caches/accounts", Map.of());
         api.put("n1", "/queues/payments", Map.of("shards", 1));
         api.post("n1", "/locks/ledger/acquire", Map.of("owner", "owner-1000", "ttl", "30m"));
@@ -101,10 +103,15 @@ class DamagedReplicaIT {
         // A retried request can be in the log twice.
         assertThat(NodeLogFiles.alter(cluster, victim, "owner-1000", "owner-9000"))
                 .isGreaterThanOrEqualTo(13);
+        assertThat(saveFromDisk(victim, work.resolve("altered.tar"))).contains("does not match the checksum");
 
         cluster.start(victim);
         var answers = new HashSet<String>();
-        for (long end = System.nanoTime() + TIMEOUT.toNanos(); cluster.isRunning(victim) && System.nanoTime() < end; ) {
+        for (long end = System.nanoTime() + 2 * TIMEOUT.toNanos();
+                cluster.isRunning(victim) && System.nanoTime() < end; ) {
+            if (!cluster.isRunning("n2") && cluster.logs(victim).contains("postponing the rebuild")) {
+                cluster.start("n2");
+            }
             for (var node : cluster.names()) {
                 for (var path : List.of("/locks/ledger", BALANCE, "/queues/payments/messages")) {
                     if (api.once().get(node, "/api/v1" + path) instanceof Answered answered) {
@@ -137,14 +144,7 @@ class DamagedReplicaIT {
         var archive = work.resolve("rescued.tar");
         var url = cluster.url(survivor);
 
-        assertThat(holdfast(
-                        url,
-                        "backup",
-                        "save",
-                        "--from-disk",
-                        cluster.dataDirectory(survivor).toString(),
-                        archive.toString()))
-                .contains("Saved");
+        assertThat(saveFromDisk(survivor, archive)).contains("Saved");
 
         assertThat(holdfast(url, "backup", "verify", archive.toString())).contains("is whole");
         var plan = ClusterPlan.of("rescued", 1).with("holdfast.data-groups", 1).with("holdfast.restore", archive);
@@ -154,6 +154,16 @@ class DamagedReplicaIT {
                             .path("messages"))
                     .hasSize(6);
         }
+    }
+
+    private String saveFromDisk(String node, Path archive) throws IOException {
+        return holdfast(
+                cluster.url(node),
+                "backup",
+                "save",
+                "--from-disk",
+                cluster.dataDirectory(node).toString(),
+                archive.toString());
     }
 
     private static String holdfast(URI url, String... arguments) throws IOException {
