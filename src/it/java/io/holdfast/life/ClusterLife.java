@@ -224,7 +224,7 @@ final class ClusterLife implements AutoCloseable {
         WallClocks.writeOffset(deployment.processes, node, Duration.ofHours(9));
         deployment.start(node, Map.of(), WallClocks.adjustable());
         awaitReadiness();
-        observe(LEADERSHIP_WAIT, () -> refresh().leadsDataGroup(node));
+        observe(LEADERSHIP_WAIT, () -> new ClusterReport(deployment.get("/cluster")).leadsDataGroup(node));
         canaries.check(deployment, node, Deployment.GROUPS);
         WallClocks.writeOffset(deployment.processes, node, Duration.ZERO);
     }

@@ -36,6 +36,7 @@ final class Traffic implements AutoCloseable {
     private final ApplicationLoader loader;
     private final List<Application> applications = new ArrayList<>();
     private final List<Worker> workers = new ArrayList<>();
+    private final Queue<Exception> unexpected = new ConcurrentLinkedQueue<>();
     private volatile boolean paused;
     private volatile boolean closed;
 
@@ -104,6 +105,7 @@ final class Traffic implements AutoCloseable {
             Thread.sleep(INTERVAL);
         }
         assertExclusion();
+        assertThat(unexpected).as("undocumented exceptions of the client").isEmpty();
         assertThat(audits.grants().grants()).as("grants").isPositive();
         assertThat(audits.messages().findings())
                 .as("violations of the queues' guarantees")
@@ -172,6 +174,9 @@ final class Traffic implements AutoCloseable {
                 servedNanos = begun;
             } catch (RuntimeException | InterruptedException e) {
                 failure = e.toString();
+                if (!e.getClass().getPackageName().equals("io.holdfast.client")) {
+                    unexpected.add(e);
+                }
                 System.out.println(Instant.now() + " " + name + " failed: " + failure);
             }
         }
