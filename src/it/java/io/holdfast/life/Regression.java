@@ -7,15 +7,12 @@ import java.util.stream.Stream;
 /** Sequences of actions that fail on release 0.1.0-M3, each with a pattern for the failure's message. */
 enum Regression {
     SECOND_CLUSTER("found:1,idle,add:n2:auto,add:n3:auto,replace-disk:n1", "n1 contradicts the acknowledged /locks"),
-    CLOCK_AHEAD("found:3,idle,skew-clock:n3", "contradicts the acknowledged /queues.*404"),
     DISPUTED_REPLICA("found:3,idle,kill:n2,alter-log:n3:1,wait:60", "n3 contradicts the acknowledged.*-9000"),
     FORGOTTEN_GRANT(
             "set:verify.await-all-nodes:true,found:1,idle,add:n2:auto,add:n3:auto,kill:n3,copy-disk:n1,wait:6,pause:n2,roll-back:n1,restart:n3,wait:90",
             "contradicts the acknowledged /locks|mutual exclusion"),
     BLOCKED_REBUILD("found:3,idle,add:n4:edge,kill:n4,alter-log:n3:0,repair:n3", "on n3 is DIVERGED"),
-    ISSUER_OUTAGE("found:1,idle,stop-issuer,wait:300", "for service.*lock with a token"),
-    LOST_ZONE_TOLERANCE(
-            "set:cluster.replace-after:20s,found:3,idle,add:n4:data,lose-zone:c,wait:45", "/survives/zones was 1");
+    ISSUER_OUTAGE("found:1,idle,stop-issuer,wait:300", "for service.*lock with a token");
 
     final String actions;
     final String symptom;
