@@ -1,6 +1,8 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.web.Api;
+import io.holdfast.web.CheckedHeaders;
+import io.holdfast.web.ProblemException;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -9,11 +11,14 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /** Routes mutating requests to a node that can handle them. Runs after authentication. */
 public final class RoutingFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
+
+    private static final Pattern DOT_SEGMENT = Pattern.compile("/(?:\\.|%2[eE]){1,2}(?:/|$)");
 
     private final transient BufferedRequestReader requests;
     private final transient LeaderRouting routing;
@@ -28,6 +33,7 @@ public final class RoutingFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        rejectDotSegments(request);
         if (request.getDispatcherType() == DispatcherType.ERROR || !isMutation(request)) {
             chain.doFilter(request, response);
             return;
@@ -39,6 +45,15 @@ public final class RoutingFilter extends HttpFilter {
             if (bufferedRequest.isAnsweredAnywhere() || routing.routeUnlessLeader(bufferedRequest, unflushed)) {
                 chain.doFilter(bufferedRequest, unflushed);
             }
+        }
+    }
+
+    /** The container resolves these segments but controllers do not, so the change would be routed by another path. */
+    private static void rejectDotSegments(HttpServletRequest request) {
+        if (!CheckedHeaders.isRead(request.getMethod())
+                && DOT_SEGMENT.matcher(request.getRequestURI()).find()) {
+            throw ProblemException.badRequest(
+                    ". and .. cannot be names or keys, because clients and proxies remove them from paths; choose another");
         }
     }
 
