@@ -9,13 +9,13 @@ import io.holdfast.cache.web.CacheResponses.ItemView;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.JsonInput;
+import io.holdfast.web.routing.StoredJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -79,7 +79,7 @@ final class JsonValues {
         var readResult = found.entry();
         var value = found.value();
         var kind = found.contentType().toLowerCase(Locale.ROOT);
-        JsonNode node = !isBase64 && kind.contains("json") ? json(value) : null;
+        JsonNode node = !isBase64 && kind.contains("json") ? StoredJson.parse(mapper, value) : null;
         var encoding = node == null ? Encoding.TEXT : Encoding.JSON;
         if (node == null) {
             var text = isBase64 ? null : utf8(value);
@@ -104,15 +104,6 @@ final class JsonValues {
                 readResult.ageMillis(),
                 readResult.remainingMillis() == ReadResult.NEVER_EXPIRES ? null : readResult.remainingMillis(),
                 ItemView.copyMillis(found.copyMillis()));
-    }
-
-    private @Nullable JsonNode json(ByteBuffer value) {
-        try {
-            var node = mapper.readTree(value.array(), value.arrayOffset() + value.position(), value.remaining());
-            return node == null || node.isMissingNode() ? null : node;
-        } catch (JacksonException _) {
-            return null;
-        }
     }
 
     private static @Nullable String utf8(ByteBuffer value) {

@@ -8,10 +8,9 @@ import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.ValueCompression;
 import io.holdfast.web.ProblemException;
-import java.nio.ByteBuffer;
+import io.holdfast.web.routing.StoredJson;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -36,20 +35,11 @@ final class MergePatch {
     }
 
     EntryContent merge(CacheKey key, EntryContent content, JsonNode change) {
-        var target = json(key, ValueCompression.plain(content));
-        return ValueCompression.content(content.type(), mapper.writeValueAsBytes(merge(target, change)));
-    }
-
-    private JsonNode json(CacheKey key, ByteBuffer text) {
-        try {
-            var node = mapper.readTree(text.array(), text.arrayOffset() + text.position(), text.remaining());
-            if (node != null && !node.isMissingNode()) {
-                return node;
-            }
-        } catch (JacksonException _) {
-            // rejected below
+        var target = StoredJson.parse(mapper, ValueCompression.plain(content));
+        if (target == null) {
+            throw new ProblemException(CacheProblems.notJson(key));
         }
-        throw new ProblemException(CacheProblems.notJson(key));
+        return ValueCompression.content(content.type(), mapper.writeValueAsBytes(merge(target, change)));
     }
 
     private static JsonNode merge(JsonNode target, JsonNode patch) {

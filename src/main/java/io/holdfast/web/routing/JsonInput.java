@@ -113,6 +113,8 @@ public final class JsonInput {
             return value == null ? reader.readValue(EMPTY) : value;
         } catch (JacksonException e) {
             throw ProblemException.badRequest(JsonErrorText.explain(e, json));
+        } catch (NumberFormatException _) {
+            throw ProblemException.badRequest("the exponent of a number in the body is too large; send it as a string");
         }
     }
 
@@ -200,7 +202,7 @@ public final class JsonInput {
         return false;
     }
 
-    private static boolean isWhole(String text) {
+    static boolean isWhole(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
