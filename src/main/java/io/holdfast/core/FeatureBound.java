@@ -27,8 +27,11 @@ public interface FeatureBound {
     /** The level that adds zones, regions and roles of nodes, leader placement, and eviction by use. */
     int TOPOLOGY = 5;
 
+    /** The level from which a batch of messages keeps the order of each group when the queue is full. */
+    int ORDERED_BATCHES = 6;
+
     /** The highest feature level that this version supports. */
-    int CURRENT = TOPOLOGY;
+    int CURRENT = ORDERED_BATCHES;
 
     /** The feature level required to read this value. */
     int featureLevel();

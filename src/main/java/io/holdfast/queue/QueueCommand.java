@@ -45,8 +45,19 @@ public sealed interface QueueCommand extends Command {
     /** Deletes the shard with all its messages, unless its birth is higher than this one. */
     record Drop(Shard shard, long birth) implements QueueCommand {}
 
-    /** Adds messages. Each is accepted or rejected independently. */
-    record Send(Shard shard, List<NewMessage> messages) implements QueueCommand {
+    /**
+     * Adds messages. Each is accepted or rejected individually.
+     *
+     * @param ordered whether the later messages of a group are rejected once the shard has had no room for one
+     */
+    record Send(
+            Shard shard,
+            List<NewMessage> messages,
+            @Since(FeatureBound.ORDERED_BATCHES) boolean ordered) implements QueueCommand {
+
+        public Send(Shard shard, List<NewMessage> messages) {
+            this(shard, messages, false);
+        }
 
         public Send {
             messages = List.copyOf(messages);

@@ -4,14 +4,11 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
-import io.holdfast.queue.QueueCommand.Settle;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueResult.Delivered;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
-import io.holdfast.queue.Settlement;
-import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.ProblemException;
@@ -21,14 +18,13 @@ import io.holdfast.web.routing.DataGroupMutation;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -39,19 +35,22 @@ import org.springframework.stereotype.Component;
 @Component
 public final class MessageReceiver {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageReceiver.class);
-
     /** How often a waiting receive checks whether its client is still connected. */
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A shard, and how many messages can be received from it. */
     private record Candidate(Shard shard, long claimable) {}
 
+    /** The messages that one command has received, and whether its result was replayed. */
+    private record Delivery(List<ReceivedMessage> messages, boolean replayed) {}
+
+    private final DeliveryClaims claims;
     private final ShardRouter shardRouter;
     private final ReceiveWaiters waiters;
     private final SecureRandom random = new SecureRandom();
 
-    MessageReceiver(ShardRouter shardRouter, ReceiveWaiters waiters) {
+    MessageReceiver(ShardRouter shardRouter, ReceiveWaiters waiters, DeliveryClaims claims) {
+        this.claims = claims;
         this.shardRouter = shardRouter;
         this.waiters = waiters;
     }
@@ -62,7 +61,9 @@ public final class MessageReceiver {
         private final ReceiveOptions receiveOptions;
         private final DataGroupMutation mutation;
         private final List<ReceivedMessage> receivedMessages = new ArrayList<>();
-        private final Map<Shard, Integer> asked = new TreeMap<>();
+        /** The number of commands of this request whose results each shard has stored. */
+        private final Map<Shard, Integer> stored = new TreeMap<>();
+
         private int bytes;
         /** Why a shard returned nothing in the last round, although it may have messages. */
         private @Nullable RuntimeException failure;
@@ -85,7 +86,7 @@ public final class MessageReceiver {
                     return;
                 }
                 try {
-                    take(shard);
+                    add(take(shard, receiveOptions.max() - receivedMessages.size()));
                 } catch (ClusterException e) {
                     failure = e;
                 } catch (ProblemException e) {
@@ -98,26 +99,60 @@ public final class MessageReceiver {
         }
 
         /**
-         * Receives from one shard. Each attempt has its own idempotency key; an empty result that was replayed is not
-         * final, so the shard is asked again.
+         * Collects the messages of earlier attempts, which any shard may have delivered. A shard without a stored result
+         * delivers new messages instead. Those that do not fit are requeued.
          */
-        private void take(Shard shard) {
+        private void recover(List<Shard> from) {
+            var deliveries = new ArrayList<Delivery>();
+            for (var shard : from) {
+                int found = deliveries.stream()
+                        .mapToInt(one -> one.messages().size())
+                        .sum();
+                notingFailure(() -> deliveries.add(take(shard, Math.max(1, receiveOptions.max() - found))));
+            }
+            deliveries.sort(Comparator.comparing(Delivery::replayed).reversed());
+            for (var delivery : deliveries) {
+                if (isFull() || receivedMessages.size() + delivery.messages().size() > receiveOptions.max()) {
+                    claims.releaseUnclaimed(delivery.messages(), mutation);
+                } else {
+                    notingFailure(() -> add(delivery));
+                }
+            }
+        }
+
+        private void notingFailure(Runnable step) {
+            try {
+                step.run();
+            } catch (ClusterException | ProblemException e) {
+                failure = e;
+            }
+        }
+
+        /**
+         * Receives from one shard. The idempotency keys of stored results are numbered without gaps, so that a retry finds
+         * them all. An empty result that was replayed is not final, so the shard is asked again.
+         */
+        private Delivery take(Shard shard, int max) {
             while (true) {
-                int time = asked.merge(shard, 1, Integer::sum);
-                var dataGroupReply = shardRouter.submit(mutation, "r" + shard.number() + "." + time, command(shard));
-                if (dataGroupReply.result() instanceof Refused(var reason)) {
-                    var refused = new ProblemException(QueueProblems.refused(queue.queue(), reason));
+                int number = stored.getOrDefault(shard, 0) + 1;
+                var command = command(shard, receiveOptions, max, QueueLimits.SEND_BYTES_MAX - bytes, mutation);
+                var reply = shardRouter.submit(mutation, "r" + shard.number() + "." + number, command);
+                if (reply.replayed() || reply.sequence() != 0) {
+                    stored.put(shard, number);
+                }
+                var leases = reply.result() instanceof Refused ? List.<MessageLease>of() : leases(reply);
+                var messages = grants(shard, leases, reply.attachment());
+                boolean isEmpty = receiveOptions.isRetry() ? messages.isEmpty() : leases.isEmpty();
+                if (reply.replayed() && isEmpty) {
+                    continue;
+                }
+                if (reply.result() instanceof Refused(var reason)) {
+                    failure = new ProblemException(QueueProblems.refused(queue.queue(), reason));
                     if (reason != Reason.TOO_MANY_IN_FLIGHT) {
-                        throw refused;
+                        throw failure;
                     }
-                    failure = refused;
-                    return;
                 }
-                var leases = leases(dataGroupReply);
-                add(shard, leases, dataGroupReply);
-                if (!dataGroupReply.replayed() || !leases.isEmpty()) {
-                    return;
-                }
+                return new Delivery(messages, reply.replayed());
             }
         }
 
@@ -133,20 +168,11 @@ public final class MessageReceiver {
             return receivedMessages;
         }
 
-        private Receive command(Shard shard) {
-            return MessageReceiver.this.command(
-                    shard,
-                    receiveOptions,
-                    receiveOptions.max() - receivedMessages.size(),
-                    QueueLimits.SEND_BYTES_MAX - bytes,
-                    mutation);
-        }
-
-        private void add(Shard shard, List<MessageLease> leases, DataGroupReply dataGroupReply) {
-            if (dataGroupReply.replayed() && !leases.isEmpty()) {
+        private void add(Delivery delivery) {
+            if (delivery.replayed()) {
                 mutation.replayed();
             }
-            for (var receivedMessage : grants(shard, leases, dataGroupReply.attachment())) {
+            for (var receivedMessage : claimed(delivery.messages(), delivery.replayed(), receiveOptions, mutation)) {
                 receivedMessages.add(receivedMessage);
                 bytes += receivedMessage.envelope().body().length;
             }
@@ -167,6 +193,10 @@ public final class MessageReceiver {
         var from = receiveOptions.shard() == null
                 ? ShardRouter.of(queue)
                 : List.of(ShardRouter.of(queue, receiveOptions.shard()));
+        if (receiveOptions.isRetry()) {
+            received.recover(order(from, false));
+            return received.result();
+        }
         boolean there = receiveOptions.waitMillis() == 0
                 || await(received, from, TimeUnit.MILLISECONDS.toNanos(receiveOptions.waitMillis()));
         if (there && received.receivedMessages.isEmpty()) {
@@ -283,25 +313,11 @@ public final class MessageReceiver {
         return receivedMessages;
     }
 
-    /** Requeues messages that could not be delivered because the client disconnected. */
-    public void release(List<ReceivedMessage> receivedMessages) {
-        var byShard = new TreeMap<Shard, List<Settlement>>();
-        for (var receivedMessage : receivedMessages) {
-            var lease = receivedMessage.lease();
-            byShard.computeIfAbsent(receivedMessage.shard(), _ -> new ArrayList<>())
-                    .add(new Settlement(
-                            lease.message(), lease.lease(), lease.nonce(), Verdict.UNSEEN, Settlement.BY_QUEUE, null));
-        }
-        byShard.forEach((shard, settlements) -> {
-            try {
-                shardRouter.propose(new Settle(shard, settlements));
-            } catch (ClusterException e) {
-                LOG.debug(
-                        "could not release undelivered messages shard={} messages={}: {}",
-                        shard,
-                        settlements.size(),
-                        e.getMessage());
-            }
-        });
+    /** Returns the messages of one command that this attempt may deliver; see {@link DeliveryClaims}. */
+    List<ReceivedMessage> claimed(
+            List<ReceivedMessage> batch, boolean replayed, ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+        return receiveOptions.isRetry() || (replayed && receiveOptions.requeues())
+                ? claims.claim(batch, mutation)
+                : batch;
     }
 }

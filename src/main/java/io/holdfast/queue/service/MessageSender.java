@@ -82,7 +82,7 @@ public final class MessageSender {
         return sendResult(queue, shard, acceptances(dataGroupReply).getFirst());
     }
 
-    /** Sends several messages. Each is accepted or rejected independently, and those of one shard keep their order. */
+    /** Sends several messages. Each is accepted or rejected individually, and those of one shard keep their order. */
     public List<SendResult> sendAll(
             QueueDefinition queue, List<ParsedMessage> parsedMessages, DataGroupMutation mutation) {
         var results = new SendResult[parsedMessages.size()];
@@ -180,10 +180,8 @@ public final class MessageSender {
     private PartReply send(Part part, MessageTraceContext trace, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
-            return new PartReply(
-                    part,
-                    shardRouter.submit(mutation, name, new Send(part.shard(), trace.addTo(part.messages()))),
-                    null);
+            var send = new Send(part.shard(), trace.addTo(part.messages()), shardRouter.hasOrderedBatches());
+            return new PartReply(part, shardRouter.submit(mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);
         }

@@ -180,7 +180,13 @@ public final class MessageSettler {
                                 QueueLimits.SEND_BYTES_MAX,
                                 mutation));
         try {
-            return reply(part, shardRouter.submit(mutation, "s" + part.shard().number(), command));
+            var submitted = shardRouter.submit(mutation, "s" + part.shard().number(), command);
+            var reply = reply(part, submitted);
+            if (receiveOptions == null) {
+                return reply;
+            }
+            var claimed = messageReceiver.claimed(reply.grants(), submitted.replayed(), receiveOptions, mutation);
+            return new PartReply(part, reply.outcomes(), claimed, null);
         } catch (ClusterException e) {
             var outcome = e instanceof OutcomeUnknownException ? Outcome.UNKNOWN : Outcome.UNAVAILABLE;
             return new PartReply(

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param consumer the name supplied by the consumer; empty for none
  * @param shard receive only from this shard; null for any
  * @param onePerGroup whether at most one message of each group is delivered
+ * @param requeues whether another attempt of the request may requeue its messages after a disconnect
+ * @param isRetry whether to look for the messages of an earlier attempt instead of waiting
  */
 public record ReceiveOptions(
         int max,
@@ -18,4 +20,6 @@ public record ReceiveOptions(
         long visibilityMillis,
         String consumer,
         @Nullable Integer shard,
-        boolean onePerGroup) {}
+        boolean onePerGroup,
+        boolean requeues,
+        boolean isRetry) {}

@@ -9,6 +9,7 @@ import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
@@ -28,7 +29,6 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -219,9 +219,14 @@ public final class ShardRouter {
         return featureLevel.hasRevisedRules();
     }
 
+    /** Whether all nodes support {@link QueueCommand.Send#ordered}. */
+    boolean hasOrderedBatches() {
+        return featureLevel.agreed() >= FeatureBound.ORDERED_BATCHES;
+    }
+
     /** Submits an idempotent command. */
-    void propose(QueueCommand command) {
-        Objects.requireNonNull(groupOf(command.shard()).submit(new Request(null, 0, null, command)));
+    DataGroupReply propose(QueueCommand command) {
+        return groupOf(command.shard()).submit(new Request(null, 0, null, command));
     }
 
     /** Submits an idempotent command to each shard; returns the numbers of the shards that could not be reached. */

@@ -8,9 +8,11 @@ import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.QueueSettings;
 import java.util.ArrayList;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Applies sends. Each message is accepted or rejected independently. Duplicates are recognised even if the queue is
+ * Applies sends. Each message is accepted or rejected individually. Duplicates are recognised even if the queue is
  * paused or full.
  */
 final class SendCommands {
@@ -25,14 +27,24 @@ final class SendCommands {
 
     Sent send(QueueStepContext step, Send command) {
         var fates = new ArrayList<Acceptance>(command.messages().size());
+        var blockedGroups = new TreeMap<String, SendOutcome>();
         int index = 0;
         for (var newMessage : command.messages()) {
-            fates.add(accept(step, step.number(index++), newMessage));
+            var group = command.ordered() ? newMessage.group() : null;
+            var acceptance =
+                    accept(step, step.number(index++), newMessage, group == null ? null : blockedGroups.get(group));
+            var fate = acceptance.fate();
+            if (group != null && (fate == SendOutcome.QUEUE_FULL || fate == SendOutcome.IDS_EXHAUSTED)) {
+                blockedGroups.put(group, fate);
+            }
+            fates.add(acceptance);
         }
         return new Sent(fates);
     }
 
-    private Acceptance accept(QueueStepContext step, long number, NewMessage newMessage) {
+    /** @param blockedBy the rejection of an earlier message that this one must not overtake; null if there is none */
+    private Acceptance accept(
+            QueueStepContext step, long number, NewMessage newMessage, @Nullable SendOutcome blockedBy) {
         boolean whilePending = state.settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
         var pendingId = whilePending ? newMessage.deduplicationId() : null;
         var holder = pendingId == null ? null : state.pendingIds.find(pendingId);
@@ -51,6 +63,9 @@ final class SendCommands {
         }
         if (state.sendingPaused) {
             return refused(SendOutcome.PAUSED);
+        }
+        if (blockedBy != null) {
+            return refused(blockedBy);
         }
         int size = newMessage.payload().bytes().length;
         if (state.messages() >= state.messagesMax() || state.bytes + size > state.bytesMax()) {

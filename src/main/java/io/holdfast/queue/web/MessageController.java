@@ -122,7 +122,8 @@ class MessageController {
     @Operation(operationId = "sendMessages", summary = "Send several messages", description = """
             Up to 100 messages, 2 MiB in total: `{"messages": [...]}`, or one JSON message per line \
             (`application/x-ndjson`), or a batch of CloudEvents (`application/cloudevents-batch+json`). Each message \
-            is accepted or rejected on its own; the response has a status for each. If some have 503 or 504, repeat \
+            is accepted or rejected on its own, except that a 429 also applies to the later messages of the same \
+            group; the response has a status for each. If some have 503 or 504, repeat \
             the whole request under the same idempotency key: nothing is sent twice.""")
     @RequestBody(
             content =

@@ -11,6 +11,7 @@ import io.holdfast.queue.service.MessageSettler;
 import io.holdfast.queue.service.ReceivedMessage;
 import io.holdfast.web.Problem;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.routing.StoredJson;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The JSON responses about messages. */
@@ -240,14 +239,17 @@ final class MessageResponses {
         this.mapper = mapper;
     }
 
-    List<ReceivedView> received(List<ReceivedMessage> receivedMessages) {
-        return receivedMessages.stream().map(this::received).toList();
+    /** @param isBase64 whether to encode every body in base64, which preserves its bytes */
+    List<ReceivedView> received(List<ReceivedMessage> receivedMessages, boolean isBase64) {
+        return receivedMessages.stream()
+                .map(message -> received(message, isBase64))
+                .toList();
     }
 
-    ReceivedView received(ReceivedMessage receivedMessage) {
+    private ReceivedView received(ReceivedMessage receivedMessage, boolean isBase64) {
         var lease = receivedMessage.lease();
         var envelope = receivedMessage.envelope();
-        var body = shown(envelope);
+        var body = isBase64 ? octets(envelope.body()) : shown(envelope);
         return new ReceivedView(
                 receivedMessage.id().toString(),
                 receivedMessage.receipt().toString(),
@@ -301,15 +303,8 @@ final class MessageResponses {
         var bytes = envelope.body();
         var type = envelope.contentType();
         if (ContentTypes.isJson(type) && bytes.length > 0) {
-            try {
-                return new EncodedBody(
-                        mapper.reader()
-                                .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                                .readTree(bytes),
-                        "json");
-            } catch (JacksonException _) {
-                return octets(bytes);
-            }
+            var json = StoredJson.parse(mapper, ByteBuffer.wrap(bytes));
+            return json == null ? octets(bytes) : new EncodedBody(json, "json");
         }
         return ContentTypes.isText(type) ? text(bytes) : octets(bytes);
     }

@@ -54,7 +54,9 @@ class ReceiveController {
             message, after `wait` if given; waiting puts no load on the cluster. Fields omitted from the body can be \
             passed as query parameters. With `Accept: application/x-ndjson` the response has one message per line; \
             with `raw=true` it is the body of one message with its own content type, and everything else is in \
-            headers.""")
+            headers. `Prefer: base64` returns every body in base64, byte for byte. With an `Idempotency-Key`, \
+            `Prefer: retry` returns the messages of an earlier attempt without waiting, and `Prefer: requeue` returns \
+            messages to the queue if the client has disconnected.""")
     @Nullable
     ResponseEntity<Object> receive(
             @PathVariable String queue,
@@ -84,7 +86,7 @@ class ReceiveController {
         var query = new ReceiveRequest(ReceiveRequest.number("max", max), wait, visibility, consumer, null, null);
         var asked = body == null ? query : body.or(query);
         boolean isRaw = RequestInput.flag("raw", raw);
-        var receiveOptions = asked.parse();
+        var receiveOptions = asked.parse(ReceivePreferences.of(mutation));
         if (isRaw && receiveOptions.max() != 1) {
             throw ProblemException.badRequest(
                     "with \"raw\" the response is the body of one message: leave \"max\" out, or send 1");
@@ -98,7 +100,8 @@ class ReceiveController {
         } else if (wantsLines(mutation)) {
             receiveReply.lines(receivedMessages, mutation);
         } else {
-            receiveReply.json(new ReceivedPageView(receiveReply.views(receivedMessages)), receivedMessages, mutation);
+            receiveReply.json(
+                    new ReceivedPageView(receiveReply.views(receivedMessages, mutation)), receivedMessages, mutation);
         }
         return null;
     }
@@ -115,20 +118,21 @@ class ReceiveController {
             `releases` returns it without a failure; `extends` hides it for longer; `dead` makes it a dead letter at \
             once. The outcome for each receipt is `done`, `already` if it was already settled in the same way, or \
             `stale` if the message was delivered again or no longer exists; `invalid` if it is not a receipt of this \
-            queue. With `receive` the next messages come in the same round trip. Up to 100 receipts.""")
+            queue. With `receive` the next messages come in the same round trip, and `Prefer` applies as to a \
+            receive. Up to 100 receipts.""")
     @Nullable
     ResponseEntity<Object> settle(
             @PathVariable String queue, @RequestBody SettleRequest body, DataGroupMutation mutation)
             throws IOException {
         var found = shardRouter.queue(queue);
         var named = body.parse(found.settings().shards());
-        var receiveOptions = body.receive() == null ? null : body.receive().parse();
+        var receiveOptions = body.receive() == null ? null : body.receive().parse(ReceivePreferences.of(mutation));
         var decisions = named.stream()
                 .map(SettleRequest.Named::decision)
                 .filter(Objects::nonNull)
                 .toList();
         var settled = messageSettler.settle(found, decisions, receiveOptions, mutation);
-        var messages = receiveOptions == null ? null : receiveReply.views(settled.grants());
+        var messages = receiveOptions == null ? null : receiveReply.views(settled.grants(), mutation);
         receiveReply.json(SettledView.of(named, settled, messages), settled.grants(), mutation);
         return null;
     }

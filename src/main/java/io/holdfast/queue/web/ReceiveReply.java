@@ -1,7 +1,7 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.service.DeliveryClaims;
 import io.holdfast.queue.service.Envelope;
-import io.holdfast.queue.service.MessageReceiver;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ReceivedMessage;
 import io.holdfast.queue.web.MessageResponses.ReceivedView;
@@ -19,9 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes received messages to the response. If the client has disconnected, they return to the queue as if they had not
- * been delivered. This is not done if the client sent an idempotency key: it may have repeated the request at another
- * node, which returns the same messages. Returning them to the queue would let a second consumer process them at the
- * same time, both told that it is the first delivery.
+ * been delivered. If the client sent an idempotency key, they are kept for its retry unless it prefers otherwise.
  */
 @Component
 final class ReceiveReply {
@@ -32,17 +30,18 @@ final class ReceiveReply {
     private static final int ATTRIBUTE_BYTES_MAX = 12 * 1_024;
 
     private final MessageResponses answers;
-    private final MessageReceiver messageReceiver;
+    private final DeliveryClaims claims;
     private final JsonMapper mapper;
 
-    ReceiveReply(MessageResponses answers, MessageReceiver messageReceiver, JsonMapper mapper) {
+    ReceiveReply(MessageResponses answers, DeliveryClaims claims, JsonMapper mapper) {
         this.answers = answers;
-        this.messageReceiver = messageReceiver;
+        this.claims = claims;
         this.mapper = mapper;
     }
 
-    List<ReceivedView> views(List<ReceivedMessage> receivedMessages) {
-        return answers.received(receivedMessages);
+    List<ReceivedView> views(List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) {
+        return answers.received(
+                receivedMessages, ReceivePreferences.of(mutation).base64());
     }
 
     void json(Object answer, List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) throws IOException {
@@ -51,7 +50,7 @@ final class ReceiveReply {
 
     void lines(List<ReceivedMessage> receivedMessages, DataGroupMutation mutation) throws IOException {
         var lines = new ByteArrayOutputStream();
-        for (var view : views(receivedMessages)) {
+        for (var view : views(receivedMessages, mutation)) {
             lines.writeBytes(mapper.writeValueAsBytes(view));
             lines.write('\n');
         }
@@ -67,7 +66,7 @@ final class ReceiveReply {
                         .sum()
                 > ATTRIBUTE_BYTES_MAX) {
             // No other request can deliver the message: a retry of this one is refused too.
-            messageReceiver.release(List.of(receivedMessage));
+            claims.release(List.of(receivedMessage));
             throw new ProblemException(QueueProblems.headersTooLarge(receivedMessage.id()));
         }
         var response = mutation.response();
@@ -113,8 +112,8 @@ final class ReceiveReply {
             response.getOutputStream().write(body);
             response.getOutputStream().flush();
         } catch (IOException e) {
-            if (!mutation.isRepeatable()) {
-                messageReceiver.release(receivedMessages);
+            if (!mutation.isRepeatable() || ReceivePreferences.of(mutation).requeue()) {
+                claims.releaseUnclaimed(receivedMessages, mutation);
             }
             throw e;
         }

@@ -38,7 +38,7 @@ record ReceiveRequest(
 
     static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
-    ReceiveOptions parse() {
+    ReceiveOptions parse(ReceivePreferences preferences) {
         int most = max == null ? 1 : max;
         if (most < 1 || most > QueueLimits.BATCH_MAX) {
             throw ProblemException.badRequest(
@@ -56,7 +56,9 @@ record ReceiveRequest(
                                 QueueLimits.VISIBILITY_MILLIS_MAX),
                 consumer == null ? "" : consumer,
                 shard,
-                Boolean.TRUE.equals(onePerGroup));
+                Boolean.TRUE.equals(onePerGroup),
+                preferences.requeue(),
+                preferences.retry());
     }
 
     /** Fills in fields missing from the body with the query parameters. */

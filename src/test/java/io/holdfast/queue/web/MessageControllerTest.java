@@ -13,12 +13,14 @@ import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
+import io.holdfast.web.SwitchableFeatureLevel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -26,6 +28,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
@@ -119,6 +124,76 @@ class MessageControllerTest {
 
         send(null, new byte[0], "");
         assertThat(received().path("contentType").asString()).isEqualTo("application/octet-stream");
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"a\":1e9999999999}",
+                "[123e2147483647]",
+                "1e-9999999999",
+                "[\"\\ud800\"]",
+                "{\"\\udc00\":1}",
+                " "
+            })
+    void jsonThatParsersRejectIsReturnedInBase64(String body) {
+        http.post(queue + "/messages/batch", """
+                {"messages": [{"base64": "%s", "contentType": "application/json"}, {"text": "next"}]}""".formatted(base64(body)));
+
+        var peeked = http.get(queue + "/messages?bodies=true");
+        var received = http.post(queue + "/receive", "{\"max\": 2}");
+
+        assertThat(peeked.json().findValuesAsString("body")).containsExactly(base64(body), "next");
+        assertThat(received.json().findValuesAsString("body")).containsExactly(base64(body), "next");
+    }
+
+    @Test
+    void numberBeyondTheRangeOfTheParserIsABadRequest() {
+        var event = send(CloudEvents.STRUCTURED, "{\"data\": 1e9999999999}".getBytes(StandardCharsets.UTF_8), "");
+
+        assertThat(event.status()).isEqualTo(400);
+        assertThat(event.detail()).contains("exponent");
+        assertThat(http.post(queue + "/receive", "{\"max\": 1e9999999999}").status())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void jsonIsReturnedByteForByteIfBase64IsPreferred() {
+        var body = " {\"url\": \"a\\/b\", \"x\": 0.00000001, \"z\": -0.0}\n";
+        http.post(queue + "/messages", body);
+        http.post(queue + "/messages", body);
+
+        var first = http.post(queue + "/receive", "{}", "Prefer", "other=1, Base64")
+                .json()
+                .at("/messages/0");
+        var second = http.post(
+                queue + "/settle", "{\"acks\": [" + first.path("receipt") + "], \"receive\": {}}", "Prefer", "base64");
+
+        assertThat(first.path("body").asString()).isEqualTo(base64(body));
+        assertThat(second.json().at("/messages/0/body").asString()).isEqualTo(base64(body));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 429", "false, 201"})
+    void fullQueueRejectsTheRestOfAGroupOnceAllNodesAreUpgraded(
+            boolean upgraded, String successor, @Autowired SwitchableFeatureLevel level) {
+        http.put(queue, "{\"bytesMax\": 2000}");
+        level.set(upgraded);
+        try {
+            var sent = http.post(queue + "/messages/batch", """
+                    {"messages": [{"text": "%1$s", "group": "a", "deduplicationId": "1"}, {"text": "%1$s", "group": "a"},
+                     {"text": "", "group": "a"}, {"text": "%1$s", "group": "a", "deduplicationId": "1"},
+                     {"text": "", "group": "b"}, {"text": "%1$s"}, {"text": ""}]}""".formatted("x".repeat(1_200)));
+
+            assertThat(sent.json().findValuesAsString("status"))
+                    .containsExactly("201", "429", successor, "200", "201", "429", "201");
+        } finally {
+            level.set(true);
+        }
     }
 
     @Test

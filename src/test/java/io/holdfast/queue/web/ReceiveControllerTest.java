@@ -287,6 +287,85 @@ class ReceiveControllerTest {
         assertThat(settled.json().at("/outcomes/0/outcome").asString()).isEqualTo("done");
     }
 
+    private Http.Answer attempt(String path, String body, String preferences) {
+        return http.post(path, body, "Idempotency-Key", queue, "Prefer", preferences);
+    }
+
+    @Test
+    void undeliverableMessagesAreRequeuedDespiteAKeyIfPreferred() throws IOException {
+        send(1);
+
+        receiveAndGo("Idempotency-Key: " + queue + "\r\nPrefer: requeue\r\n");
+
+        Eventually.until(() -> inState("ready") == 1);
+        var retried = attempt(queue + "/receive", "{}", "requeue, retry");
+        assertThat(retried.json().at("/messages/0/attempt").asInt()).isEqualTo(1);
+        assertThat(http.delete(queue + "/receipts/" + receipt(retried)).status())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void lateAttemptDoesNotRequeueTheMessagesOfItsRetry() throws IOException {
+        send(1);
+        long before = receives();
+        var retried = attempt(queue + "/receive", "{}", "requeue, retry");
+        Eventually.until(() -> receives() > before);
+
+        receiveAndGo("Idempotency-Key: " + queue + "\r\nPrefer: requeue\r\n");
+
+        assertThat(inState("inFlight")).isEqualTo(1);
+        assertThat(http.delete(queue + "/receipts/" + receipt(retried)).status())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void retryReturnsTheSameMessagesWhicheverShardsHaveOthers() {
+        http.put(queue + "w", "{\"shards\": 6}");
+        IntStream.range(0, 30).forEach(_ -> http.post(queue + "w/messages", "{}"));
+        var first = attempt(queue + "w/receive", "{\"max\": 8}", "requeue");
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(attempt(queue + "w/receive", "{\"max\": 8}", "requeue, retry")
+                            .json()
+                            .path("messages"))
+                    .containsExactlyInAnyOrderElementsOf(first.json().path("messages"));
+        }
+
+        assertThat(http.post(queue + "w/receive", "{\"max\": 100}").json().findValuesAsString("attempt"))
+                .hasSize(22)
+                .containsOnly("1");
+    }
+
+    @Test
+    void retryFindsMessagesThatArrivedAfterEmptyRounds() {
+        IntStream.range(0, groups.count()).forEach(i -> groups.group(i).beHere(false));
+        var first = CompletableFuture.supplyAsync(() -> attempt(queue + "/receive", "{\"wait\": \"20s\"}", "requeue"));
+        Eventually.until(() -> room.sleeping() > 0);
+        send(1);
+        var lost = first.join();
+        send(1);
+
+        assertThat(attempt(queue + "/receive", "{\"wait\": \"20s\"}", "retry").text())
+                .isEqualTo(lost.text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void retryRestartsTheVisibilityTimeout(boolean settles) {
+        send(2);
+        var done = receipt(receive("{}"));
+        var path = queue + (settles ? "/settle" : "/receive");
+        var body = settles ? "{\"acks\": [\"" + done + "\"], \"receive\": {}}" : "{}";
+        var first = attempt(path, body, "requeue");
+        IntStream.range(0, groups.count()).forEach(i -> groups.group(i).pass(Duration.ofSeconds(15)));
+
+        assertThat(attempt(path, body, "requeue, retry").text()).isEqualTo(first.text());
+
+        var message = http.get(
+                queue + "/messages/" + first.json().at("/messages/0/id").asString());
+        assertThat(message.json().path("remainingMillis").asLong()).isGreaterThan(15_000);
+    }
+
     private int inState(String state) {
         return http.get(queue + "/stats").json().path(state).asInt();
     }
