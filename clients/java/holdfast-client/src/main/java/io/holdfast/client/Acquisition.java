@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import java.lang.System.Logger.Level;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -175,18 +174,13 @@ final class Acquisition {
         }
     }
 
-    /** Lets the wait continue through an outage, unless the deadline has passed or the certificate is not trusted. */
+    /** Lets the wait continue through an outage, unless the deadline has passed or waiting cannot help. */
     private void tolerate(HoldfastException outage) {
-        if (wait.isOver() || isCertificateRejected(outage)) {
+        if (wait.isOver() || outage.isMisconfiguration) {
             throw outage;
         }
         LOG.log(hasWarned ? Level.DEBUG : Level.WARNING, "waiting for the cluster: {0}", outage.getMessage());
         hasWarned = true;
-    }
-
-    private static boolean isCertificateRejected(Throwable problem) {
-        return problem != null
-                && (problem instanceof CertificateException || isCertificateRejected(problem.getCause()));
     }
 
     /**
@@ -281,7 +275,9 @@ final class Acquisition {
                     }
                 }
             } catch (InterruptedException | HoldfastException e) {
-                if (!(e instanceof HoldfastException problem && WAIT_ENDED.contains(problem.status()))) {
+                if (!(e instanceof HoldfastException problem
+                        && !problem.isTemporary()
+                        && WAIT_ENDED.contains(problem.status()))) {
                     abandon(ticket);
                 }
                 throw e;

@@ -53,10 +53,16 @@ final class CacheCircuitBreaker {
         }
     }
 
-    /** A cache that throttles requests or cannot reach its backing store still serves hits. */
+    /**
+     * A cache that throttles requests, cannot reach its backing store or fails on one request still serves hits. A
+     * misconfigured address fails without delay anyway.
+     */
     private static boolean isOutage(HoldfastException failure) {
-        return !(failure.getCause() instanceof HoldfastException response
-                && (response.status() == 429 || response.code().equals("store-unreachable")));
+        return !failure.isMisconfiguration
+                && !(failure.getCause() instanceof HoldfastException response
+                        && (response.status() == 429
+                                || response.code().equals("store-unreachable")
+                                || response.code().equals("internal")));
     }
 
     private void probe(String cache, String key) throws InterruptedException {

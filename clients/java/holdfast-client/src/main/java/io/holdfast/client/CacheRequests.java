@@ -36,7 +36,11 @@ record CacheRequests(CacheCircuitBreaker breaker, String cache) {
     }
 
     static long version(Reply reply) {
-        return Long.parseUnsignedLong(reply.header("ETag").replace("\"", ""));
+        try { // a proxy that compresses makes the tag weak
+            return Long.parseUnsignedLong(reply.header("ETag").replace("W/", "").replace("\"", ""));
+        } catch (NumberFormatException e) {
+            throw HoldfastException.incomplete("ETag", e);
+        }
     }
 
     /**

@@ -61,11 +61,15 @@ final class Cleanups {
         while (true) {
             try {
                 return change.send();
-            } catch (ClusterUnavailableException | OutcomeUnknownException e) {
-                if (!session.isAlive()) {
+            } catch (HoldfastException e) {
+                if (!e.isTemporary() || !session.isAlive()) {
                     throw e;
                 }
             }
+            Wait.uninterruptibly(() -> {
+                cluster.pauseBeforeRepeating(Wait.NONE);
+                return null;
+            });
         }
     }
 

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLHandshakeException;
 
 /**
  * Sends requests to the cluster. A request is retried on one node after another, with the same idempotency key, until it
- * gets a definite response, its limit is reached or the caller's deadline passes.
+ * gets a definite response, its limit is reached or the caller's deadline passes. Only a node's own response is a result.
  */
 final class ClusterClient implements AutoCloseable {
 
@@ -29,6 +29,9 @@ final class ClusterClient implements AutoCloseable {
 
     private static final long BACKOFF_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long BACKOFF_MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The problems of a node that may be cut off from the others. */
+    private static final Set<String> ISOLATION_CODES = Set.of("no-leader", "outcome-unknown");
 
     /** How long a request without a limit of its own is retried. */
     final Duration limit;
@@ -96,6 +99,11 @@ final class ClusterClient implements AutoCloseable {
         requireOpen();
     }
 
+    /** Pauses before background work repeats a request, which may have failed without any delay. */
+    void pauseBeforeRepeating(Wait wait) throws InterruptedException {
+        pause(BACKOFF_MAX_NANOS / 4, wait);
+    }
+
     void requireOpen() {
         if (closed.isDone()) {
             throw new ClientClosedException();
@@ -125,6 +133,10 @@ final class ClusterClient implements AutoCloseable {
         private long retryAfterNanos;
         private boolean isUncertain;
         private boolean hasRefreshedKey;
+
+        /** How many of the tried addresses have failed for a reason that waiting does not remove. */
+        private int misconfigured;
+
         private String lastFailure = "there was no time to send it";
         private Exception cause;
 
@@ -158,6 +170,9 @@ final class ClusterClient implements AutoCloseable {
                     timeout = Wait.of(Duration.ofNanos(timeout.nanos())); // the time that it was held does not count
                 }
                 tried.add(node);
+                if (misconfigured == nodes.all.size()) {
+                    throw misconfiguration();
+                }
                 if (retryAfterNanos > 0 || tried.size() == nodes.all.size()) {
                     backOff(timeout);
                 }
@@ -170,21 +185,27 @@ final class ClusterClient implements AutoCloseable {
             try {
                 var reply = exchange(node, nanos);
                 nodes.onReply(node, request, reply);
-                if (reply.status() < 400 || reply.status() == request.accepted) {
+                if (reply.isFromNode() && (reply.status() < 300 || reply.status() == request.accepted)) {
                     return reply;
                 }
-                if (!reply.isRetryable()) {
-                    throw reply.problem();
+                var problem = reply.problem();
+                if (reply.isMisdirected()) {
+                    misconfigured++;
+                } else if (!reply.isRetryable()) {
+                    throw problem;
+                } else if (!nodes.areProbed() && ISOLATION_CODES.contains(problem.code())) {
+                    transport.reconnect(node.base);
                 }
-                cause = reply.problem();
+                cause = problem;
                 lastFailure = node + " responded: " + cause.getMessage();
-                isUncertain |= reply.status() != 503 && reply.status() != 429;
+                isUncertain |= reply.leavesOutcomeUnknown();
                 retryAfterNanos = reply.status() == 429 ? TimeUnit.SECONDS.toNanos(reply.retryAfterSeconds()) : 0;
             } catch (IOException e) {
                 boolean isUnsent = e instanceof ConnectException || e instanceof SSLHandshakeException;
                 node.health = Nodes.Health.UNREACHABLE;
                 cause = e;
-                lastFailure = node + (isUnsent ? " cannot be reached" : " did not respond");
+                lastFailure = node + (isUnsent ? " cannot be reached" : " did not respond") + " (" + e + ")";
+                misconfigured += HttpTransport.isTlsMismatch(e) ? 1 : 0;
                 isUncertain |= !isUnsent;
                 request.hasTimedOut |= HttpTransport.isTimeout(e);
             }
@@ -222,15 +243,33 @@ final class ClusterClient implements AutoCloseable {
                 throw failure();
             }
             tried.clear();
+            misconfigured = 0;
             retryAfterNanos = 0;
             backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
         }
 
         private HoldfastException failure() {
             var message = request + " timed out: " + lastFailure;
-            return isUncertain && request.isChange()
-                    ? new OutcomeUnknownException(message + "; it may have taken effect, so check the state", cause)
-                    : unavailable(message, cause);
+            return isUncertain && request.isChange() ? unknownOutcome(message) : unavailable(message, cause);
+        }
+
+        private HoldfastException misconfiguration() {
+            var message = request + " failed: " + lastFailure;
+            HoldfastException failure;
+            if (isUncertain && request.isChange()) {
+                failure = unknownOutcome(message);
+            } else if (cause instanceof HoldfastException response) {
+                failure = new ClusterUnavailableException(response, message);
+            } else {
+                failure = new ClusterUnavailableException(
+                        message + "; check the address, the certificates and the trust store", cause);
+            }
+            failure.isMisconfiguration = true;
+            return failure;
+        }
+
+        private HoldfastException unknownOutcome(String message) {
+            return new OutcomeUnknownException(message + "; it may have taken effect, so check the state", cause);
         }
     }
 }

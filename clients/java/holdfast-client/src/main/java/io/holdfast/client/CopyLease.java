@@ -78,10 +78,9 @@ final class CopyLease implements AutoCloseable {
             }
             log(reply.problem());
             return Math.max(RETRY_NANOS, TimeUnit.SECONDS.toNanos(reply.retryAfterSeconds()));
-        } catch (ClusterUnavailableException e) {
-            return RETRY_NANOS;
         } catch (HoldfastException e) {
-            if (e.code().equals("cache-lease-gone")) {
+            if ((e instanceof ClusterUnavailableException && !e.isMisconfiguration)
+                    || e.code().equals("cache-lease-gone")) {
                 return RETRY_NANOS;
             }
             log(e);

@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 final class EntryWrites implements Coalescer.Operation<EntryWrites.Write, OptionalLong> {
 
     private static final int ITEMS_MAX = 256;
-    private static final int BATCH_BYTES_MAX = 512 << 10;
 
     /** A larger value gains nothing from sharing a request, and grows by a third in Base64. */
     private static final int SHARED_BYTES_MAX = 32 << 10;
@@ -36,7 +35,7 @@ final class EntryWrites implements Coalescer.Operation<EntryWrites.Write, Option
      */
     record Write(String key, Content value, EntryOptions options, Condition condition) {
 
-        private int bytes() {
+        int bytes() {
             return 3 * key.length() + (value == null ? 0 : value.bytes().length + options.tagBytes());
         }
 
@@ -128,7 +127,7 @@ final class EntryWrites implements Coalescer.Operation<EntryWrites.Write, Option
             @Override
             public boolean tryAdd(Write write) {
                 bytes += write.bytes();
-                return ++items <= ITEMS_MAX && bytes <= BATCH_BYTES_MAX;
+                return ++items <= ITEMS_MAX && bytes <= BatchParts.BYTES_MAX;
             }
         };
     }

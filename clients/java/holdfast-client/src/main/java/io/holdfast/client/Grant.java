@@ -229,7 +229,10 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
                 return null;
             });
             release(Change::send);
-        } catch (ClusterUnavailableException | OutcomeUnknownException e) {
+        } catch (HoldfastException e) {
+            if (!e.isTemporary()) {
+                throw e;
+            }
             LOG.log(Level.WARNING, "retrying the release of " + names() + " in the background: " + e.getMessage());
             context.cleanups().submit(session, owner.name(), this::releaseWithRetries);
         } catch (ClientClosedException e) {

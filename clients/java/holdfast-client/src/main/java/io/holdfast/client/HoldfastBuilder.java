@@ -36,7 +36,8 @@ public final class HoldfastBuilder {
 
     /**
      * Sets the addresses of the nodes, such as {@code http://10.0.0.1:8081}. List all nodes, in any order: the client
-     * contacts no other address.
+     * contacts no other address. The address of a reverse proxy may have a path, such as
+     * {@code https://example.com/holdfast}.
      */
     public HoldfastBuilder nodes(String... addresses) {
         nodes = Arrays.stream(addresses).map(HoldfastBuilder::node).toList();
@@ -44,7 +45,8 @@ public final class HoldfastBuilder {
     }
 
     private static URI node(String address) {
-        var invalid = "the node address \"" + address + "\" must have the form http://HOST:PORT or https://HOST:PORT";
+        var invalid = "the node address \"" + address
+                + "\" must have the form http://HOST:PORT or https://HOST:PORT, optionally with the path prefix of a proxy";
         URI uri;
         try {
             uri = URI.create(address.strip());
@@ -59,12 +61,13 @@ public final class HoldfastBuilder {
         if (!isHttp
                 || uri.getHost() == null
                 || uri.getPort() > 65_535
-                || uri.getRawPath().length() > 1
+                || uri.getRawPath().contains("/api/v1")
+                || uri.getRawFragment() != null
                 || uri.getRawQuery() != null
                 || uri.getRawUserInfo() != null) {
             throw new IllegalArgumentException(invalid);
         }
-        return URI.create(uri.getScheme() + "://" + uri.getRawAuthority());
+        return URI.create(uri.toASCIIString().replaceFirst("/+$", ""));
     }
 
     /** Sets the API key. It is sent only to the configured nodes. */

@@ -14,6 +14,9 @@ public class HoldfastException extends RuntimeException {
     private final int status;
     private final transient Map<String, Object> fields;
 
+    /** Whether every address failed for a reason that waiting does not remove, such as a redirect or a certificate. */
+    boolean isMisconfiguration;
+
     HoldfastException(String code, int status, String message, Map<String, Object> fields, Throwable cause) {
         super(message, cause);
         this.code = code;
@@ -27,6 +30,19 @@ public class HoldfastException extends RuntimeException {
 
     HoldfastException(String code, String message, Throwable cause) {
         this(code, 0, message, Map.of(), cause);
+    }
+
+    /** Returns the exception for a response that lacks a part of the operation's result. */
+    static HoldfastException incomplete(String part, Throwable cause) {
+        return new HoldfastException(
+                "incomplete-response",
+                "the response has no valid " + part + "; check that no proxy alters responses",
+                cause);
+    }
+
+    /** Returns whether the same request may succeed later: after an outage, or once the key has been rotated. */
+    boolean isTemporary() {
+        return this instanceof ClusterUnavailableException || this instanceof OutcomeUnknownException || status == 401;
     }
 
     /** Returns the problem code, such as {@code queue-full}. */

@@ -139,7 +139,7 @@ public final class HoldfastLock implements Lock {
             } catch (GrantLostException e) {
                 return false;
             } catch (ClusterUnavailableException | OutcomeUnknownException e) {
-                if (wait.isOver()) {
+                if (wait.isOver() || e.isMisconfiguration) {
                     throw e;
                 }
                 continue;

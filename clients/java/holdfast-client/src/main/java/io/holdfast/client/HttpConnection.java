@@ -13,7 +13,9 @@ import javax.net.ssl.SSLContext;
 final class HttpConnection {
 
     final URI node;
+    final InetSocketAddress address;
     final TimedSocket socket;
+    private final boolean isProxy;
 
     /** Whether the request in progress is a long poll. */
     volatile boolean isLongPoll;
@@ -24,14 +26,17 @@ final class HttpConnection {
     private ByteStream stream;
     private ResponseReader responses;
 
-    /** Precedes each request target: the node's address for a proxy that forwards requests, otherwise nothing. */
-    private String targetPrefix = "";
+    /** Precedes each request target: the node's address for a proxy that forwards requests, otherwise its path. */
+    private final String targetPrefix;
 
     private boolean isReusable;
 
-    HttpConnection(URI node, TimedSocket socket) {
+    HttpConnection(URI node, InetSocketAddress address, boolean isProxy, TimedSocket socket) {
         this.node = node;
+        this.address = address;
+        this.isProxy = isProxy;
         this.socket = socket;
+        targetPrefix = isProxy && !isSecure(node) ? node.toString() : node.getRawPath();
     }
 
     static boolean isSecure(URI node) {
@@ -42,9 +47,12 @@ final class HttpConnection {
         return node.getPort() >= 0 ? node.getPort() : isSecure(node) ? 443 : 80;
     }
 
-    /** @param tls null for plain HTTP */
-    void open(InetSocketAddress address, boolean isProxy, SSLContext tls) throws IOException, InterruptedException {
-        socket.connect(address);
+    /**
+     * Prepares the connected socket for requests.
+     *
+     * @param tls null for plain HTTP
+     */
+    void open(SSLContext tls) throws IOException, InterruptedException {
         stream = socket;
         if (tls != null) {
             if (isProxy) {
@@ -53,8 +61,6 @@ final class HttpConnection {
             var secured = new TlsStream(socket, tls, node.getHost(), port(node));
             secured.handshake();
             stream = secured;
-        } else if (isProxy) {
-            targetPrefix = node.toString();
         }
         responses = new ResponseReader(stream);
     }

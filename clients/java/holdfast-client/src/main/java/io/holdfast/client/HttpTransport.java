@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -9,15 +10,23 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.CertificateException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -31,6 +40,16 @@ final class HttpTransport implements AutoCloseable {
     /** Half the time after which a node closes an idle connection. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The JDK reports the peer's alerts only as text. */
+    private static final Pattern TLS_MISMATCH = Pattern.compile(
+            "fatal alert: (\\w*certificate|unknown_ca|protocol_version)|[Uu]nrecognized (SSL message|record version)");
+
+    /** Looks up the addresses of a host. */
+    interface Resolver {
+        List<InetSocketAddress> resolve(String host, int port) throws UnknownHostException;
+    }
+
+    private final Resolver resolver;
     private final Supplier<SSLContext> tls;
     private final ProxySelector proxies = ProxySelector.getDefault();
     private final SocketPoller poller = new SocketPoller();
@@ -39,11 +58,23 @@ final class HttpTransport implements AutoCloseable {
     /** The idle connections of each node, the most recently used first. */
     private final Map<URI, Deque<HttpConnection>> idle = new ConcurrentHashMap<>();
 
+    /** The address of each node that failed last. New connections try it last. */
+    private final Map<URI, InetSocketAddress> failedAddresses = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     /** @param tls returns null for the JVM's default */
     HttpTransport(Supplier<SSLContext> tls) {
+        this(
+                tls,
+                (host, port) -> Arrays.stream(InetAddress.getAllByName(host))
+                        .map(address -> new InetSocketAddress(address, port))
+                        .toList());
+    }
+
+    HttpTransport(Supplier<SSLContext> tls, Resolver resolver) {
         this.tls = tls;
+        this.resolver = resolver;
     }
 
     /**
@@ -55,6 +86,9 @@ final class HttpTransport implements AutoCloseable {
         long end = System.nanoTime() + timeoutNanos;
         wait.checkInterrupt();
         request.requireValid();
+        if (closed) {
+            throw new ClientClosedException();
+        }
         var reused = takeIdle(node);
         if (reused != null) {
             try {
@@ -66,12 +100,33 @@ final class HttpTransport implements AutoCloseable {
                 }
             }
         }
-        return exchange(new HttpConnection(node, new TimedSocket(poller)), true, request, end, wait);
+        var proxy = proxy(node);
+        IOException mismatch = null; // explains more than the refusal of another address
+        for (var addresses = addresses(node, proxy, end, wait).iterator(); ; ) {
+            var connection = new HttpConnection(node, addresses.next(), proxy != null, new TimedSocket(poller));
+            try {
+                return exchange(connection, true, request, end, wait);
+            } catch (ConnectException | SSLHandshakeException e) {
+                mismatch = isTlsMismatch(e) ? e : mismatch;
+                if (!addresses.hasNext() || end - System.nanoTime() <= 0) {
+                    throw mismatch == null ? e : mismatch;
+                }
+            }
+        }
     }
 
     /** Returns whether {@link #send} failed because the connection, the handshake or the response took too long. */
     static boolean isTimeout(Throwable failure) {
         return failure instanceof HttpTimeoutException || failure.getCause() instanceof HttpTimeoutException;
+    }
+
+    /** Returns whether {@link #send} failed because a certificate was rejected or the peer does not speak TLS. */
+    static boolean isTlsMismatch(Throwable failure) {
+        if (failure instanceof SSLException
+                && TLS_MISMATCH.matcher(String.valueOf(failure.getMessage())).find()) {
+            return true;
+        }
+        return failure != null && (failure instanceof CertificateException || isTlsMismatch(failure.getCause()));
     }
 
     private Reply exchange(HttpConnection connection, boolean isNew, Request request, long endNanos, Wait wait)
@@ -84,12 +139,15 @@ final class HttpTransport implements AutoCloseable {
                 throw new ClientClosedException();
             }
             if (isNew) {
-                open(connection, Math.min(CONNECT_NANOS, endNanos - System.nanoTime()), wait);
+                open(connection, endNanos - System.nanoTime(), request.hold.toNanos(), wait);
             }
             connection.socket.limit(endNanos, wait.isInterruptible());
             var reply = connection.exchange(request);
             isReusable = connection.isReusable();
             return reply;
+        } catch (IOException e) {
+            avoid(connection);
+            throw e;
         } finally {
             connection.socket.restoreInterrupt();
             // An aborted connection has been removed already.
@@ -104,21 +162,40 @@ final class HttpTransport implements AutoCloseable {
         }
     }
 
-    private void open(HttpConnection connection, long timeoutNanos, Wait wait)
+    private void open(HttpConnection connection, long timeoutNanos, long holdNanos, Wait wait)
             throws IOException, InterruptedException {
         var node = connection.node;
-        connection.socket.limit(System.nanoTime() + timeoutNanos, wait.isInterruptible());
+        long begin = System.nanoTime();
+        long connectNanos = Math.min(CONNECT_NANOS, timeoutNanos);
         try {
-            var proxy = proxy(node);
-            var address = proxy == null
-                    ? resolve(node.getHost(), HttpConnection.port(node), timeoutNanos, wait)
-                    : resolve(proxy.getHostString(), proxy.getPort(), timeoutNanos, wait);
-            connection.open(address, proxy != null, HttpConnection.isSecure(node) ? tlsContext() : null);
+            connection.socket.limit(begin + connectNanos, wait.isInterruptible());
+            connection.socket.connect(connection.address);
+            // Many concurrent handshakes are slow, and restarting them would only add to the load.
+            connection.socket.limit(begin + Math.max(connectNanos, timeoutNanos - holdNanos), wait.isInterruptible());
+            connection.open(HttpConnection.isSecure(node) ? tlsContext() : null);
         } catch (ConnectException | SSLHandshakeException e) {
             throw e;
         } catch (IOException e) {
-            throw (ConnectException) new ConnectException("cannot connect to " + node + ": " + e).initCause(e);
+            throw notConnected(node, e);
         }
+    }
+
+    private static ConnectException notConnected(URI node, Throwable cause) {
+        return (ConnectException) new ConnectException("cannot connect to " + node + ": " + cause).initCause(cause);
+    }
+
+    /** Makes the next request use a new connection, for which a load balancer or the DNS may provide another node. */
+    void reconnect(URI node) {
+        var latest = idle(node).peekFirst();
+        if (latest != null) {
+            avoid(latest);
+        }
+    }
+
+    /** What has broken one connection, such as the failover of a load balancer, has probably broken the idle ones too. */
+    private void avoid(HttpConnection failed) {
+        failedAddresses.put(failed.node, failed.address);
+        closeAll(idle(failed.node));
     }
 
     /** Returns the HTTP proxy that the JVM's settings name for the node, or null. */
@@ -129,18 +206,31 @@ final class HttpTransport implements AutoCloseable {
                 : (InetSocketAddress) choices.get(0).address();
     }
 
-    /** Looks up a name on another thread, because a lookup has no timeout and cannot be interrupted. */
-    private static InetSocketAddress resolve(String host, int port, long timeoutNanos, Wait wait)
-            throws UnknownHostException, InterruptedException {
-        var lookup = CompletableFuture.supplyAsync(
-                () -> new InetSocketAddress(host, port),
-                task -> BackgroundTasks.daemons("holdfast-lookup")
-                        .newThread(task)
-                        .start());
-        if (!wait.await(lookup, timeoutNanos) || lookup.join().isUnresolved()) {
-            throw new UnknownHostException(host);
+    /** Returns the addresses to try. They are looked up on another thread, because a lookup has no timeout. */
+    private List<InetSocketAddress> addresses(URI node, InetSocketAddress proxy, long endNanos, Wait wait)
+            throws ConnectException, InterruptedException {
+        var lookup = new CompletableFuture<List<InetSocketAddress>>();
+        Runnable task = () -> {
+            try {
+                lookup.complete(
+                        proxy == null
+                                ? resolver.resolve(node.getHost(), HttpConnection.port(node))
+                                : resolver.resolve(proxy.getHostString(), proxy.getPort()));
+            } catch (UnknownHostException e) {
+                lookup.completeExceptionally(e);
+            }
+        };
+        BackgroundTasks.daemons("holdfast-lookup").newThread(task).start();
+        if (!wait.await(lookup, Math.min(CONNECT_NANOS, endNanos - System.nanoTime()))) {
+            throw notConnected(node, new HttpTimeoutException("the lookup of the host name timed out"));
         }
-        return lookup.join();
+        try {
+            var addresses = new ArrayList<>(lookup.join());
+            Collections.rotate(addresses, -1 - addresses.indexOf(failedAddresses.get(node)));
+            return addresses;
+        } catch (CompletionException e) {
+            throw notConnected(node, e.getCause());
+        }
     }
 
     private SSLContext tlsContext() throws IOException {
@@ -204,13 +294,15 @@ final class HttpTransport implements AutoCloseable {
     }
 
     private void closeIdle() {
-        for (var connections : idle.values()) {
-            for (var next = connections.poll(); next != null; next = connections.poll()) {
-                next.socket.close();
-            }
-        }
+        idle.values().forEach(HttpTransport::closeAll);
         if (busy.isEmpty()) {
             poller.close();
+        }
+    }
+
+    private static void closeAll(Deque<HttpConnection> connections) {
+        for (var next = connections.poll(); next != null; next = connections.poll()) {
+            next.socket.close();
         }
     }
 }

@@ -14,13 +14,24 @@ record JsonObject(Map<?, ?> members) {
         return members.get(name) instanceof String text ? text : "";
     }
 
+    String requiredText(String name) {
+        if (text(name).isEmpty()) {
+            throw HoldfastException.incomplete(name, null);
+        }
+        return text(name);
+    }
+
     long number(String name, long otherwise) {
         return members.get(name) instanceof Number number ? number.longValue() : otherwise;
     }
 
     /** Returns an unsigned number that is encoded as a string, such as a fencing token. */
     long token(String name) {
-        return Long.parseUnsignedLong(text(name));
+        try {
+            return Long.parseUnsignedLong(text(name));
+        } catch (NumberFormatException e) {
+            throw HoldfastException.incomplete(name, e);
+        }
     }
 
     List<Object> list(String name) {

@@ -110,7 +110,10 @@ final class LockBatches {
                 return send(List.of(operation), wait).get(0);
             } catch (ClusterUnavailableException e) {
                 if (operation.mayHaveArrived) {
-                    throw new OutcomeUnknownException(e.getMessage() + "; an earlier attempt may have taken effect", e);
+                    var unknown = new OutcomeUnknownException(
+                            e.getMessage() + "; an earlier attempt may have taken effect", e);
+                    unknown.isMisconfiguration = e.isMisconfiguration;
+                    throw unknown;
                 }
                 throw e;
             }

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.Objects;
  */
 public final class MessageQueue {
 
-    /** The maximum number of messages in a batch. */
+    /** The maximum number of messages in one request. */
     public static final int BATCH_MAX = 100;
 
     private static final System.Logger LOG = System.getLogger(MessageQueue.class.getName());
@@ -83,21 +84,18 @@ public final class MessageQueue {
 
     /**
      * Sends any number of messages, in consecutive requests of up to {@value #BATCH_MAX} messages and about 512 KiB. Each
-     * message is accepted or rejected individually, except that the later messages of a group fail with an earlier one.
-     * Resending the failed messages therefore preserves the order.
+     * message is accepted or rejected individually. If a valid message fails, for example because the queue is full, so
+     * do the later ones of its group. Resending the failed messages therefore preserves the order.
      *
      * @return the ids, in the order of the messages
      * @throws BatchException if some messages were not accepted
      */
     public List<String> sendAll(List<Message> messages) {
-        return new BulkSend(endpoint).send(messages, (part, send) -> interceptor.sendAll(this, part, send));
-    }
-
-    private static void requireBatchSize(List<?> messages) {
-        if (messages.size() > BATCH_MAX) {
-            throw new IllegalArgumentException(
-                    "a batch must have at most " + BATCH_MAX + " messages, but has " + messages.size() + "; split it");
-        }
+        var bulk = new BulkSend(endpoint);
+        var ids = new ArrayList<String>();
+        BatchParts.of(messages, BATCH_MAX, Message::size)
+                .send(part -> ids.addAll(interceptor.sendAll(this, part, bulk::send)));
+        return Collections.unmodifiableList(ids);
     }
 
     /**
@@ -119,7 +117,7 @@ public final class MessageQueue {
      * <p>When this method returns or throws, {@link ReceivedMessage#isSettled()} is true for the messages that are known
      * to be acknowledged. Any other message has been redelivered, or will be unless it is acknowledged again.
      *
-     * @param done up to {@value #BATCH_MAX} messages of this queue; may be empty
+     * @param done messages of this queue; may be empty
      * @param max the maximum number of messages, from 1 to 100
      * @param wait the maximum time to wait for the first message
      * @return the next messages, or an empty list if the wait timed out
@@ -127,10 +125,10 @@ public final class MessageQueue {
     public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
             throws InterruptedException {
         Objects.requireNonNull(wait, "wait");
-        requireBatchSize(done);
         var unsent = List.copyOf(done);
         unsent.forEach(ReceivedMessage::stopRenewal);
-        if (!unsent.isEmpty() && !shared.receives().mayCombine()) {
+        if (unsent.size() > BATCH_MAX
+                || (!unsent.isEmpty() && !shared.receives().mayCombine())) {
             acknowledge(unsent);
             unsent = List.of();
         }
@@ -149,7 +147,7 @@ public final class MessageQueue {
     }
 
     /**
-     * Acknowledges up to 100 messages of this queue in one request.
+     * Acknowledges messages of this queue, up to {@value #BATCH_MAX} in each request.
      *
      * @return the messages that could not be acknowledged because they have been redelivered
      */
@@ -164,8 +162,16 @@ public final class MessageQueue {
             byReceipt.values().forEach(message -> acknowledge(message, stale));
             return stale;
         }
-        var reply =
-                endpoint.send(Request.post(endpoint.path("/settle"), Map.of("acks", List.copyOf(byReceipt.keySet()))));
+        for (var receipts :
+                BatchParts.of(byReceipt.keySet(), BATCH_MAX, String::length).parts()) {
+            acknowledge(receipts, byReceipt, stale);
+        }
+        return stale;
+    }
+
+    private void acknowledge(
+            List<String> receipts, Map<String, ReceivedMessage> byReceipt, List<ReceivedMessage> stale) {
+        var reply = endpoint.send(Request.post(endpoint.path("/settle"), Map.of("acks", receipts)));
         for (var outcome : reply.json().objects("outcomes")) {
             var message = byReceipt.get(outcome.text("receipt"));
             switch (outcome.text("outcome")) {
@@ -174,7 +180,6 @@ public final class MessageQueue {
                 default -> acknowledge(message, stale); // its shard was unavailable
             }
         }
-        return stale;
     }
 
     private void acknowledge(ReceivedMessage message, List<ReceivedMessage> stale) {

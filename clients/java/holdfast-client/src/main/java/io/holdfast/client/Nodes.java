@@ -101,7 +101,10 @@ final class Nodes {
 
     /** Records the response to a request. A node that has failed becomes ready again only through a probe. */
     void onReply(Node node, Request request, Reply reply) {
-        update(node, reply, !node.hasFailed() || !areProbed());
+        update(node, reply, !reply.isMisdirected() && (!node.hasFailed() || !areProbed()));
+        if (!reply.isFromNode()) {
+            return;
+        }
         var forwardedTo = reply.header("Holdfast-Leader");
         if (!forwardedTo.isEmpty()) {
             leader = forwardedTo;

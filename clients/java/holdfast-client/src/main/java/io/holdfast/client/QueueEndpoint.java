@@ -23,7 +23,7 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
 
     /** Sends a message, and returns its id. */
     String send(Message message) {
-        return send(message.toRequest(path("/messages"))).json().text("id");
+        return send(message.toRequest(path("/messages"))).json().requiredText("id");
     }
 
     /** Sends messages in one request, and returns their ids. */
@@ -33,7 +33,12 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
                 batchRequest(messages),
                 cluster.limit,
                 sent -> send(sent).json().objects("messages"));
-        return batch.requireSuccess().stream().map(result -> result.text("id")).toList();
+        if (batch.results().size() != messages.size()) {
+            throw HoldfastException.incomplete("result for each message", null);
+        }
+        return batch.requireSuccess().stream()
+                .map(result -> result.requiredText("id"))
+                .toList();
     }
 
     Request batchRequest(List<Message> messages) {
@@ -49,33 +54,27 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
     List<JsonObject> receive(Receiver receiver, Wait polling) throws InterruptedException {
         while (true) {
             boolean isLast = polling.remainingNanos() <= POLL_MAX.toNanos();
-            var reply = cluster.poll(
-                    () -> {
-                        var time = polling.remaining(POLL_MAX);
-                        var options = Map.of("max", receiver.max, "wait", Request.duration(time));
-                        return receiveRequest(receiver.receipts(), options).held(time);
-                    },
-                    receiver.deadline);
-            var response = bodyOf(reply);
+            var attempts = new ReceiveAttempts(() -> {
+                var time = polling.remaining(POLL_MAX);
+                var options = Map.of("max", receiver.max, "wait", Request.duration(time));
+                return receiveRequest(receiver.receipts(), options).held(time);
+            });
+            var response = attempts.send(cluster, receiver.deadline);
             receiver.onAcknowledged(response.objects("outcomes"));
             var messages = response.objects("messages");
             // The response names only the code of a failed receive. A plain receive retries it or reports it in full.
             boolean hasFailed = !response.text("receiveCode").isEmpty();
-            if (!messages.isEmpty() || (!hasFailed && (isLast || polling.isOver()))) {
+            boolean hasWaited = (isLast && !attempts.isRetry()) || polling.isOver();
+            if (!messages.isEmpty() || (!hasFailed && hasWaited)) {
                 return messages;
             }
         }
     }
 
-    /** Without an idempotency key, the server requeues undelivered messages at once and does not count the attempt. */
     Request receiveRequest(List<String> acknowledged, Map<String, ?> options) {
         var request = acknowledged.isEmpty()
                 ? Request.post(path("/receive"), options)
                 : Request.post(path("/settle"), Map.of("acks", acknowledged, "receive", options));
-        return request.guardedBy(guard).withoutIdempotencyKey();
-    }
-
-    static JsonObject bodyOf(Reply reply) {
-        return reply.status() == 204 ? JsonObject.of(null) : reply.json();
+        return request.guardedBy(guard);
     }
 }

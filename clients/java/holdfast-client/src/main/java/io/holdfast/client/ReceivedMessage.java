@@ -33,7 +33,7 @@ public final class ReceivedMessage {
         return message.text("id");
     }
 
-    /** Returns the body. JSON is returned without insignificant white space. */
+    /** Returns the body, byte for byte as it was sent. Nodes up to release 0.1.0-M3 reformat JSON. */
     public Content body() {
         return body;
     }

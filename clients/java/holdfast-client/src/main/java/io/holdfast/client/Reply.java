@@ -4,11 +4,15 @@ import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 
-/** The HTTP response of a node. */
+/** The HTTP response of a node or an intermediary. */
 record Reply(URI node, int status, HttpHeaders headers, byte[] body) {
 
     private static final String PROBLEM = "application/problem+json";
+
+    /** The statuses with which an intermediary rejects a request for its form or size. */
+    private static final Set<Integer> REQUEST_FAULTS = Set.of(400, 413, 414, 431);
 
     /** Returns whether a status denotes a server failure that a retry may overcome. */
     static boolean isTransient(int status) {
@@ -21,7 +25,25 @@ record Reply(URI node, int status, HttpHeaders headers, byte[] body) {
      */
     boolean isRetryable() {
         boolean isReplayed = header("Idempotency-Replayed").equals("true");
-        return isTransient(status) || (status == 429 && retryAfterSeconds() >= 0 && !isReplayed);
+        boolean isGatewayFailure = status >= 500 && !isFromNode();
+        return isTransient(status)
+                || isGatewayFailure
+                || status == 408
+                || (status == 429 && retryAfterSeconds() >= 0 && !isReplayed);
+    }
+
+    boolean isFromNode() {
+        return !header("Holdfast-Node").isEmpty();
+    }
+
+    /** Returns whether the address does not lead to the API, as opposed to a rejection of this particular request. */
+    boolean isMisdirected() {
+        return status / 100 == 3 || (!isFromNode() && !isRetryable() && !REQUEST_FAULTS.contains(status));
+    }
+
+    /** Returns whether a failed attempt may have been applied. A proxy may respond with 503 after forwarding it. */
+    boolean leavesOutcomeUnknown() {
+        return status < 300 || (status >= 500 && !(status == 503 && isFromNode()));
     }
 
     String header(String name) {
@@ -54,10 +76,7 @@ record Reply(URI node, int status, HttpHeaders headers, byte[] body) {
         var fields = fields();
         var json = new JsonObject(fields);
         var code = json.text("code").isEmpty() ? "http-" + status : json.text("code");
-        var detail = json.text("detail").isEmpty()
-                ? "the response has status " + status + " but no problem details; check that " + node
-                        + " is a Holdfast node"
-                : json.text("detail");
+        var detail = json.text("detail").isEmpty() ? describe() : json.text("detail");
         var problem = new HoldfastException(code, status, detail, fields, null);
         return switch (code) {
             case "deadlock" -> new DeadlockException(problem);
@@ -66,8 +85,18 @@ record Reply(URI node, int status, HttpHeaders headers, byte[] body) {
         };
     }
 
+    private String describe() {
+        if (status / 100 == 3) {
+            return "status " + status + " redirects to \"" + header("Location")
+                    + "\", but the client follows no redirects; configure the final address instead of " + node;
+        }
+        return "the response has status " + status + " but no "
+                + (isFromNode() ? "problem details" : "Holdfast-Node header") + "; check that " + node
+                + " is a Holdfast node, or a proxy that forwards to one";
+    }
+
     private Map<String, Object> fields() {
-        if (!header("Content-Type").startsWith(PROBLEM)) {
+        if (!isFromNode() || !header("Content-Type").startsWith(PROBLEM)) {
             return Map.of();
         }
         try {

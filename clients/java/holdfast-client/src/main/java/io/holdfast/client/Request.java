@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 
 /** A request to the cluster, independent of the node that receives it. */
 final class Request {
@@ -16,6 +17,7 @@ final class Request {
     private static final String SEPARATORS = "\"(),/:;<=>?@[\\]{}";
 
     private static final String QUEUES = "/api/v1/queues/";
+    private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?([/?]|$)");
 
     /** Shared by all retries, so that a change takes effect only once; null if none is sent. */
     private String idempotencyKey;
@@ -187,8 +189,15 @@ final class Request {
         return preferredNode;
     }
 
-    /** @throws IllegalArgumentException if a character could end the request line or a header, or would be altered */
+    /**
+     * @throws IllegalArgumentException if a character could end the request line or a header, or would be altered
+     * @throws HoldfastException as a node would, if a proxy could resolve the path to that of another resource
+     */
     void requireValid() {
+        if (target.contains("/.") && DOT_SEGMENT.matcher(target).find()) {
+            var message = ". and .. cannot be names or keys, because proxies remove them from paths; choose another";
+            throw new HoldfastException("bad-request", 400, message, Map.of(), null);
+        }
         if (!consistsOf(target, next -> next > ' ' && next <= '~')) {
             throw new IllegalArgumentException("the path " + target + " must be percent-encoded");
         }
@@ -218,6 +227,7 @@ final class Request {
         head.append(method).append(' ').append(targetPrefix).append(target).append(" HTTP/1.1\r\n");
         append(head, "Host", host);
         append(head, "User-Agent", "holdfast-java");
+        append(head, "Accept-Encoding", "identity");
         headers.forEach((name, value) -> append(head, name, value));
         if (isChange) {
             append(head, "Holdfast-Routing", "forward");

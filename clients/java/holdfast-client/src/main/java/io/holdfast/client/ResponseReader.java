@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,12 +15,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 
 /** Parses the HTTP/1.1 responses of one connection. */
 final class ResponseReader {
 
     private static final int HEAD_BYTES_MAX = 384 * 1_024;
     private static final int BODY_BYTES_MAX = 1 << 30;
+    private static final int DECODED_BYTES_MAX = 64 << 20;
     private static final int BUFFER_BYTES = 16 * 1_024;
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [1-9][0-9][0-9]( .*)?", Pattern.DOTALL);
 
@@ -77,18 +80,42 @@ final class ResponseReader {
                 copy(buffer.remaining(), body);
             }
         }
-        return new Reply(node, head.status(), head.headers(), body.toByteArray());
+        return new Reply(
+                node, head.status(), head.headers(), decode(head.header("Content-Encoding"), body.toByteArray()));
+    }
+
+    /** Some proxies compress responses although the request does not allow it. */
+    private static byte[] decode(String encoding, byte[] body) throws IOException {
+        if (encoding.isEmpty() || encoding.equalsIgnoreCase("identity") || body.length == 0) {
+            return body;
+        }
+        if (!encoding.equalsIgnoreCase("gzip")) {
+            throw new ProtocolException("the response has the unsupported content encoding " + encoding
+                    + "; make the proxy honor Accept-Encoding");
+        }
+        try (var plain = new GZIPInputStream(new ByteArrayInputStream(body))) {
+            var bytes = plain.readNBytes(DECODED_BYTES_MAX);
+            if (plain.read() >= 0) {
+                throw new ProtocolException("the response expands to more than " + DECODED_BYTES_MAX + " bytes");
+            }
+            return bytes;
+        }
     }
 
     private Map<String, List<String>> headers() throws IOException, InterruptedException {
         var headers = new TreeMap<String, List<String>>(String.CASE_INSENSITIVE_ORDER);
+        List<String> values = null;
         for (var line = line(); !line.isEmpty(); line = line()) {
+            if (values != null && (line.charAt(0) == ' ' || line.charAt(0) == '\t')) { // folded: RFC 9112, 5.2
+                values.add((values.remove(values.size() - 1) + ' ' + line.trim()).trim());
+                continue;
+            }
             int colon = line.indexOf(':');
             if (colon <= 0 || line.charAt(0) <= ' ') {
                 throw new ProtocolException("the response has a malformed header");
             }
-            headers.computeIfAbsent(line.substring(0, colon).trim(), name -> new ArrayList<>(1))
-                    .add(line.substring(colon + 1).trim());
+            values = headers.computeIfAbsent(line.substring(0, colon).trim(), name -> new ArrayList<>(1));
+            values.add(line.substring(colon + 1).trim());
         }
         return headers;
     }

@@ -16,7 +16,6 @@ final class SessionEventFeed implements InterruptibleTask {
     /** Limits how long a node that is cut off from the leader delays grants. */
     private static final Duration POLL = Duration.ofSeconds(5);
 
-    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final String OLDEST = "oldest";
     private static final List<String> LOSSES = List.of("lock.lost", "semaphore.lost", "election.lost");
 
@@ -48,10 +47,10 @@ final class SessionEventFeed implements InterruptibleTask {
             while (session.isAlive()) {
                 try {
                     poll();
-                } catch (ClusterUnavailableException e) {
-                    Thread.sleep(PAUSE.toMillis());
                 } catch (HoldfastException e) {
-                    if (e.code().equals("session-gone")) {
+                    if (e.isTemporary()) {
+                        cluster.pauseBeforeRepeating(Wait.of(Duration.ZERO));
+                    } else if (e.code().equals("session-gone")) {
                         session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
                     } else if (e.code().equals("events-compacted")) {
                         since = OLDEST;

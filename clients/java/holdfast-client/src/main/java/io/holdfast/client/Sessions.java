@@ -54,7 +54,8 @@ final class Sessions {
             try {
                 opened.get();
             } catch (ExecutionException e) {
-                if (e.getCause() instanceof OutcomeUnknownException unknown) { // an unused session expires harmlessly
+                if (e.getCause() instanceof OutcomeUnknownException unknown && !unknown.isMisconfiguration) {
+                    // An unused session expires harmlessly.
                     throw cluster.unavailable("timed out opening a session", unknown.getCause());
                 }
                 throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
@@ -83,7 +84,8 @@ final class Sessions {
         long sent = System.nanoTime();
         var opened = cluster.send(Request.post(Request.path("sessions"), description))
                 .json();
-        var session = new ClientSession(opened.text("session"), Duration.ofMillis(opened.number("ttlMillis", 0)), sent);
+        var session = new ClientSession(
+                opened.requiredText("session"), Duration.ofMillis(opened.number("ttlMillis", 0)), sent);
         session.learnFeatures(opened);
         session.inboxes.setFed(session.hasLockBatches());
         counters.onOpened(session);

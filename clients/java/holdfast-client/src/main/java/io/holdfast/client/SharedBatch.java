@@ -48,7 +48,7 @@ final class SharedBatch {
     }
 
     /** Returns whether a status rejects a whole batch, before any effect, for its size or for one of its items. */
-    static boolean isInvalid(int status) {
+    private static boolean isInvalid(int status) {
         return status == 400 || status == 413;
     }
 }

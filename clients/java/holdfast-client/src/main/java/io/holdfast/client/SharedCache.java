@@ -31,6 +31,7 @@ public final class SharedCache {
     private static final System.Logger LOG = System.getLogger(SharedCache.class.getName());
 
     private static final Duration DEFINE_LIMIT = Duration.ofSeconds(3);
+    private static final int BATCH_MAX = 1_000;
 
     /** Members of a cache's description that are not settings. */
     private static final Set<String> NOT_SETTINGS = Set.of("cache", "version", "birth");
@@ -177,8 +178,7 @@ public final class SharedCache {
     }
 
     /**
-     * Reads up to 1,000 entries in one request. Each read is linearizable, but together they are not a snapshot. JSON
-     * values may be returned without insignificant white space.
+     * Reads entries, up to 1,000 in each request. Each read is linearizable, but together they are not a snapshot.
      *
      * @return the entries that exist, in the order of the keys
      */
@@ -192,16 +192,26 @@ public final class SharedCache {
                 remote.add(key);
             }
         }
-        if (!remote.isEmpty()) {
-            readAll(remote, entries);
-        }
+        BatchParts.of(remote, BATCH_MAX, key -> 3 * key.length()).parts().forEach(part -> readAll(part, entries));
         entries.values().removeIf(Objects::isNull);
         return entries;
     }
 
+    private Batch readBatch(List<String> keys) {
+        var path = requests.path("batch-get");
+        try {
+            return sendBatch(
+                    Request.post(path, Map.of("keys", keys, "base64", true)).readOnly());
+        } catch (HoldfastException e) {
+            if (e.status() != 400) {
+                throw e;
+            }
+            return sendBatch(Request.post(path, Map.of("keys", keys)).readOnly()); // a node of release 0.1.0-M2
+        }
+    }
+
     private void readAll(List<String> keys, Map<String, CacheEntry> entries) {
-        var batch = sendBatch(
-                Request.post(requests.path("batch-get"), Map.of("keys", keys)).readOnly());
+        var batch = readBatch(keys);
         for (var item : batch.results()) {
             var key = item.text("key");
             if (Batch.status(item) == 200) {
@@ -225,14 +235,13 @@ public final class SharedCache {
     }
 
     /**
-     * Writes up to 1,000 entries in one request. The batch is not atomic.
+     * Writes entries, up to 1,000 and about 512 KiB in each request. The batch is not atomic.
      *
      * @throws BatchException if some entries were not written; positions follow the map's iteration order
      */
     public void putAll(Map<String, Content> values, EntryOptions options) {
-        var items = new ArrayList<Map<String, Object>>();
-        values.forEach(
-                (key, value) -> items.add(new Write(key, Objects.requireNonNull(value), options, null).toBatchItem()));
+        var items = new ArrayList<Write>();
+        values.forEach((key, value) -> items.add(new Write(key, Objects.requireNonNull(value), options, null)));
         changeAll("batch-put", items);
     }
 
@@ -259,7 +268,7 @@ public final class SharedCache {
      */
     public long increment(String key, long delta, EntryOptions options) {
         var request = Request.post(requests.path(key) + "/increment" + options.query(), Map.of("by", delta));
-        return Long.parseLong(send(key, options.tag(request)).json().text("value"));
+        return Long.parseLong(send(key, options.tag(request)).json().requiredText("value"));
     }
 
     /** Deletes an entry if it exists. Once this method has returned, no node serves the entry. */
@@ -275,12 +284,14 @@ public final class SharedCache {
     }
 
     /**
-     * Deletes the entries for up to 1,000 distinct keys in one request. The batch is not atomic.
+     * Deletes the entries for distinct keys, up to 1,000 in each request. The batch is not atomic.
      *
      * @throws BatchException if some entries were not deleted
      */
     public void deleteAll(Collection<String> keys) {
-        changeAll("batch-delete", keys.stream().map(key -> Map.of("key", key)).toList());
+        changeAll(
+                "batch-delete",
+                keys.stream().map(key -> new Write(key, null, null, null)).toList());
     }
 
     /** Deletes all entries that have at least one of the given tags. */
@@ -288,11 +299,12 @@ public final class SharedCache {
         send(ANY_KEY, Request.post(Request.path("caches", name, "purge"), Map.of("tags", List.of(tags))));
     }
 
-    private void changeAll(String operation, List<?> items) {
-        if (!items.isEmpty()) {
+    private void changeAll(String operation, List<Write> writes) {
+        BatchParts.of(writes, BATCH_MAX, Write::bytes).send(part -> {
+            var items = part.stream().map(Write::toBatchItem).toList();
             sendBatch(Request.post(requests.path(operation), Map.of("items", items)))
                     .requireSuccess();
-        }
+        });
     }
 
     private Batch sendBatch(Request request) {

@@ -117,9 +117,10 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
                 .filter(deadline -> !deadline.isZero())
                 .min(Comparator.comparingLong(Wait::remainingNanos))
                 .orElse(Wait.of(Duration.ZERO));
-        var request = endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true));
+        var attempts = new ReceiveAttempts(
+                () -> endpoint.receiveRequest(receipts, Map.of("max", calls.size(), "onePerGroup", true)));
         try {
-            return QueueEndpoint.bodyOf(endpoint.cluster().send(request, earliest));
+            return attempts.send(endpoint.cluster(), earliest);
         } catch (ClusterUnavailableException | OutcomeUnknownException e) {
             if (earliest.isZero() || !earliest.isOver()) {
                 throw e;

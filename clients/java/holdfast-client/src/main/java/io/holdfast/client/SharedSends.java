@@ -7,9 +7,6 @@ import java.util.List;
 /** Sends the concurrent messages of one queue in shared batches. */
 final class SharedSends implements Coalescer.Operation<Message, String> {
 
-    /** With Base64 and escapes, a batch stays below 1 MiB, which is a common limit of reverse proxies. */
-    private static final int BATCH_BYTES_MAX = 512 * 1_024;
-
     /** A larger message gains nothing from a batch that would pay for its Base64. */
     private static final int MESSAGE_BYTES_MAX = 64 * 1_024;
 
@@ -38,16 +35,15 @@ final class SharedSends implements Coalescer.Operation<Message, String> {
         var request =
                 endpoint.batchRequest(calls.stream().map(call -> call.item).toList());
         SharedBatch.send(
-                endpoint.cluster(), request, calls, body -> body.objects("messages"), result -> result.text("id"));
+                endpoint.cluster(),
+                request,
+                calls,
+                body -> body.objects("messages"),
+                result -> result.requiredText("id"));
     }
 
     @Override
     public Admission<Message> newBatch() {
-        return batchLimits();
-    }
-
-    /** Returns the limits on the count and the size of the messages in one request. */
-    static Admission<Message> batchLimits() {
         return new Admission<>() {
             private int count;
             private int bytes;
@@ -56,7 +52,7 @@ final class SharedSends implements Coalescer.Operation<Message, String> {
             public boolean tryAdd(Message message) {
                 count++;
                 bytes += message.size();
-                return count <= MessageQueue.BATCH_MAX && bytes <= BATCH_BYTES_MAX;
+                return count <= MessageQueue.BATCH_MAX && bytes <= BatchParts.BYTES_MAX;
             }
         };
     }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,30 @@ interface ApiContract {
                 assertEquals("ü %", each.group());
                 assertEquals(Map.of("tenant", "a+b ü"), each.attributes());
             }
+        }
+    }
+
+    @Test
+    default void batchesMayExceedTheLimitsOfOneRequest() throws InterruptedException {
+        try (var holdfast = servers().client().build()) {
+            var queue = holdfast.queue("bulk");
+            queue.createIfMissing(QueueSettings.defaults().visibility(Duration.ofHours(1)));
+            var ids = queue.sendAll(Collections.nCopies(101, Message.of(new Content("x/y", new byte[30_000]))));
+            var received = new ArrayList<ReceivedMessage>();
+            while (received.size() < 101) {
+                received.addAll(queue.receive(100, Duration.ofSeconds(20)));
+            }
+            assertEquals(ids, received.stream().map(ReceivedMessage::id).toList());
+            queue.acknowledgeAndReceive(received, 1, Duration.ZERO);
+            assertTrue(received.stream().allMatch(ReceivedMessage::isSettled));
+
+            var cache = holdfast.cache("bulk");
+            cache.createIfMissing(CacheSettings.defaults());
+            var values = IntStream.range(0, 1_001).boxed().collect(Collectors.toMap(String::valueOf, Content::json));
+            cache.putAll(values, EntryOptions.defaults());
+            assertEquals(values.keySet(), cache.getAll(values.keySet()).keySet());
+            cache.deleteAll(values.keySet());
+            assertEquals(Map.of(), cache.getAll(values.keySet()));
         }
     }
 

@@ -77,10 +77,10 @@ class BulkSendTest extends FakeNodeFixture {
     }
 
     @Test
-    void oversizedMessageFailsOnlyItsGroup() {
+    void oversizedMessageFailsAlone() {
         node.on(
                 "/batch",
                 call -> node.calls.size() == 1 ? Answer.problem(413, "body-too-large") : acceptAllBut("", call));
-        assertEquals(Set.of(0, 2), failures(messages(3, 600_000)).keySet());
+        assertEquals(Set.of(0), failures(messages(3, 600_000)).keySet());
     }
 }

@@ -128,6 +128,13 @@ class ClusterClientTest {
     }
 
     @Test
+    void responseOfAnIntermediaryIsRetriedAtTheNextNode() {
+        first.on(CHANGE, Answer.json(200, Map.of()).foreign());
+        cluster.send(change());
+        assertEquals(key(first, 0), key(second, 0));
+    }
+
+    @Test
     void retryHonorsRetryAfter() {
         first.on(CHANGE, Answer.problem(429, "overloaded").with("Retry-After", "1"));
         long begin = System.nanoTime();

@@ -72,6 +72,11 @@ public final class FakeNode implements AutoCloseable {
             return new Answer(status, changed, body, missing);
         }
 
+        /** Returns this response as an intermediary would send it. */
+        Answer foreign() {
+            return with("Holdfast-Node", "");
+        }
+
         Answer cutOff() {
             return new Answer(status, headers, body, 10);
         }
@@ -226,6 +231,9 @@ public final class FakeNode implements AutoCloseable {
         }
         if (matches(call, "/acquire")) {
             return held(call.target().replaceAll(".*/locks/(.*)/acquire.*", "$1"), count.incrementAndGet());
+        }
+        if (matches(call, "/messages")) {
+            return Answer.json(201, Map.of("id", "0-1"));
         }
         if (matches(call, "/cluster")) {
             return Answer.json(200, Map.of("node", "n2", "leader", "n1"));

@@ -22,7 +22,7 @@ class HoldfastBuilderTest {
                 "localhost:8081",
                 "127.0.0.1:8081",
                 "ftp://a:1",
-                "http://a:1/path",
+                "http://a:1/api/v1",
                 "http://",
                 "a b",
                 "http://a:80811"

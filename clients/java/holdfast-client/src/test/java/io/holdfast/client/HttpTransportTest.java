@@ -180,6 +180,8 @@ class HttpTransportTest {
     @ValueSource(
             strings = {
                 "SSH-2.0\r\n",
+                "HTTP/1.1 200 OK\r\nContent-Encoding: br\r\nContent-Length: 2\r\n\r\nok",
+                "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: 2\r\n\r\nok",
                 "HTTP/1.1 200 OK\r\nno colon\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nok",
@@ -333,6 +335,46 @@ class HttpTransportTest {
     }
 
     @Test
+    void certificateForAnotherHostEndsAnUnlimitedWaitWithTheReason() throws Exception {
+        try (var secured = new FakeNode(tls);
+                var holdfast = secured.client()
+                        .nodes(secured.address().replace("127.0.0.1", "localhost"))
+                        .tls(tls)
+                        .build()) {
+            var message = assertThrows(
+                            ClusterUnavailableException.class, holdfast.locks().lock("a")::lock)
+                    .getMessage();
+            assertTrue(message.contains("matching localhost"), message);
+        }
+    }
+
+    @Test
+    void plainTextPeerIsATlsMismatch() throws Exception {
+        node = URI.create("https://" + node.getAuthority());
+        var reply = send(change());
+        write(accept(), "HTTP/1.1 400 Bad Request\r\n\r\n");
+        assertTrue(HttpTransport.isTlsMismatch(failure(reply)), failure(reply).toString());
+    }
+
+    @Test
+    void eachAddressOfAHostIsTriedAndAFailedOneLast() throws Exception {
+        try (var healthy = new FakeNode()) {
+            var ports = List.of(
+                    Ports.next(),
+                    server.getLocalPort(),
+                    URI.create(healthy.address()).getPort());
+            transport = new HttpTransport(
+                    () -> null,
+                    (host, port) -> ports.stream()
+                            .map(each -> new InetSocketAddress(host, each))
+                            .toList());
+            idleConnection();
+            assertThrows(HttpTimeoutException.class, () -> transport.send(node, change(), SHORT, Wait.NONE));
+            assertTrue(send(change()).get().isFromNode());
+        }
+    }
+
+    @Test
     void newConnectionUsesTheCurrentTlsContext() throws Exception {
         var context = new AtomicReference<>(SSLContext.getDefault());
         try (var secured = new FakeNode(tls)) {
@@ -347,7 +389,7 @@ class HttpTransportTest {
     @Test
     void firstStatusWaitsForASlowTlsHandshake() throws Exception {
         try (var secured = new FakeNode(tls);
-                var relay = new TcpRelay(secured.address(), 1_200);
+                var relay = new TcpRelay(secured.address(), 2_200);
                 var holdfast = secured.client()
                         .nodes(relay.address().replace("http:", "https:"))
                         .tls(tls)

@@ -44,6 +44,17 @@ class KeyRotationTest extends FakeNodeFixture {
     }
 
     @Test
+    void releaseIsRetriedUntilTheKeyIsAcceptedAgain() {
+        var expired = Answer.problem(401, "unauthenticated");
+        node.on("/events", call -> expired);
+        node.on("/release", expired, expired);
+        assertTrue(lock.tryLock());
+        lock.unlock();
+        Waits.eventually(() ->
+                node.calls("/release").size() == 3 && node.calls("/events").size() > 1);
+    }
+
+    @Test
     void failureOfTheSourceIsRetried() {
         var count = new AtomicInteger();
         connect(node.client().key(() -> {

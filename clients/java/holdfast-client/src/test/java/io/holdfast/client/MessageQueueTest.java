@@ -157,10 +157,17 @@ class MessageQueueTest {
     }
 
     @Test
-    void receiveHasNoIdempotencyKey() throws InterruptedException {
-        node.on("/receive", new Answer(204, Map.of(), new byte[0], 0));
-        assertTrue(queue.receive(10, Duration.ofSeconds(10)).isEmpty());
-        assertEquals("", node.calls("/receive").get(0).header("Idempotency-Key"));
+    void receiveRepeatsItsKeyAndBodyOnceAnAttemptMayHaveTakenMessages() throws InterruptedException {
+        var empty = new Answer(204, Map.of(), new byte[0], 0);
+        node.on("/receive", Answer.problem(503, "no-leader"), Answer.NONE, empty, empty);
+        assertTrue(queue.receive(10, Duration.ofSeconds(20)).isEmpty());
+        assertEquals(
+                List.of("base64, requeue", "base64, requeue", "base64, requeue, retry", "base64, requeue"),
+                node.calls.stream().map(call -> call.header("Prefer")).toList());
+        assertEquals(
+                node.calls.get(1).header("Idempotency-Key"), node.calls.get(2).header("Idempotency-Key"));
+        assertEquals(node.calls.get(1).text(), node.calls.get(2).text());
+        assertEquals(3, node.distinctKeys("/receive"));
     }
 
     @Test

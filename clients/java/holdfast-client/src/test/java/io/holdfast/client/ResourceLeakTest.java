@@ -38,7 +38,8 @@ class ResourceLeakTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nContent-Length: 17\r\n\r\n{\"messages\":[{}]}"})
+    @ValueSource(
+            strings = {"", "HTTP/1.1 200 OK\r\nHoldfast-Node: n1\r\nContent-Length: 17\r\n\r\n{\"messages\":[{}]}"})
     void closeEndsBusyAndIdleConnections(String response) throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var holdfast = Holdfast.connect("http://127.0.0.1:" + server.getLocalPort())) {

@@ -152,8 +152,8 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
 
     @Test
     void batchesStayBelowOneMebibyte() throws Exception {
-        slowly("/messages", call -> Answer.json(201, accepted("")));
-        slowly("/batch", call -> results(call, body -> accepted("")));
+        slowly("/messages", call -> Answer.json(201, accepted("id")));
+        slowly("/batch", call -> results(call, body -> accepted("id")));
         var large = Content.text("x".repeat(65_000));
         repeatUntil(() -> !node.calls("/batch").isEmpty(), thread -> {
             for (var sent : inParallel(2, number -> () -> queue().send(large))) {
