@@ -266,7 +266,7 @@ check_replicas() { # of the cluster in ANSWER
       MATCHING) matching=$((matching + 1)) ;;
       DIVERGED | CONFLICTING)
         check_failed "the replica of $group on $node is $verdict and out of service: the log of $node shows what blocks the rebuild" ;;
-      DISPUTED) check_failed "the replica of $group on $node is DISPUTED: replicas differ and none has a majority; start all nodes" ;;
+      DISPUTED) check_failed "the replica of $group on $node is DISPUTED: replicas differ and none has a majority; start all nodes and run $SELF verify. If it remains, create the file diverged-$group in the data directory of the wrong node, restart it, then restart the correct one" ;;
       *) say "note  the replica of $group on $node is $verdict: it has not been compared with a majority" ;;
     esac
   done < <(replicas node verdict)
