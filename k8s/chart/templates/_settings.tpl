@@ -20,16 +20,16 @@ pod of the previous revision restarts with the previous settings.
 {{- $settings := omit (include "holdfast.settings" . | fromYaml) "HOLDFAST_NODE_ID" "HOLDFAST_NODE_HOST" "HOLDFAST_NODE_DATA_DIR" }}
 {{- range $name, $_ := .Values.secretSettings }}{{ $_ := unset $settings $name }}{{ end }}
 {{- range .Values.extraEnv }}{{ $_ := unset $settings .name }}{{ end }}
-{{- range $source := .Values.extraEnvFrom }}
-{{- $object := lookup "v1" (empty .secretRef | ternary "ConfigMap" "Secret") $.Release.Namespace (.secretRef | default .configMapRef).name }}
-{{- range $name, $_ := $object.data }}{{ $_ := unset $settings (print ($source.prefix | default "") $name) }}{{ end }}
-{{- end }}
+{{- /* With extraEnvFrom, see settings-map.yaml. The next upgrade looks for this variable here. */}}
+{{- if .Values.extraEnvFrom }}{{ $settings = pick $settings "HOLDFAST_CLUSTER_FORMED" }}{{ end }}
 {{- range $name, $value := $settings }}
 - name: {{ quote $name }}
   {{- /* Kubernetes expands $(NAME) in a value, and reads $$ as $. */}}
   value: {{ replace "$" "$$" $value | toJson }}
 {{- end }}
 {{- end }}
+
+{{- define "holdfast.settingsSuffix" }}settings-{{ include "holdfast.settings" . | sha256sum | trunc 10 }}{{ end }}
 
 {{- define "holdfast.grownFromOne" }}{{ if and (eq (int .Values.founders) 1) (gt (int .Values.replicas) 1) }}true{{ end }}{{ end }}
 

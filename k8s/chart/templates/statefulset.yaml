@@ -75,6 +75,8 @@ spec:
               containerPort: 7080
           {{- with .Values.extraEnvFrom }}
           envFrom:
+            - configMapRef:
+                name: {{ $name }}-{{ include "holdfast.settingsSuffix" $ }}
             {{- toYaml . | nindent 12 }}
           {{- end }}
           env:

@@ -18,12 +18,7 @@ class HelmReleaseIT extends OnKubernetes {
 
         assertThat(shell.refusal(UPGRADE + "--set storage.size=20Gi")).contains("--cascade=orphan");
 
-        shell.run("kubectl create configmap -n holdfast own --from-literal=HOLDFAST_ROUTING=redirect");
-        assertThat(shell.run(
-                        UPGRADE + "--dry-run=server --set 'storage.size=5120Mi,extraEnvFrom[0].configMapRef.name=own'"))
-                .as("an equal size is accepted, and extraEnvFrom overrides a setting")
-                .contains("HOLDFAST_CLUSTER_MEMBERS")
-                .doesNotContain("HOLDFAST_ROUTING");
+        shell.run(UPGRADE + "--dry-run=server --set storage.size=5120Mi");
     }
 
     @Test

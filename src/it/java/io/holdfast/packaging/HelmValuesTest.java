@@ -51,7 +51,7 @@ class HelmValuesTest {
             spec.topologySpreadConstraints[0].labelSelector        | {matchLabels={app.kubernetes.io/name=locks}}
             spec.initContainers[0].image                           | registry.example/curl
             spec.containers[0].imagePullPolicy                     | Always
-            spec.containers[0].envFrom[0].secretRef.name           | more
+            spec.containers[0].envFrom[1].secretRef.name           | more
             spec.containers[0].volumeMounts[5].mountPath           | /etc/extra
             spec.volumes[5].configMap.name                         | extra
             """)
@@ -125,8 +125,16 @@ class HelmValuesTest {
                 .contains("{name=HOLDFAST_NODE_REGION, value=eu}")
                 .doesNotContain("topology.kubernetes.io/region");
         assertThat(pod().at("spec.containers[0].env").text()).doesNotContain("ZONE", "REGION");
-        assertThat(pod().at("spec.containers[0].env").text())
-                .contains("value=file:/etc/holdfast/topology/node.properties,file:/etc/extra/more.yaml}");
+        assertThat(customSettings())
+                .containsEntry(
+                        "SPRING_CONFIG_IMPORT",
+                        "file:/etc/holdfast/topology/node.properties,file:/etc/extra/more.yaml");
+    }
+
+    @Test
+    void extraEnvFromCanOverrideTheSettings() {
+        assertThat(customSettings()).containsKey("HOLDFAST_ROUTING");
+        assertThat(pod().at("spec.containers[0].env").text()).doesNotContain("HOLDFAST_ROUTING");
     }
 
     @Test
@@ -281,5 +289,10 @@ class HelmValuesTest {
         var arguments = Stream.concat(
                 Stream.of("template", "prod", chart.toString(), "--namespace", "shop"), Stream.of(options));
         return new RenderedManifests("chart", Yaml.parse(HELM.run(arguments.toArray(String[]::new))));
+    }
+
+    private static Map<String, Object> customSettings() {
+        var name = pod().at("spec.containers[0].envFrom[0].configMapRef.name").text();
+        return custom.object("ConfigMap", name).at("data").asMap();
     }
 }
