@@ -28,10 +28,8 @@ class GrowAndShrinkIT {
 
     private static final boolean SOAK = Boolean.getBoolean("holdfast.soak");
 
-    /**
-     * The number of disk losses. The regular build covers one in the first test, and more in {@link StorageDamageIT}.
-     */
-    private static final int CYCLES = SOAK ? 20 : LoadThrottle.THOROUGH ? 2 : 0;
+    /** The number of disk losses. */
+    private static final int CYCLES = SOAK ? 20 : 2;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
@@ -81,6 +79,7 @@ class GrowAndShrinkIT {
 
     /** The node removed at the end still has pending group moves, which must be reassigned rather than awaited. */
     @Test
+    @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void wipedNodeRejoinsAndCanBeRemovedBeforeItHasAllItsGroups() {
         cluster = failureArtifacts.of(ProcessCluster.open(plan("wipe-and-leave")));
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {

@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SpeedBound;
 import io.holdfast.process.Reply.Answered;
 import java.net.http.HttpClient;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,8 +31,7 @@ import tools.jackson.databind.JsonNode;
  * Uses the default election timeouts. With {@code -Dholdfast.thorough=true} the snapshot size is 30 MB.
  */
 @Timeout(600)
-@Tag(Lane.LOADED)
-class NetworkFaultsIT {
+class NetworkFaultsTrial {
 
     private static final int SNAPSHOT_MEGABYTES = Boolean.getBoolean("holdfast.thorough") ? 30 : 4;
     private static final int MEGABITS = 5;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Leases, timeouts and histories do not depend on the wall clock of any node. */
 @Timeout(600)
-class ClockJumpIT {
+class ClockJumpTrial {
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();
