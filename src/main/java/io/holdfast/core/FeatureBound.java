@@ -30,6 +30,15 @@ public interface FeatureBound {
     /** The level from which a batch of messages keeps the order of each group when the queue is full. */
     int ORDERED_BATCHES = 6;
 
+    /** The level from which tables that grow with use are reclaimed, and shared between principals. */
+    int RECLAMATION = 6;
+
+    /** The level that adds caches without eviction, and views of a prefix. */
+    int CACHE_VIEWS = 6;
+
+    /** The level that adds concurrency and rate limits of queues, topics, and temporary queues. */
+    int TOPICS = 6;
+
     /** The highest feature level that this version supports. */
     int CURRENT = ORDERED_BATCHES;
 
