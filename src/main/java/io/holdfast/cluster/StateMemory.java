@@ -14,4 +14,10 @@ public interface StateMemory {
      * state.
      */
     long refusals();
+
+    /**
+     * How far the state of the group's fullest member is above a percentage of its limit; negative if it is below.
+     * Considers all nodes if this one has no replica of the group. Cheap, and up to two seconds old.
+     */
+    long excessBytes(String group, int percent);
 }

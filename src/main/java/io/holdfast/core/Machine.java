@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * <p>One thread at a time enters a machine. Broken invariants throw {@link IllegalStateException}, which stops the
  * node. See docs/internals/architecture.md.
  */
-public interface Machine<C extends Command> {
+public interface Machine<C extends Command> extends UsageSource {
 
     /** Applies one committed command. */
     CommandOutcome<?> apply(Stamp at, C command);
@@ -46,6 +46,10 @@ public interface Machine<C extends Command> {
     default long heapBytes() {
         return 0;
     }
+
+    /** The default implementation reports nothing. */
+    @Override
+    default void reportUsage(UsageReport report) {}
 
     /** Writes the whole state; equal states write equal rows. */
     void save(RowSink rows);

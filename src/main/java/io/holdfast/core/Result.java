@@ -9,4 +9,13 @@ public interface Result {
     default int parts() {
         return 0;
     }
+
+    /**
+     * Whether this is a rejection that changed nothing and that the client is asked to retry, such as that of a full
+     * queue. It is not stored under the idempotency key of a {@link Request#revised revised} request. Log replay depends
+     * on this value, so it must never change for a released result.
+     */
+    default boolean isTemporary() {
+        return false;
+    }
 }

@@ -10,6 +10,7 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DiskSpace;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class MemoryLimit implements StateMemory {
     private volatile long share = maxBytesOf(MemoryProperties.PERCENT_DEFAULT);
     private volatile long maxBytes = share;
     private volatile long usedBytes;
+    private volatile List<PeerResponse.Capacity> capacities = List.of();
     /** The nodes that have no memory left, each with the message for clients and the log. */
     private volatile Map<String, String> full = Map.of();
 
@@ -137,14 +139,16 @@ public final class MemoryLimit implements StateMemory {
         reports.keySet().retainAll(others.stream().map(ClusterNode::node).collect(Collectors.toSet()));
 
         var without = new HashMap<String, String>();
-        note(without, own());
+        var known = new ArrayList<>(List.of(own()));
         reports.forEach((node, other) -> {
             long due = sizes.entrySet().stream()
                     .filter(size -> isIn(size.getKey(), node))
                     .mapToLong(Map.Entry::getValue)
                     .sum();
-            note(without, other.with(due));
+            known.add(other.with(due));
         });
+        known.forEach(capacity -> note(without, capacity));
+        capacities = List.copyOf(known);
         logChanges(without);
         full = Map.copyOf(without);
     }
@@ -253,5 +257,15 @@ public final class MemoryLimit implements StateMemory {
     @Override
     public long refusals() {
         return refusals.sum();
+    }
+
+    @Override
+    public long excessBytes(String group, int percent) {
+        var here = groups.get().stream().filter(one -> one.name().equals(group)).findAny();
+        return capacities.stream()
+                .filter(node -> here.isEmpty() || isIn(here.get(), node.node()))
+                .mapToLong(node -> node.stateBytes() - node.stateBytesMax() / 100 * percent)
+                .max()
+                .orElse(-maxBytes);
     }
 }

@@ -39,6 +39,11 @@ public abstract class Mutation {
         fingerprinted += more + '\n';
     }
 
+    /** Whether a {@link Result#isTemporary temporary} rejection is stored under its key, as it is during an upgrade. */
+    public final boolean storesTemporaryRejections() {
+        return true;
+    }
+
     /** Marks the response as a replay of an earlier one. */
     public final void replayed() {
         response.setHeader(Api.REPLAYED, "true");
