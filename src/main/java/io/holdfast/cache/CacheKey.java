@@ -28,10 +28,15 @@ public record CacheKey(CacheName cache, String key) implements Comparable<CacheK
      * one group.
      */
     public String rooted() {
+        var tag = hashTag();
+        return cache.value() + '/' + (tag == null ? key : tag);
+    }
+
+    /** The hash tag; null if the key has none. All keys that begin with a tagged key have the same tag. */
+    public @Nullable String hashTag() {
         int from = key.indexOf('{');
         int to = key.indexOf('}', from + 1);
-        var root = from < 0 || to <= from + 1 ? key : key.substring(from + 1, to);
-        return cache.value() + '/' + root;
+        return from < 0 || to <= from + 1 ? null : key.substring(from + 1, to);
     }
 
     /**

@@ -35,6 +35,12 @@ public final class CacheLimits {
     public static final long ENTRY_OVERHEAD = 200;
     /** Rows on one page of a listing. */
     public static final int PAGE_MAX = 1_000;
+
+    /** Entries in the view of a prefix. */
+    public static final int VIEW_ENTRIES_MAX = 1_000;
+
+    /** Total bytes of the keys and values in a view. */
+    public static final int VIEW_BYTES_MAX = 2 << 20;
     /** Nodes that may keep copies; the home of an entry tracks them in a bit set of this size. */
     public static final int NODES_MAX = 64;
 

@@ -108,4 +108,7 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
 
     /** Returns the nodes that may keep copies, with their leases. */
     record Nodes() implements CacheQuery<CacheQueryResult.NodeLeases> {}
+
+    /** Reads all entries whose keys begin with the prefix, with their contents. */
+    record OfPrefix(CacheName cache, String prefix) implements CacheQuery<CacheQueryResult.PrefixEntries> {}
 }

@@ -188,4 +188,21 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
             nodes = List.copyOf(nodes);
         }
     }
+
+    record PrefixEntry(String key, long version, EntryContent content) {}
+
+    /**
+     * The fresh and stale entries of a prefix, ordered by key.
+     *
+     * @param birth identifies the cache; 0 if this data group has no partition of it
+     * @param tooLarge whether the entries exceed the limits of a view, and are omitted
+     * @param validMillis the time until the first entry expires; if not positive, retry as for {@link Kind#DUE}
+     */
+    record PrefixEntries(long birth, List<PrefixEntry> entries, boolean tooLarge, long validMillis)
+            implements CacheQueryResult {
+
+        public PrefixEntries {
+            entries = List.copyOf(entries);
+        }
+    }
 }

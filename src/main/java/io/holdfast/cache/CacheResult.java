@@ -125,6 +125,8 @@ public sealed interface CacheResult extends Result {
         /** Only the backing store can tell whether the entry exists, and it has to be asked first. */
         ELSEWHERE,
         /** The fill lease belongs to another principal. */
-        FILL_FOREIGN
+        FILL_FOREIGN,
+        /** The cache never evicts, and would exceed its size limit. */
+        SIZE_LIMIT
     }
 }

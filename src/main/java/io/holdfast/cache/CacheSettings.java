@@ -25,14 +25,17 @@ public record CacheSettings(
         Backing backing,
         @Since(FeatureBound.REVISED_RULES) boolean clientCopies,
         @Since(FeatureBound.TOPOLOGY) EvictionOrder eviction,
-        @Since(FeatureBound.TOPOLOGY) CopyScope copies) {
+        @Since(FeatureBound.TOPOLOGY) CopyScope copies)
+        implements FeatureBound {
 
     /** The order in which entries are evicted. */
     public enum EvictionOrder {
         /** Entries that are not used go first. */
         USE,
         /** The least recently written entries go first. */
-        WRITTEN
+        WRITTEN,
+        /** No entry is evicted; a full cache refuses to grow. */
+        NONE
     }
 
     /** The nodes that may keep copies of an entry. */
@@ -63,5 +66,18 @@ public record CacheSettings(
         Bounds.check("maxBytes", bytesMax, 1, CacheLimits.BYTES_MAX);
         Bounds.check("jitter", jitterPercent, 0, JITTER_PERCENT_MAX);
         Bounds.checkMillis("negativeTtl", negativeMillis, 1, CacheLimits.WINDOW_MILLIS_MAX);
+        if (eviction == EvictionOrder.NONE && backing != Backing.NONE) {
+            throw new IllegalArgumentException(
+                    "a cache with eviction none keeps all entries itself, so it cannot have a backing store; omit one of them");
+        }
+    }
+
+    public boolean evicts() {
+        return eviction != EvictionOrder.NONE;
+    }
+
+    @Override
+    public int featureLevel() {
+        return evicts() ? FIRST : CACHE_VIEWS;
     }
 }

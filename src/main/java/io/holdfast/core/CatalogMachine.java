@@ -23,6 +23,11 @@ public abstract class CatalogMachine<
 
         /** The sequence number of the definition's last change. */
         long version();
+
+        /** The principal whose {@link Quota} the definition counts towards; null if there is none. */
+        default @Nullable String creator() {
+            return null;
+        }
     }
 
     private static final int ROW_HEAP_BYTES = 300;
@@ -42,6 +47,24 @@ public abstract class CatalogMachine<
     /** Whether a version condition of a command holds for the given definition, which is null if it does not exist. */
     protected static boolean holds(long ifVersion, @Nullable Definition old) {
         return ifVersion == Command.ANY_VERSION || ifVersion == (old == null ? Command.NO_VERSION : old.version());
+    }
+
+    /** Whether the quota forbids another definition. */
+    protected final boolean isExhausted(@Nullable Quota quota) {
+        return quota != null
+                && count() >= quota.max()
+                && definitions.values().stream()
+                                .filter(definition -> quota.principal().equals(definition.creator()))
+                                .count()
+                        >= quota.max();
+    }
+
+    /** The creator of the definition that replaces {@code old}: changing the settings does not transfer it. */
+    protected static @Nullable String creatorOf(@Nullable Definition old, @Nullable Quota quota) {
+        if (old != null) {
+            return old.creator();
+        }
+        return quota == null ? null : quota.principal();
     }
 
     /** Adds the definition, or replaces the one of this name. */

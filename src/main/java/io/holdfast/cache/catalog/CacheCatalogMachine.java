@@ -1,6 +1,7 @@
 package io.holdfast.cache.catalog;
 
 import io.holdfast.cache.CacheName;
+import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.catalog.CacheCatalogCommand.Define;
 import io.holdfast.cache.catalog.CacheCatalogCommand.Delete;
 import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
@@ -13,6 +14,7 @@ import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.Topic;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of the cache catalog: the name and settings of every cache. The entries are in the data groups,
@@ -22,7 +24,7 @@ import io.holdfast.core.Topic;
  *
  * <ul>
  * <li>INV-1 the version of a cache grows whenever its settings change, and a cache's birth is its first version;
- * <li>INV-2 the kind of backing store of a cache never changes;
+ * <li>INV-2 the kind of backing store of a cache never changes, nor whether it evicts;
  * <li>INV-3 {@link #changed} is the sequence of the last step that changed anything.
  * </ul>
  */
@@ -53,17 +55,32 @@ public final class CacheCatalogMachine extends CatalogMachine<CacheCatalogComman
         if (old == null && count() >= CACHES_MAX) {
             return refused(Reason.CACHES_MAX);
         }
-        if (old != null && old.settings().backing() != command.settings().backing()) {
-            return refused(Reason.BACKING_FIXED);
+        if (old == null && isExhausted(command.quota())) {
+            return refused(Reason.QUOTA);
+        }
+        var fixed = old == null ? null : fixedSetting(old.settings(), command.settings());
+        if (fixed != null) {
+            return refused(fixed);
         }
         if (old != null && old.settings().equals(command.settings())) {
             return CommandOutcome.of(new Defined(old.birth(), old.version(), false));
         }
         long birth = old == null ? at.sequence() : old.birth();
-        put(at, new CacheDefinition(command.cache(), command.settings(), birth, at.sequence()));
+        put(
+                at,
+                new CacheDefinition(
+                        command.cache(), command.settings(), birth, at.sequence(), creatorOf(old, command.quota())));
         return CommandOutcome.of(
                 new Defined(birth, at.sequence(), old == null),
                 new CacheCatalogEvent.Defined(command.cache(), at.sequence(), old == null));
+    }
+
+    /** Why a cache cannot change to the new settings; null if it can. */
+    public static @Nullable Reason fixedSetting(CacheSettings old, CacheSettings next) {
+        if (old.backing() != next.backing()) {
+            return Reason.BACKING_FIXED;
+        }
+        return old.evicts() == next.evicts() ? null : Reason.EVICTION_FIXED;
     }
 
     private CommandOutcome<CacheCatalogResult> delete(Stamp at, Delete command) {

@@ -26,6 +26,10 @@ public sealed interface CacheCatalogResult extends Result {
         VERSION_DIFFERS,
         /** The kind of backing store of a cache cannot be changed. */
         BACKING_FIXED,
-        CACHES_MAX
+        CACHES_MAX,
+        /** Eviction cannot be switched on or off. */
+        EVICTION_FIXED,
+        /** The principal has created its maximum number of caches. */
+        QUOTA
     }
 }

@@ -209,6 +209,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheQuery.SelectVictims crowd -> PartitionQueries.crowd(find(crowd.cache()), crowd.limit());
             case CacheQuery.Dirty dirty -> PartitionQueries.dirty(find(dirty.cache()), dirty, nowMillis);
             case CacheQuery.Keys keys -> PartitionQueries.keys(find(keys.cache()), keys);
+            case CacheQuery.OfPrefix(var cache, var prefix) -> PartitionQueries.prefix(find(cache), prefix, nowMillis);
             case CacheQuery.ListPartitions roll -> roll(roll);
             case CacheQuery.Nodes _ -> new CacheQueryResult.NodeLeases(nodes.all());
         };

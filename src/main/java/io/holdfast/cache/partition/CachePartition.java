@@ -184,7 +184,7 @@ final class CachePartition {
 
     /** Whether the partition exceeds its size limit, so that entries should be evicted. */
     boolean isCrowded() {
-        return bytes > bytesMax;
+        return bytes > bytesMax && settings.evicts();
     }
 
     long nextDue() {

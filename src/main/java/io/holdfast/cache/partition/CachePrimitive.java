@@ -92,7 +92,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(6, 1, CacheQuery.ListPartitions.class),
                 new TypeTag<>(7, 1, CacheQuery.Nodes.class),
                 new TypeTag<>(8, 1, CacheQuery.UseEntry.class),
-                new TypeTag<>(9, 1, CacheQuery.SelectUnused.class));
+                new TypeTag<>(9, 1, CacheQuery.SelectUnused.class),
+                new TypeTag<>(10, 1, CacheQuery.OfPrefix.class));
     }
 
     @Override
@@ -105,7 +106,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(5, 1, CacheQueryResult.KeyPage.class),
                 new TypeTag<>(6, 1, CacheQueryResult.PartitionPage.class),
                 new TypeTag<>(7, 1, CacheQueryResult.NodeLeases.class),
-                new TypeTag<>(8, 1, CacheQueryResult.Selection.class));
+                new TypeTag<>(8, 1, CacheQueryResult.Selection.class),
+                new TypeTag<>(9, 1, CacheQueryResult.PrefixEntries.class));
     }
 
     @Override

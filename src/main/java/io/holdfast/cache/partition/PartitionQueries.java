@@ -12,11 +12,14 @@ import io.holdfast.cache.CacheQueryResult.KeyMark;
 import io.holdfast.cache.CacheQueryResult.KeyPage;
 import io.holdfast.cache.CacheQueryResult.Kind;
 import io.holdfast.cache.CacheQueryResult.PartView;
+import io.holdfast.cache.CacheQueryResult.PrefixEntries;
+import io.holdfast.cache.CacheQueryResult.PrefixEntry;
 import io.holdfast.cache.CacheQueryResult.Victims;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.Freshness;
+import io.holdfast.core.Text;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -177,7 +180,7 @@ final class PartitionQueries {
     static Victims crowd(@Nullable CachePartition partition, int limit) {
         var victims = new ArrayList<CacheCommand.Victim>();
         long over = partition == null ? 0 : partition.bytes - partition.bytesMax;
-        if (partition == null || over <= 0) {
+        if (partition == null || !partition.settings.evicts()) {
             return new Victims(victims);
         }
         int looked = 0;
@@ -261,5 +264,28 @@ final class PartitionQueries {
             }
         }
         return new KeyPage(keys, null);
+    }
+
+    static PrefixEntries prefix(@Nullable CachePartition partition, String prefix, long now) {
+        if (partition == null) {
+            return new PrefixEntries(0, List.of(), false, CacheQueryResult.NEVER_EXPIRES);
+        }
+        var entries = new ArrayList<PrefixEntry>();
+        long bytes = 0;
+        long due = EntryRow.NEVER;
+        for (var row : partition.rows.tailMap(prefix, true).values()) {
+            if (!row.key.startsWith(prefix)) {
+                break;
+            }
+            if (row.kind == EntryRow.Kind.PRESENT && !hasEnded(partition, row)) {
+                due = Math.min(due, dueMillis(row, freshUntil(partition, row)));
+                bytes += Text.bytesOf(row.key) + row.size;
+                if (entries.size() == CacheLimits.VIEW_ENTRIES_MAX || bytes > CacheLimits.VIEW_BYTES_MAX) {
+                    return new PrefixEntries(partition.birth, List.of(), true, left(due, now));
+                }
+                entries.add(new PrefixEntry(row.key, row.version, partition.storage.content(row.key)));
+            }
+        }
+        return new PrefixEntries(partition.birth, entries, false, left(due, now));
     }
 }

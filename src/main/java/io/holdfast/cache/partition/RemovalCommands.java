@@ -45,6 +45,9 @@ final class RemovalCommands {
 
     /** Evicts the entries that have not changed. Entries that are waiting to be written back stay. */
     CacheResult evict(CacheCommand.Evict command) {
+        if (!partition.settings.evicts()) {
+            return new CacheResult.Evicted(0);
+        }
         int evicted = 0;
         var entryExpiry = new EntryExpiry(partition);
         for (var victim : command.victims()) {

@@ -12,6 +12,7 @@ import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.partition.EntryRow.Kind;
 import io.holdfast.core.Payload;
+import io.holdfast.core.Text;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ final class WriteCommands {
     private final CachePartition partition;
     private final CacheStepContext step;
 
+    /** The growth of the batch items that are accepted, but not written yet. */
+    private long acceptedBytes;
+
     WriteCommands(CachePartition partition, CacheStepContext step) {
         this.partition = partition;
         this.step = step;
@@ -31,7 +35,7 @@ final class WriteCommands {
 
     CacheResult write(CacheCommand.Write command) {
         var row = partition.current(command.key().key(), step);
-        var refused = refusal(row, command.ifVersion(), command.draft());
+        var refused = refusal(command.key().key(), row, command.ifVersion(), command.draft());
         if (refused == null
                 && command.fill() != null
                 && partition.isVoid(row, command.fill(), command.draft().tags())) {
@@ -72,11 +76,11 @@ final class WriteCommands {
         return ifVersion == CacheCommand.NO_VERSION ? !isShown(row) : ifVersion == versionOf(row);
     }
 
-    private @Nullable Reason refusal(@Nullable EntryRow row, long ifVersion, NewEntry newEntry) {
+    private @Nullable Reason refusal(String key, @Nullable EntryRow row, long ifVersion, NewEntry newEntry) {
         if (isUndecided(row, ifVersion)) {
             return Reason.ELSEWHERE;
         }
-        return holds(row, ifVersion) ? room(row, weight(newEntry.content())) : Reason.VERSION_DIFFERS;
+        return holds(row, ifVersion) ? room(key, row, weight(newEntry.content())) : Reason.VERSION_DIFFERS;
     }
 
     /** Whether the condition depends on an entry's existence, which only the backing store can tell. */
@@ -86,7 +90,13 @@ final class WriteCommands {
     }
 
     /** Checks the size limits for replacing the row with an entry of this size. */
-    private @Nullable Reason room(@Nullable EntryRow row, long weight) {
+    private @Nullable Reason room(String key, @Nullable EntryRow row, long weight) {
+        if (!partition.settings.evicts()) {
+            long growth = growth(key, row, weight);
+            return growth > 0 && partition.bytes + acceptedBytes + growth > partition.bytesMax
+                    ? Reason.SIZE_LIMIT
+                    : null;
+        }
         var full = overflow(row, weight);
         return full == null && partition.isBacklogFull() ? Reason.BACKLOG : full;
     }
@@ -101,6 +111,10 @@ final class WriteCommands {
         long more = weight - (row == null ? 0 : row.bytes());
         long most = partition.bytesMax + Math.max(partition.bytesMax / 4, CacheLimits.ROOM_BYTES_MIN);
         return more > 0 && partition.bytes + more > most ? Reason.FULL : null;
+    }
+
+    private static long growth(String key, @Nullable EntryRow row, long weight) {
+        return Text.bytesOf(key) + weight - (row == null ? 0 : row.bytes());
     }
 
     private static long weight(@Nullable EntryContent content) {
@@ -212,7 +226,7 @@ final class WriteCommands {
     }
 
     private CacheResult count(CacheCommand.Increment command, @Nullable EntryRow row, EntryContent content, long sum) {
-        var reason = room(row, weight(content));
+        var reason = room(command.key().key(), row, weight(content));
         if (reason != null) {
             return refuse(reason, row);
         }
@@ -232,9 +246,11 @@ final class WriteCommands {
         for (var item : command.items()) {
             var row = partition.current(item.key(), step);
             weight += weight(item.draft().content());
-            var reason = refusal(row, item.ifVersion(), item.draft());
-            if (reason == null && room(null, weight) == Reason.FULL) {
-                reason = Reason.FULL;
+            var reason = refusal(item.key(), row, item.ifVersion(), item.draft());
+            if (reason == null && partition.settings.evicts()) {
+                reason = overflow(null, weight);
+            } else if (reason == null) {
+                acceptedBytes += growth(item.key(), row, weight(item.draft().content()));
             }
             refused |= reason != null;
             found.add(new ItemResult(reason == null ? step.sequence() : versionOf(row), !isShown(row), reason));

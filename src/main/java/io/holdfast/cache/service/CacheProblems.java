@@ -7,8 +7,10 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.ClientRenewal;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.cache.catalog.CacheCatalogResult;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemType;
+import io.holdfast.web.RequestInput;
 
 /** The problems that cache operations return, with their remedies. */
 public final class CacheProblems {
@@ -18,6 +20,9 @@ public final class CacheProblems {
     public static final ProblemType ENTRY_ABSENT =
             new ProblemType("entry-absent", 404, "The entry is known not to exist");
     static final ProblemType BACKING_FIXED = new ProblemType("backing-fixed", 409, "The backing store cannot change");
+    static final ProblemType EVICTION_FIXED =
+            new ProblemType("eviction-fixed", 409, "Eviction cannot be switched on or off");
+    static final ProblemType VIEW_TOO_LARGE = new ProblemType("view-too-large", 422, "The view is too large");
     static final ProblemType NOT_A_NUMBER = new ProblemType("not-a-number", 409, "The entry is not a number");
     static final ProblemType NOT_JSON = new ProblemType("not-json", 409, "The entry is not JSON");
     static final ProblemType NUMBER_OVERFLOW = new ProblemType("number-overflow", 409, "The number would overflow");
@@ -150,6 +155,14 @@ public final class CacheProblems {
         };
     }
 
+    static Problem viewTooLarge(String prefix) {
+        return Problem.of(
+                VIEW_TOO_LARGE,
+                "the prefix %s matches more than %d entries or %d bytes; use a longer prefix, or list the keys in pages"
+                        .formatted(
+                                RequestInput.quoted(prefix), CacheLimits.VIEW_ENTRIES_MAX, CacheLimits.VIEW_BYTES_MAX));
+    }
+
     static Problem apart() {
         return Problem.of(
                 KEYS_APART,
@@ -181,6 +194,11 @@ public final class CacheProblems {
             case FULL ->
                 Problem.of(CACHE_FULL, "the cache has no room for " + what + "; delete entries, or raise maxBytes")
                         .retryAfterSeconds(1);
+            case SIZE_LIMIT ->
+                Problem.of(
+                        CACHE_FULL,
+                        "the cache never evicts, and its share of maxBytes in this data group has no room for " + what
+                                + "; delete entries, or raise maxBytes");
             case BACKLOG ->
                 Problem.of(
                                 STORE_BEHIND,
@@ -213,6 +231,12 @@ public final class CacheProblems {
                                 + " does not have the required version; read it again, and retry with its current version");
             case BACKING_FIXED ->
                 Problem.of(BACKING_FIXED, cache + " cannot change its backing store; create another cache");
+            case EVICTION_FIXED ->
+                Problem.of(
+                        EVICTION_FIXED,
+                        cache + " cannot change its eviction to or from none, and an omitted eviction means use;"
+                                + " repeat its current eviction, or create another cache");
+            case QUOTA -> CatalogQuotas.exhausted(CACHE_LIMIT, "cache");
             case CACHES_MAX ->
                 Problem.of(
                                 CACHE_LIMIT,

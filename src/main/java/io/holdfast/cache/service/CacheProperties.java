@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Limits for cache requests on this node.
  *
  * @param fillLease duration of a fill lease, during which no other client is granted one for the entry
- * @param waitersMax how many requests may wait for an entry on this node
+ * @param waitersMax how many requests may wait for an entry or a view on this node
  */
 @ConfigurationProperties("holdfast.cache")
 public record CacheProperties(

@@ -117,11 +117,16 @@ public final class CacheRouter {
 
     /** The cache according to a linearizable read of the catalog. */
     public CacheDefinition current(CacheName cache) {
-        var found = coordinationGroup.read(CACHES, (caches, _) -> caches.find(cache));
+        var found = find(cache);
         if (found == null) {
             throw new ProblemException(CacheProblems.unknown(cache));
         }
         return found;
+    }
+
+    /** Like {@link #current}, but returns null if there is no such cache. */
+    public @Nullable CacheDefinition find(CacheName cache) {
+        return coordinationGroup.read(CACHES, (caches, _) -> caches.find(cache));
     }
 
     /** Whether the group is known to have no partition of an earlier cache of that name. */
@@ -250,6 +255,11 @@ public final class CacheRouter {
     /** Whether all nodes support the revised rules for caches (feature level 4). */
     public boolean hasRevisedRules() {
         return featureLevel.hasRevisedRules();
+    }
+
+    /** Whether all nodes support this feature level. */
+    public boolean supports(int level) {
+        return featureLevel.agreed() >= level;
     }
 
     /**

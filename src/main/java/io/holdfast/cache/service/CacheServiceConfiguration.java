@@ -13,10 +13,13 @@ import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.web.ParallelCalls;
 import io.holdfast.web.StateMeters;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
@@ -76,8 +79,14 @@ class CacheServiceConfiguration {
             CoordinationGroup coordinationGroup,
             CacheRouter cacheRouter,
             EntryAccess entryAccess,
-            CacheProperties properties) {
-        return new EntryReader(coordinationGroup.node(), cacheRouter, entryAccess, properties);
+            CacheProperties properties,
+            WaiterLimit waiters) {
+        return new EntryReader(coordinationGroup.node(), cacheRouter, entryAccess, properties, waiters);
+    }
+
+    @Bean
+    LifecycleStep prefixWatchShutdown(PrefixWatches watches) {
+        return new LifecycleStep(ShutdownPhases.LEAD, watches::start, watches::stop);
     }
 
     @Bean
@@ -98,11 +107,20 @@ class CacheServiceConfiguration {
     }
 
     @Bean
-    MeterBinder cachesMeters(CoordinationGroup coordinationGroup, EntryReader entryReader, FillLeases fillLeases) {
+    MeterBinder cachesMeters(
+            CoordinationGroup coordinationGroup,
+            WaiterLimit waiters,
+            ObjectProvider<PrefixWatches> watches,
+            FillLeases fillLeases) {
         return meters -> {
             new StateMeters(meters, coordinationGroup)
                     .gauge("holdfast.caches", "Caches", CacheCatalogPrimitive.CACHES, CacheCatalogMachine::count);
-            meters.gauge("holdfast.cache.waiters", entryReader, EntryReader::waiting);
+            meters.gauge("holdfast.cache.waiters", waiters, WaiterLimit::waiting);
+            Gauge.builder(
+                            "holdfast.cache.views",
+                            () -> watches.getObject().all().size())
+                    .description("Prefixes that are watched on this node")
+                    .register(meters);
             leases(meters, fillLeases, "granted", FillLeases.Count::granted);
             leases(meters, fillLeases, "pending", FillLeases.Count::pending);
             leases(meters, fillLeases, "void", FillLeases.Count::refused);

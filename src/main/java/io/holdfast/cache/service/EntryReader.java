@@ -11,14 +11,11 @@ import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
-import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Result;
 import io.holdfast.web.Caller;
-import io.holdfast.web.ProblemException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,10 +56,16 @@ public final class EntryReader {
     private final EntryAccess entryAccess;
     private final CacheProperties properties;
     private final Map<CacheKey, Refresh> refreshes = new ConcurrentHashMap<>();
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final WaiterLimit waiters;
 
     /** @param node this node's name */
-    public EntryReader(String node, CacheRouter cacheRouter, EntryAccess entryAccess, CacheProperties properties) {
+    public EntryReader(
+            String node,
+            CacheRouter cacheRouter,
+            EntryAccess entryAccess,
+            CacheProperties properties,
+            WaiterLimit waiters) {
+        this.waiters = waiters;
         this.node = node;
         this.cacheRouter = cacheRouter;
         this.entryAccess = entryAccess;
@@ -79,10 +82,6 @@ public final class EntryReader {
         return node;
     }
 
-    int waiting() {
-        return waiting.get();
-    }
-
     public Read read(CacheDefinition cache, CacheKey key, ReadOptions options) {
         if (options.freshness().onlyIfCached() && !cacheRouter.hasPartition(cache, cacheRouter.homeOf(key))) {
             return new Read(ReadResult.unknown(), false, null, 0, false);
@@ -92,18 +91,7 @@ public final class EntryReader {
         if (read.pendingMillis() == 0 || read.shown() || options.timeout().isZero()) {
             return read;
         }
-        if (waiting.incrementAndGet() > properties.waitersMax()) {
-            waiting.decrementAndGet();
-            throw new ProblemException(CacheProblems.waitersExhausted(properties.waitersMax()));
-        }
-        try {
-            return await(key, options, read);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new NoLeaderException("this node is stopping");
-        } finally {
-            waiting.decrementAndGet();
-        }
+        return waiters.admit(() -> await(key, options, read));
     }
 
     private void begin(CacheDefinition cache, CacheKey key, ReadOptions options) {

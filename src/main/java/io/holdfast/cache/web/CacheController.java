@@ -20,6 +20,7 @@ import io.holdfast.cache.web.CacheResponses.DeletedView;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Command;
 import io.holdfast.web.Api;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
@@ -59,9 +60,15 @@ class CacheController {
     private final CacheRouter cacheRouter;
     private final CacheSummaries summaries;
     private final Eviction eviction;
+    private final CatalogQuotas quotas;
 
     CacheController(
-            CoordinationGroup coordinationGroup, CacheRouter cacheRouter, CacheSummaries summaries, Eviction eviction) {
+            CoordinationGroup coordinationGroup,
+            CacheRouter cacheRouter,
+            CacheSummaries summaries,
+            Eviction eviction,
+            CatalogQuotas quotas) {
+        this.quotas = quotas;
         this.eviction = eviction;
         this.coordinationGroup = coordinationGroup;
         this.cacheRouter = cacheRouter;
@@ -99,7 +106,8 @@ class CacheController {
         if (settings.backing() == Backing.REDIS && !cacheRouter.hasStore()) {
             throw new ProblemException(CacheProblems.noStore(name));
         }
-        return switch (mutation.submit(new Define(name, settings, ifVersion), CacheCatalogResult.class)) {
+        return switch (mutation.submit(
+                new Define(name, settings, ifVersion, quotas.forCaches()), CacheCatalogResult.class)) {
             case Defined defined ->
                 defined(new CacheDefinition(name, settings, defined.birth(), defined.version()), defined);
             case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
@@ -133,7 +141,8 @@ class CacheController {
 
     @DeleteMapping("/{cache}")
     @Operation(operationId = "deleteCache", summary = "Delete a cache and its entries", description = """
-            A cache that is created later under the same name is a new one and starts empty.""")
+            A cache that is created later under the same name is a new one and starts empty. A writer can delete \
+            only the caches that its principal has created.""")
     ResponseEntity<Object> delete(
             @PathVariable String cache,
             @Parameter(description = "The ETag that the cache must have")
@@ -143,7 +152,9 @@ class CacheController {
             CoordinationMutation mutation) {
         var name = name(cache);
         mutation.addToFingerprint(String.valueOf(ifMatch));
-        var command = new Delete(name, ifVersion(name, ifMatch, null));
+        long ifVersion = CatalogQuotas.versionToDelete(
+                "cache", name.value(), ifVersion(name, ifMatch, null), () -> cacheRouter.find(name));
+        var command = new Delete(name, ifVersion);
         return switch (mutation.submit(command, CacheCatalogResult.class)) {
             case Deleted(long birth) -> {
                 // Groups that cannot be reached now drop the cache later: their leader learns of this from the catalog.

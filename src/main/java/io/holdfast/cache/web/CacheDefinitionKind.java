@@ -5,7 +5,6 @@ import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
-import io.holdfast.cache.catalog.CacheCatalogResult.Reason;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cluster.CoordinationGroup;
@@ -65,8 +64,9 @@ final class CacheDefinitionKind implements DefinitionKind<DefineCacheRequest> {
         if (cacheRouter.groupCount() == 0) {
             throw new ProblemException(CacheProblems.noGroups());
         }
-        if (current != null && current.parse().backing() != settings.backing()) {
-            throw new ProblemException(CacheProblems.refused(cache, Reason.BACKING_FIXED));
+        var fixed = current == null ? null : CacheCatalogMachine.fixedSetting(current.parse(), settings);
+        if (fixed != null) {
+            throw new ProblemException(CacheProblems.refused(cache, fixed));
         }
         if (settings.backing() == CacheSettings.Backing.REDIS && !cacheRouter.hasStore()) {
             throw new ProblemException(CacheProblems.noStore(cache));

@@ -46,7 +46,7 @@ final class CacheResponses {
             @Schema(description = "Whether clients may keep copies")
             boolean clientCopies,
 
-            @Schema(description = "The order of eviction: use or written")
+            @Schema(description = "The order of eviction: use, written or none")
             String eviction,
 
             @Schema(description = "Which nodes keep copies: all or leader-region")

@@ -79,6 +79,7 @@ class CacheWebConfiguration {
                 OperationDocs.of("listCaches", CachePageView.class),
                 OperationDocs.of("deleteCache", DeletedView.class).removes(),
                 OperationDocs.of("listCacheEntries", KeyPageView.class),
+                OperationDocs.of("getCacheView", PrefixViewBodies.Body.class),
                 OperationDocs.of("getCacheLine", LineView.class),
                 OperationDocs.of("getCacheStats", StatsView.class),
                 OperationDocs.of("listCacheNodes", NodesView.class),

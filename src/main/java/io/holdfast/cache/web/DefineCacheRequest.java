@@ -48,7 +48,8 @@ record DefineCacheRequest(
 
         @Schema(
                 description =
-                        "What a full cache evicts first: with use, the default, unused entries; with written, the least recently written")
+                        "What a full cache evicts first: with use, the default, unused entries; with written, the least recently written."
+                                + " With none, which is fixed at creation, it refuses to grow instead")
         @Nullable
         String eviction,
 

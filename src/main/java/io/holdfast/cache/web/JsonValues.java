@@ -74,11 +74,12 @@ final class JsonValues {
         }
     }
 
+    /** A value as JSON, and the name of its encoding. */
+    record Encoded(JsonNode value, String encoding) {}
+
     /** @param isBase64 whether to encode any value in base64 */
-    ItemView view(ItemRead.Found found, boolean isBase64) {
-        var readResult = found.entry();
-        var value = found.value();
-        var kind = found.contentType().toLowerCase(Locale.ROOT);
+    Encoded encode(ByteBuffer value, String contentType, boolean isBase64) {
+        var kind = contentType.toLowerCase(Locale.ROOT);
         JsonNode node = !isBase64 && kind.contains("json") ? StoredJson.parse(mapper, value) : null;
         var encoding = node == null ? Encoding.TEXT : Encoding.JSON;
         if (node == null) {
@@ -91,14 +92,20 @@ final class JsonValues {
                                     .toString()
                             : text);
         }
+        return new Encoded(node, RequestInput.word(encoding));
+    }
+
+    ItemView view(ItemRead.Found found, boolean isBase64) {
+        var readResult = found.entry();
+        var encoded = encode(found.value(), found.contentType(), isBase64);
         return new ItemView(
                 found.key(),
                 OK,
                 null,
                 null,
                 Long.toString(readResult.version()),
-                node,
-                RequestInput.word(encoding),
+                encoded.value(),
+                encoded.encoding(),
                 found.contentType(),
                 readResult.tags(),
                 readResult.ageMillis(),

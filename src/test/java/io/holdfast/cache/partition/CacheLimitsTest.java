@@ -1,6 +1,7 @@
 package io.holdfast.cache.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.holdfast.cache.CacheCommand;
@@ -11,12 +12,21 @@ import io.holdfast.cache.CacheCommand.Purge;
 import io.holdfast.cache.CacheCommand.WriteAll;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
+import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.Freshness;
+import io.holdfast.cache.catalog.CacheCatalogCommand;
+import io.holdfast.cache.catalog.CacheCatalogPrimitive;
+import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Payload;
+import io.holdfast.core.Request;
+import io.holdfast.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -143,5 +153,23 @@ class CacheLimitsTest {
 
         assertThat(one.rooted()).isEqualTo(other.rooted());
         assertThat(new CacheKey(CacheFixture.USERS, "a{}b").rooted()).isEqualTo("users/a{}b");
+    }
+
+    @Test
+    void cacheWithoutEvictionIsNotLoggedBeforeAllNodesSupportIt() {
+        var settings = new CacheSettings(
+                1,
+                Freshness.NEVER_EXPIRES,
+                0,
+                1,
+                CacheSettings.Backing.NONE,
+                false,
+                CacheSettings.EvictionOrder.NONE,
+                CacheSettings.CopyScope.ALL);
+        var define = new CacheCatalogCommand.Define(new CacheName("config"), settings, Command.ANY_VERSION);
+        var codec = new Codec(List.of(CacheCatalogPrimitive.CACHES), () -> FeatureBound.TOPOLOGY);
+
+        assertThatExceptionOfType(FeatureMissingException.class)
+                .isThrownBy(() -> codec.encodeRequest(new Request(null, 0, null, define)));
     }
 }

@@ -131,12 +131,22 @@ sealed interface CacheMove {
     private static ConfigureMove make(SeededRandom seededRandom, CacheName cache, boolean tight, int births) {
         long bytesMax = tight ? 2_000_000 + seededRandom.below(4_000_000) : 1 << 30;
         var backing = cache.equals(CACHES.getFirst()) ? Backing.NONE : seededRandom.pick(List.of(Backing.values()));
+        boolean keeps = backing == Backing.NONE && seededRandom.percent(30);
+        var eviction = keeps ? CacheSettings.EvictionOrder.NONE : CacheSettings.EvictionOrder.USE;
         return new ConfigureMove(
                 cache,
                 births,
                 seededRandom.percent(80),
-                new CacheSettings(bytesMax, Freshness.NEVER_EXPIRES, 0, 1_000, backing),
-                bytesMax);
+                new CacheSettings(
+                        bytesMax,
+                        Freshness.NEVER_EXPIRES,
+                        0,
+                        1_000,
+                        backing,
+                        false,
+                        eviction,
+                        CacheSettings.CopyScope.ALL),
+                keeps ? 400 + seededRandom.below(700) : bytesMax);
     }
 
     private static CacheMove batch(SeededRandom seededRandom, CacheName cache) {

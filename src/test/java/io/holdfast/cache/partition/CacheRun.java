@@ -16,6 +16,8 @@ import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.CacheQueryResult.Kind;
 import io.holdfast.cache.CacheQueryResult.PartView;
+import io.holdfast.cache.CacheQueryResult.PrefixEntries;
+import io.holdfast.cache.CacheQueryResult.PrefixEntry;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
@@ -226,7 +228,7 @@ final class CacheRun {
 
     private static List<Victim> crowdOf(NaiveCache cache, int most) {
         var victims = new ArrayList<Victim>();
-        long over = cache.bytes() - cache.bytesMax;
+        long over = cache.settings.evicts() ? cache.bytes() - cache.bytesMax : 0;
         var eldest = cache.entries.entrySet().stream()
                 .sorted((one, other) -> one.getValue().version == other.getValue().version
                         ? one.getKey().compareTo(other.getKey())
@@ -443,9 +445,32 @@ final class CacheRun {
                 compareEntry(cache, key, entryLookup);
             }
         }
+        if (cache != null) {
+            comparePrefix(cache, sequence % 4 == 0 ? "" : "l");
+        }
         if (!isDue()) {
             compareWhole(name, cache);
         }
+    }
+
+    private void comparePrefix(NaiveCache cache, String prefix) {
+        var view = (PrefixEntries) machine.query(new CacheQuery.OfPrefix(cache.cache, prefix), now);
+        if (view.validMillis() <= 0) {
+            same(true, isDue(), "an expired entry waits for a timer step");
+            return;
+        }
+        var expected = new ArrayList<PrefixEntry>();
+        cache.entries.forEach((key, entry) -> {
+            if (key.startsWith(prefix) && entry.kind == Kind.PRESENT) {
+                expected.add(new PrefixEntry(key, entry.version, entry.content));
+            }
+        });
+        long bytes = expected.stream()
+                .mapToLong(entry ->
+                        Utf8.encode(entry.key()).length + entry.content().size())
+                .sum();
+        same(bytes > CacheLimits.VIEW_BYTES_MAX, view.tooLarge(), "too large");
+        same(view.tooLarge() ? List.of() : expected, view.entries(), "view");
     }
 
     private void compareEntry(NaiveCache cache, String key, EntryLookup entryLookup) {

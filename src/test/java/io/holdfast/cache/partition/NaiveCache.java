@@ -98,6 +98,9 @@ final class NaiveCache {
     /** Keys whose state only the backing store knows. */
     final TreeSet<String> onlyStored = new TreeSet<>();
 
+    /** The sizes of the entries that the current command is going to write. */
+    private final Map<String, Long> accepted = new TreeMap<>();
+
     private final Map<String, Long> changed = new LinkedHashMap<>();
     private final Map<String, Long> purged = new LinkedHashMap<>();
     private long cleared = -1;
@@ -160,6 +163,7 @@ final class NaiveCache {
     }
 
     CacheResult apply(CacheCommand command) {
+        accepted.clear();
         return switch (command) {
             case CacheCommand.Write write -> write(write);
             case CacheCommand.Delete delete -> {
@@ -215,6 +219,21 @@ final class NaiveCache {
         return new Refused(reason, versionOf(key));
     }
 
+    private @Nullable Reason room(String key, long weight) {
+        if (settings.evicts()) {
+            return room(had(key), weight);
+        }
+        var sizes = new TreeMap<String, Long>();
+        entries.forEach((other, entry) -> sizes.put(other, entry.bytes(other)));
+        sizes.putAll(accepted);
+        sizes.put(key, weight + key.getBytes(StandardCharsets.UTF_8).length);
+        if (sizes.get(key) > had(key) && sizes.values().stream().reduce(0L, Long::sum) > bytesMax) {
+            return Reason.SIZE_LIMIT;
+        }
+        accepted.put(key, sizes.get(key));
+        return null;
+    }
+
     private @Nullable Reason room(long had, long weight) {
         long most = bytesMax + Math.max(bytesMax / 4, 4 << 20);
         if (weight > had && bytes() + weight - had > most) {
@@ -236,7 +255,7 @@ final class NaiveCache {
         if (isUndecided(key, condition == -2 || condition == 0)) {
             return Reason.ELSEWHERE;
         }
-        return holds(key, condition) ? room(had(key), weight(newEntry)) : Reason.VERSION_DIFFERS;
+        return holds(key, condition) ? room(key, weight(newEntry)) : Reason.VERSION_DIFFERS;
     }
 
     private @Nullable Reason refusal(String key, long condition) {
@@ -278,7 +297,7 @@ final class NaiveCache {
         fills += write.fill() == null ? 0 : 1;
         boolean created = !isShown(key);
         put(key, write.draft());
-        return new CacheResult.Written(at.sequence(), created, bytes() > bytesMax);
+        return new CacheResult.Written(at.sequence(), created, settings.evicts() && bytes() > bytesMax);
     }
 
     private void put(String key, NewEntry newEntry) {
@@ -346,7 +365,7 @@ final class NaiveCache {
                 content == null ? "text/plain" : content.type(),
                 false,
                 new Payload(sum.toString().getBytes(StandardCharsets.US_ASCII)));
-        var reason = room(had(key), 200 + counted.size());
+        var reason = room(key, 200 + counted.size());
         if (reason != null) {
             return refuse(reason, key);
         }
@@ -376,7 +395,7 @@ final class NaiveCache {
                 put(all.items().get(i).key(), all.items().get(i).draft());
             }
         }
-        return new CacheResult.Batched(each, true, bytes() > bytesMax);
+        return new CacheResult.Batched(each, true, settings.evicts() && bytes() > bytesMax);
     }
 
     private CacheResult deleteAll(CacheCommand.DeleteAll all) {
@@ -394,7 +413,7 @@ final class NaiveCache {
                 delete(all.items().get(i).key());
             }
         }
-        return new CacheResult.Batched(each, true, bytes() > bytesMax);
+        return new CacheResult.Batched(each, true, settings.evicts() && bytes() > bytesMax);
     }
 
     private static boolean isUndone(List<ItemResult> each, boolean atomic) {
@@ -474,7 +493,7 @@ final class NaiveCache {
         }
         put(key, entry.copy(), entry.content);
         dirty.remove(key);
-        boolean crowded = bytes() > bytesMax;
+        boolean crowded = settings.evicts() && bytes() > bytesMax;
         timePassed(at.millis());
         return new CacheResult.Written(at.sequence(), true, crowded);
     }
@@ -482,7 +501,7 @@ final class NaiveCache {
     private CacheResult evict(CacheCommand.Evict evict) {
         int count = 0;
         for (var victim : evict.victims()) {
-            if (versionOf(victim.key()) == victim.version() && !dirty.containsKey(victim.key())) {
+            if (settings.evicts() && versionOf(victim.key()) == victim.version() && !dirty.containsKey(victim.key())) {
                 entries.remove(victim.key());
                 if (isBacked()) {
                     onlyStored.add(victim.key());

@@ -11,6 +11,7 @@ import io.holdfast.cache.service.CacheProperties;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryReader;
 import io.holdfast.cache.service.ReadCounters;
+import io.holdfast.cache.service.WaiterLimit;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Access;
@@ -56,7 +57,8 @@ class CacheHitFilterTest {
             @Autowired CacheProperties properties,
             @Autowired ReadCounters readCounters,
             @LocalServerPort int port) {
-        var entryReader = new EntryReader("n1", cacheRouter, new Copied(entryAccess), properties);
+        var entryReader =
+                new EntryReader("n1", cacheRouter, new Copied(entryAccess), properties, new WaiterLimit(properties));
         this.http = new Http(port);
         this.cacheRouter = cacheRouter;
         this.properties = properties;
@@ -227,8 +229,10 @@ class CacheHitFilterTest {
                 throw new NoLeaderException("this node is no member");
             }
         };
-        var filter =
-                new CacheHitFilter(cacheRouter, new EntryReader("n1", cacheRouter, lost, properties), readCounters);
+        var filter = new CacheHitFilter(
+                cacheRouter,
+                new EntryReader("n1", cacheRouter, lost, properties, new WaiterLimit(properties)),
+                readCounters);
 
         assertThat(filtered(filter, request("GET", CACHE + "/entries/text"))).isNull();
     }

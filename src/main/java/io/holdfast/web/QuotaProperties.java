@@ -1,0 +1,23 @@
+package io.holdfast.web;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The shares of one principal in the catalogs.
+ *
+ * @param cachesMax the largest number of caches that one principal has created
+ * @param queuesMax the largest number of queues that one principal has created
+ */
+@ConfigurationProperties("holdfast.security")
+record QuotaProperties(
+        @DefaultValue("500") int cachesMax,
+        @DefaultValue("5000") int queuesMax) {
+
+    QuotaProperties {
+        if (cachesMax < 0 || queuesMax < 0) {
+            throw new IllegalArgumentException(
+                    "holdfast.security.caches-max and holdfast.security.queues-max must be at least 0");
+        }
+    }
+}
