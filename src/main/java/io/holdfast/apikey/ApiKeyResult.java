@@ -12,7 +12,13 @@ public sealed interface ApiKeyResult extends Result {
     /** An unrestricted admin key already exists. */
     record Begun() implements ApiKeyResult {}
 
-    record Refused(Reason reason) implements ApiKeyResult {}
+    record Refused(Reason reason) implements ApiKeyResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.LIVE_MAX || reason == Reason.KEYS_MAX;
+        }
+    }
 
     enum Reason {
         UNKNOWN,

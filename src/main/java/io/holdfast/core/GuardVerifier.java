@@ -11,4 +11,9 @@ public interface GuardVerifier {
     /** Why a request with this guard is rejected; null if the guard holds. The machine may then remember its token. */
     @Nullable
     Rejection refusal(Guard guard);
+
+    /** As {@link #refusal(Guard)}, for the guard of a request that is being applied. */
+    default @Nullable Rejection refusal(Guard guard, Request request) {
+        return refusal(guard);
+    }
 }

@@ -22,6 +22,11 @@ public record LimitConsumer(String kind, String name) {
         return name.isEmpty() ? NONE : new LimitConsumer("principal", name);
     }
 
+    /** The idempotency keys of a principal, with their results. */
+    public static LimitConsumer keysOf(String principal) {
+        return new LimitConsumer("idempotency-keys", principal);
+    }
+
     @Override
     public String toString() {
         return name.isEmpty() ? kind : kind + " " + name;

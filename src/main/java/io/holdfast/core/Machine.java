@@ -47,6 +47,19 @@ public interface Machine<C extends Command> extends UsageSource {
         return 0;
     }
 
+    /**
+     * Whether a command that {@link Command#needsRoom needs room} would add to the current state. One that changes an
+     * existing definition does not, and is accepted even if memory or disk is full.
+     */
+    default boolean growsBy(C command) {
+        return true;
+    }
+
+    /** Reports the resources to which the command would add; by default, those that it names. */
+    default void countGrowth(C command, ResourceCounter counter) {
+        command.countResources(counter);
+    }
+
     /** The default implementation reports nothing. */
     @Override
     default void reportUsage(UsageReport report) {}

@@ -26,6 +26,19 @@ public sealed interface Rejection extends Result {
     /** This group has reached the limit of locks whose fencing tokens it tracks. */
     record FencesExhausted(int limit) implements Rejection {}
 
+    /**
+     * The group may have dropped a higher token of the guard's lock since the guard was checked. The node must check it
+     * again and repeat the request.
+     *
+     * @param highestToken the highest token that the group has seen of any lock
+     */
+    record GuardUnconfirmed(long highestToken) implements Rejection {}
+
+    @Override
+    default boolean isTemporary() {
+        return this instanceof SessionsExhausted;
+    }
+
     static List<TypeTag<Result>> tags() {
         return List.of(
                 new TypeTag<>(240, 1, SessionGone.class),
@@ -34,6 +47,7 @@ public sealed interface Rejection extends Result {
                 new TypeTag<>(243, 1, SessionTaken.class),
                 new TypeTag<>(244, 1, GuardFailed.class),
                 new TypeTag<>(245, 1, FencesExhausted.class),
-                new TypeTag<>(246, 1, SessionForeign.class));
+                new TypeTag<>(246, 1, SessionForeign.class),
+                new TypeTag<>(247, 1, GuardUnconfirmed.class));
     }
 }

@@ -10,13 +10,27 @@ import org.jspecify.annotations.Nullable;
  * @param implicitSession the implicit session to open first, if any
  * @param guard the condition that must hold when the request is applied, otherwise it changes nothing; null if there
  *     is none
+ * @param revised whether the rules of {@link FeatureBound#RECLAMATION} apply: the key is retained for a minimum time, a
+ *     temporary rejection is not stored, and old fencing tokens make room for new ones
+ * @param guardCheckedAt a sequence that the coordination group had reached when it confirmed the guard; 0 if unknown
  */
 public record Request(
         @Nullable IdempotencyKey key,
         long fingerprint,
         @Nullable ImplicitSession implicitSession,
         @Nullable Guard guard,
-        Command command) {
+        Command command,
+        @Since(FeatureBound.RECLAMATION) boolean revised,
+        @Since(FeatureBound.RECLAMATION) long guardCheckedAt) {
+
+    public Request(
+            @Nullable IdempotencyKey key,
+            long fingerprint,
+            @Nullable ImplicitSession implicitSession,
+            @Nullable Guard guard,
+            Command command) {
+        this(key, fingerprint, implicitSession, guard, command, false, 0);
+    }
 
     public Request(
             @Nullable IdempotencyKey key,
@@ -24,5 +38,15 @@ public record Request(
             @Nullable ImplicitSession implicitSession,
             Command command) {
         this(key, fingerprint, implicitSession, null, command);
+    }
+
+    /** The authenticated sender; empty without authentication, and for a node's own requests. */
+    public String principal() {
+        return key == null ? "" : key.principal();
+    }
+
+    /** Whether a retry is executed again after this result, instead of receiving it again. */
+    public boolean isRepeatedAfter(Result result) {
+        return (revised && result.isTemporary()) || result instanceof Rejection.GuardUnconfirmed;
     }
 }

@@ -34,7 +34,15 @@ public sealed interface ElectionResult extends Result {
     /** The leadership is claimed; claiming it again changes nothing. */
     record Claimed(ElectionTerm term) implements ElectionResult {}
 
-    record Refused(Reason reason) implements ElectionResult {}
+    record Refused(Reason reason) implements ElectionResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.CANDIDATES_MAX
+                    || reason == Reason.SESSION_ROWS_MAX
+                    || reason == Reason.ELECTIONS_MAX;
+        }
+    }
 
     /** Why a command was refused. The order is part of the wire format: new reasons are added at the end. */
     enum Reason {

@@ -18,7 +18,13 @@ public sealed interface MemberGroupResult extends Result {
 
     record Left(long version) implements MemberGroupResult {}
 
-    record Refused(Reason reason) implements MemberGroupResult {}
+    record Refused(Reason reason) implements MemberGroupResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.MEMBERS_MAX || reason == Reason.SESSION_ROWS_MAX || reason == Reason.GROUPS_MAX;
+        }
+    }
 
     /** Why a command was refused. The order is part of the wire format: add new reasons at the end. */
     enum Reason {

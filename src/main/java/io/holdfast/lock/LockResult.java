@@ -72,6 +72,11 @@ public sealed interface LockResult extends Result {
         public Refused(Reason reason) {
             this(reason, null);
         }
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.WAITERS_MAX || reason == Reason.SESSION_LOCKS_MAX || reason == Reason.LOCKS_MAX;
+        }
     }
 
     /** Why a command was refused. The order is part of the wire format: new reasons are added at the end. */

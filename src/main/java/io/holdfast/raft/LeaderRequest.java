@@ -178,6 +178,11 @@ final class LeaderRequest {
         return wanted;
     }
 
+    /** Whether an attempt had an unknown outcome, and so may still be applied. */
+    boolean isUncertain() {
+        return uncertain;
+    }
+
     /** The leader that returned the result; null if it was this node. */
     @Nullable
     ClusterNode responder() {

@@ -100,8 +100,14 @@ final class RoutedDataGroup implements DataGroup {
     }
 
     private DataGroupReply submit(Request request, Payload note, LeaderCalls leaderCalls) {
-        return new LeaderRequest(context.by(leaderCalls), context.properties().requestTimeout())
-                .run(proposal(request, note, request.key() != null));
+        var call =
+                new LeaderRequest(context.by(leaderCalls), context.properties().requestTimeout());
+        var reply = call.run(proposal(request, note, request.key() != null));
+        if (call.isUncertain() && !reply.replayed() && request.isRepeatedAfter(reply.result())) {
+            // The rejection was not stored, so it does not stop a delayed attempt.
+            throw new OutcomeUnknownException("an attempt was not confirmed, and its repetition was rejected for now");
+        }
+        return reply;
     }
 
     private LeaderRequest.Task<DataGroupReply> proposal(Request request, Payload note, boolean isRepeatable) {

@@ -144,6 +144,7 @@ public final class Replica {
         var outcomes = new ArrayList<RequestOutcome>(entry.requests().size());
         var events = new ArrayList<Event>();
         last = new Stamp(last.sequence(), Math.max(last.millis(), entry.millis()));
+        idempotencyTable.timePassed(last.millis());
         fireDeadlines(events);
         for (var request : entry.requests()) {
             last = new Stamp(Math.max(last.sequence() + 1, request.command().sequenceMin()), last.millis());
@@ -174,17 +175,20 @@ public final class Replica {
                     : new RequestOutcome(new Rejection.KeyReused(request.key().key()), at.sequence(), false);
         }
         var result = perform(at, request, events);
-        idempotencyTable.remember(at, request.key(), request.fingerprint(), result);
+        if (!request.isRepeatedAfter(result)) {
+            idempotencyTable.remember(new IdempotencyTable.Answered(
+                    request.key(), request.fingerprint(), at.sequence(), at.millis(), result, request.revised()));
+        }
         return new RequestOutcome(result, at.sequence(), false);
     }
 
     private Result perform(Stamp at, Request request, List<Event> events) {
         int first = events.size();
-        var refusal = request.guard() == null ? null : refusal(request.guard());
+        var refusal = request.guard() == null ? null : refusal(request.guard(), request);
         if (refusal != null) {
             return refusal;
         }
-        var principal = request.key() == null ? "" : request.key().principal();
+        var principal = request.principal();
         var implicitSession = request.implicitSession();
         if (implicitSession != null) {
             var opened = sessions.open(at, implicitSession, principal);
@@ -199,10 +203,10 @@ public final class Replica {
         return commandOutcome.result();
     }
 
-    private @Nullable Rejection refusal(Guard guard) {
+    private @Nullable Rejection refusal(Guard guard, Request request) {
         for (var binding : bindings.values()) {
             if (binding.machine() instanceof GuardVerifier fencingGuardCheck) {
-                return fencingGuardCheck.refusal(guard);
+                return fencingGuardCheck.refusal(guard, request);
             }
         }
         throw new IllegalStateException("no primitive of this group checks fencing tokens");
@@ -296,7 +300,7 @@ public final class Replica {
 
     /** The earliest deadline of all primitives, in cluster milliseconds. */
     public OptionalLong nextDeadline() {
-        long earliest = Long.MAX_VALUE;
+        long earliest = idempotencyTable.nextDeadline().orElse(Long.MAX_VALUE);
         for (var binding : bindings.values()) {
             earliest = Math.min(earliest, binding.machine().nextDeadline().orElse(Long.MAX_VALUE));
         }
@@ -314,6 +318,11 @@ public final class Replica {
 
     public int remembered() {
         return idempotencyTable.size();
+    }
+
+    /** How long idempotency keys are retained at the current load. */
+    public long idempotencyWindowMillis(long nowMillis) {
+        return idempotencyTable.windowMillis(nowMillis);
     }
 
     /** The estimated heap size of the whole state, see {@link Machine#heapBytes}. */

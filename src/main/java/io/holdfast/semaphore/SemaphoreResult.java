@@ -52,7 +52,13 @@ public sealed interface SemaphoreResult extends Result {
     /** The grant is claimed; claiming it again changes nothing. */
     record Claimed(FencingToken token) implements SemaphoreResult {}
 
-    record Refused(Reason reason) implements SemaphoreResult {}
+    record Refused(Reason reason) implements SemaphoreResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.WAITERS_MAX || reason == Reason.SESSION_ROWS_MAX || reason == Reason.SEMAPHORES_MAX;
+        }
+    }
 
     /** Why a command was refused. The order is part of the wire format: new reasons are added at the end. */
     enum Reason {

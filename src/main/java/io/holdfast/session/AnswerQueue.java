@@ -5,7 +5,10 @@ import io.holdfast.core.RowCodec;
 import io.holdfast.session.IdempotencyTable.Answered;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +27,17 @@ final class AnswerQueue {
     private static final long NONE = -1;
 
     /** Per-result overhead in a page, in addition to the encoded bytes. */
-    private static final int COLUMN_BYTES = 3 * Long.BYTES + 3 * Integer.BYTES;
+    private static final int COLUMN_BYTES = 3 * Long.BYTES + 4 * Integer.BYTES + 1;
+
+    /** The heap size of one principal's results. */
+    private static final class Share {
+        private final String principal;
+        private long bytes;
+
+        private Share(String principal) {
+            this.principal = principal;
+        }
+    }
 
     /** A page of consecutive results, stored by column. Only the hash links are mutable. */
     private static final class Page {
@@ -33,6 +46,8 @@ final class AnswerQueue {
         private final long[] atMillis = new long[PAGE_ANSWERS];
         private final int[] keyChars = new int[PAGE_ANSWERS];
         private final int[] parts = new int[PAGE_ANSWERS];
+        private final Share[] shares = new Share[PAGE_ANSWERS];
+        private final boolean[] revised = new boolean[PAGE_ANSWERS];
         /** The start offset of each result, followed by the end offset of the last one. */
         private final int[] offsets = new int[PAGE_ANSWERS + 1];
 
@@ -65,6 +80,7 @@ final class AnswerQueue {
 
     private final RowCodec codec;
     private final List<Page> pages = new ArrayList<>();
+    private final Map<String, Share> shares = new LinkedHashMap<>();
 
     /** The number of the newest result in each bucket; there are never more results than buckets. */
     private long[] buckets = emptyBuckets(BUCKETS_MIN);
@@ -73,7 +89,8 @@ final class AnswerQueue {
     private long next;
     private long keyChars;
     private long parts;
-    private long encodedBytes;
+    private long heapBytes;
+    private long revised;
 
     AnswerQueue(RowCodec codec) {
         this.codec = codec;
@@ -106,8 +123,7 @@ final class AnswerQueue {
         }
         var encoded = codec.encodeRecord(answered);
         if (size() == buckets.length) {
-            buckets = emptyBuckets(2 * buckets.length);
-            LongStream.range(first, next).forEach(this::index);
+            rehash(2 * buckets.length);
         }
         int slot = slot(next);
         if (slot == 0) {
@@ -120,6 +136,8 @@ final class AnswerQueue {
         page.atMillis[slot] = answered.atMillis();
         page.keyChars[slot] = key.principal().length() + key.key().length();
         page.parts[slot] = answered.result().parts();
+        page.shares[slot] = shares.computeIfAbsent(key.principal(), Share::new);
+        page.revised[slot] = answered.revised();
         count(page, slot, 1);
         index(next++);
     }
@@ -130,12 +148,28 @@ final class AnswerQueue {
         if (slot(++first) == 0) {
             pages.removeFirst();
         }
+        if (buckets.length > BUCKETS_MIN && size() < buckets.length / 8) {
+            rehash(buckets.length / 2);
+        }
+    }
+
+    private void rehash(int bucketCount) {
+        buckets = emptyBuckets(bucketCount);
+        LongStream.range(first, next).forEach(this::index);
     }
 
     private void count(Page page, int slot, long sign) {
         keyChars += sign * page.keyChars[slot];
         parts += sign * page.parts[slot];
-        encodedBytes += sign * (page.offsets[slot + 1] - page.offsets[slot]);
+        revised += page.revised[slot] ? sign : 0;
+        int encoded = page.offsets[slot + 1] - page.offsets[slot];
+        long bytes = sign * (encoded + encoded / 16 + COLUMN_BYTES + Long.BYTES);
+        heapBytes += bytes;
+        var share = page.shares[slot];
+        share.bytes += bytes;
+        if (share.bytes == 0) {
+            shares.remove(share.principal);
+        }
     }
 
     private void index(long number) {
@@ -166,6 +200,16 @@ final class AnswerQueue {
         return pages.getFirst().atMillis[slot(first)];
     }
 
+    /** Whether any of the results is that of a revised request. */
+    boolean hasRevised() {
+        return revised > 0;
+    }
+
+    /** Passes each principal with its part of {@link #heapBytes}. */
+    void forEachPrincipal(ObjLongConsumer<String> action) {
+        shares.values().forEach(share -> action.accept(share.principal, share.bytes));
+    }
+
     /** The total length of all principals and keys. */
     long keyChars() {
         return keyChars;
@@ -178,7 +222,7 @@ final class AnswerQueue {
 
     /** The estimated heap size. It depends only on the stored results, so it is the same on every replica. */
     long heapBytes() {
-        return encodedBytes + encodedBytes / 16 + (long) size() * (COLUMN_BYTES + Long.BYTES);
+        return heapBytes;
     }
 
     private Page page(long number) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Guard;
 import io.holdfast.core.Rejection;
+import io.holdfast.core.Request;
+import io.holdfast.session.SessionCommand;
 import io.holdfast.testing.Rows;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class FencingTokenTableTest {
@@ -44,5 +47,42 @@ class FencingTokenTableTest {
         assertThat(marks.refusal(NEW)).isEqualTo(new Rejection.FencesExhausted(FencingTokenTable.LOCKS_MAX));
         assertThat(marks.refusal(new Guard("lock-0", 2))).isNull();
         assertThat(marks.lockCount()).isEqualTo(FencingTokenTable.LOCKS_MAX);
+    }
+
+    private static @Nullable Rejection refusal(FencingTokenTable table, Guard guard, long checkedAt) {
+        var command = new SessionCommand.AdvanceSequence(0);
+        return table.refusal(guard, new Request(null, 0, null, guard, command, true, checkedAt));
+    }
+
+    /** Replaces all marks by ones with tokens from 100 on. */
+    private void overflow() {
+        for (int i = 0; i <= FencingTokenTable.LOCKS_MAX; i++) {
+            assertThat(refusal(marks, new Guard("order-" + i, 100 + i), 0)).isNull();
+        }
+        assertThat(marks.lockCount()).isEqualTo(FencingTokenTable.LOCKS_MAX);
+    }
+
+    @Test
+    void aDelayedRequestIsNotAcceptedAfterItsSuccessorWasDropped() {
+        marks.refusal(NEW);
+        overflow();
+        var rows = new Rows();
+        marks.save(rows);
+        var restored = new FencingTokenTable();
+        restored.load(rows.source(), 1);
+
+        var unconfirmed = new Rejection.GuardUnconfirmed(100 + FencingTokenTable.LOCKS_MAX);
+        assertThat(refusal(marks, OLD, NEW.token() - 1)).isEqualTo(unconfirmed);
+        assertThat(refusal(restored, OLD, NEW.token() - 1)).isEqualTo(unconfirmed);
+        assertThat(restored.refusal(OLD)).isEqualTo(unconfirmed);
+        assertThat(restored.heapBytes()).isEqualTo(marks.heapBytes());
+    }
+
+    @Test
+    void aLongHeldTokenIsAcceptedIfItWasCheckedSinceTheFloor() {
+        overflow();
+
+        assertThat(refusal(marks, NEW, 100)).isNull();
+        assertThat(refusal(marks, NEW, 99)).isInstanceOf(Rejection.GuardUnconfirmed.class);
     }
 }

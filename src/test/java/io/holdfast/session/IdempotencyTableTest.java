@@ -16,6 +16,7 @@ import io.holdfast.testing.Rows;
 import io.holdfast.wire.Codec;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class IdempotencyTableTest {
@@ -165,5 +166,56 @@ class IdempotencyTableTest {
 
     private static IdempotencyKey key(String key) {
         return new IdempotencyKey("", key);
+    }
+
+    private void rememberRevised(long millis, IdempotencyKey key, Result result) {
+        memo.remember(new IdempotencyTable.Answered(key, 42, ++sequence, millis, result, true));
+    }
+
+    /** The benchmark's highest rate is 6,629 lock cycles of two requests each. */
+    @Test
+    void keyIsRetainedForTheMinimumTimeAt14000RequestsPerSecond() {
+        rememberRevised(0, FIRST, DONE);
+        for (long i = 1; i <= 14 * IdempotencyTable.KEPT_MILLIS_MIN; i++) {
+            rememberRevised(i / 14, key(new UUID(0, i).toString()), DONE);
+        }
+        assertThat(memo.find(FIRST)).isNotNull();
+        assertThat(memo.heapBytes()).isLessThan(64L << 20);
+
+        memo.timePassed(IdempotencyTable.KEPT_MILLIS_MIN + 1);
+
+        assertThat(memo.find(FIRST)).isNull();
+        assertThat(memo.windowMillis(IdempotencyTable.KEPT_MILLIS_MIN + 1)).isEqualTo(IdempotencyTable.KEPT_MILLIS_MIN);
+    }
+
+    @Test
+    void batchesDoNotDisplaceARecentKeyAndExpireWithoutFurtherRequests() {
+        rememberRevised(0, FIRST, DONE);
+        assertThat(memo.windowMillis(0)).isEqualTo(KEPT_MILLIS);
+        for (int i = 0; i < 200; i++) {
+            rememberRevised(i, key("batch" + i), listing(1_000));
+        }
+        var rows = new Rows();
+        memo.save(rows);
+        var loaded = new IdempotencyTable(CODEC);
+        loaded.load(rows.source());
+        loaded.remember(new Stamp(++sequence, 11_000), key("unrevised"), 42, DONE);
+        assertThat(loaded.find(FIRST)).isNotNull();
+
+        memo.timePassed(memo.nextDeadline().orElseThrow());
+        assertThat(memo.size()).isEqualTo(PARTS_MAX / 1_000);
+
+        memo.timePassed(memo.nextDeadline().orElseThrow());
+        assertThat(memo.nextDeadline()).isEmpty();
+        assertThat(memo.heapBytes()).isZero();
+    }
+
+    @Test
+    void timeAloneRemovesNothingBeforeTheUpgrade() {
+        remember(0, FIRST);
+
+        memo.timePassed(2 * KEPT_MILLIS);
+
+        assertThat(memo.find(FIRST)).isNotNull();
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.web.routing;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.web.Api;
@@ -32,6 +33,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     private IdempotencyKey key;
     private @Nullable Supplier<byte[]> canonicalBody;
     private boolean canonicalPreferred;
+    private boolean revised;
     private byte @Nullable [] canonicalBytes;
 
     BufferedRequest(HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard) {
@@ -62,6 +64,16 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
             throw new IllegalStateException("cannot replace the client's idempotency key " + key.key());
         }
         key = other;
+    }
+
+    /** Selects the rules for all commands of this request. */
+    void useFeatureLevel(int agreed) {
+        revised = agreed >= FeatureBound.RECLAMATION;
+    }
+
+    /** See {@link io.holdfast.core.Request#revised}. */
+    boolean isRevised() {
+        return revised;
     }
 
     public boolean isAnsweredAnywhere() {

@@ -115,7 +115,9 @@ public final class CoordinationBatch {
                     bufferedRequest.fingerprint("", content),
                     null,
                     bufferedRequest.guard(),
-                    command.get());
+                    command.get(),
+                    bufferedRequest.isRevised(),
+                    0);
         } catch (ProblemException e) {
             item.refuse(e.problem());
         }

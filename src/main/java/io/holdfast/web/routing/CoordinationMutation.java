@@ -82,7 +82,14 @@ public final class CoordinationMutation extends Mutation {
     }
 
     private Request request(long fingerprint, @Nullable ImplicitSession implicitSession, Command command) {
-        return new Request(bufferedRequest.key(), fingerprint, implicitSession, bufferedRequest.guard(), command);
+        return new Request(
+                bufferedRequest.key(),
+                fingerprint,
+                implicitSession,
+                bufferedRequest.guard(),
+                command,
+                bufferedRequest.isRevised(),
+                0);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.holdfast.web.routing;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.core.Command;
-import io.holdfast.core.Guard;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;
@@ -14,8 +13,9 @@ import io.holdfast.web.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Base64;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +32,23 @@ public final class DataGroupMutation extends Mutation {
     /** Longer idempotency keys are hashed, so that appending a part name does not exceed the maximum key length. */
     private static final int KEY_LENGTH_MAX = 96;
 
+    private static final long UNCHECKED = -1;
+
     private final RandomIds randomIds;
-    private final List<CurrentTokenCheck> tokens;
+    private final GuardChecks guardChecks;
     private final JsonInput json;
-    private boolean checked;
+    private volatile long guardCheckedAt = UNCHECKED;
 
     DataGroupMutation(
             BufferedRequest bufferedRequest,
             HttpServletResponse response,
             RandomIds randomIds,
-            List<CurrentTokenCheck> tokens,
+            GuardChecks guardChecks,
             JsonInput json) {
         super(bufferedRequest, response);
         this.json = json;
         this.randomIds = randomIds;
-        this.tokens = tokens;
+        this.guardChecks = guardChecks;
     }
 
     public HttpServletRequest request() {
@@ -119,13 +121,9 @@ public final class DataGroupMutation extends Mutation {
      */
     public void check() {
         var guard = bufferedRequest.guard();
-        if (guard == null || checked) {
-            return;
+        if (guard != null && guardCheckedAt == UNCHECKED) {
+            guardCheckedAt = guardChecks.confirm(guard);
         }
-        if (tokens.stream().noneMatch(check -> check.admits(guard))) {
-            throw new ProblemException(problem(new Rejection.GuardFailed(guard)));
-        }
-        checked = true;
     }
 
     /**
@@ -151,19 +149,25 @@ public final class DataGroupMutation extends Mutation {
         var named = part.isEmpty()
                 ? key
                 : new IdempotencyKey(key.principal(), partOf(key.key()) + IdempotencyKey.PART + part);
-        DataGroupReply reply = commit(
-                group,
-                fingerprint -> submitter.apply(new Request(named, fingerprint, null, guard(), command)),
-                DataGroupReply::result);
+        LongFunction<DataGroupReply> attempt = fingerprint -> submitter.apply(logRequest(named, fingerprint, command));
+        var reply = commit(group, attempt, DataGroupReply::result);
+        if (reply.result() instanceof Rejection.GuardUnconfirmed(long highestToken)) {
+            guardChecks.issued(highestToken);
+            guardCheckedAt = guardChecks.confirm(Objects.requireNonNull(bufferedRequest.guard()));
+            reply = commit(group, attempt, DataGroupReply::result);
+        }
         accept(group, reply.sequence(), reply.result());
         return reply;
     }
 
-    private @Nullable Guard guard() {
-        if (bufferedRequest.guard() != null && !checked) {
+    private Request logRequest(IdempotencyKey key, long fingerprint, Command command) {
+        var guard = bufferedRequest.guard();
+        if (guard != null && guardCheckedAt == UNCHECKED) {
             throw new IllegalStateException("the guard was not checked");
         }
-        return bufferedRequest.guard();
+        boolean revised = bufferedRequest.isRevised();
+        return new Request(
+                key, fingerprint, null, guard, command, revised, revised && guard != null ? guardCheckedAt : 0);
     }
 
     static String partOf(String key) {

@@ -4,6 +4,7 @@ import io.holdfast.core.Rejection;
 import io.holdfast.core.Result;
 import io.holdfast.web.Api;
 import io.holdfast.web.Caller;
+import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
@@ -41,7 +42,7 @@ public abstract class Mutation {
 
     /** Whether a {@link Result#isTemporary temporary} rejection is stored under its key, as it is during an upgrade. */
     public final boolean storesTemporaryRejections() {
-        return true;
+        return !bufferedRequest.isRevised();
     }
 
     /** Marks the response as a replay of an earlier one. */
@@ -108,12 +109,16 @@ public abstract class Mutation {
                                         + ": the lock was lost or released; nothing was changed")
                         .with("lock", guard.lock())
                         .with("token", Long.toString(guard.token()));
+            case Rejection.GuardUnconfirmed _ ->
+                CapacityProblems.overloaded(
+                        "the fencing token could not be confirmed in time; nothing was changed, try again");
             case Rejection.FencesExhausted(int limit) ->
                 Problem.of(
                                 ProblemType.FENCE_LIMIT,
                                 "tokens of " + limit
                                         + " locks are stored in this group, which is the limit; nothing was"
-                                        + " changed, and If-Fence cannot name any additional lock")
+                                        + " changed, and If-Fence cannot name any additional lock"
+                                        + " until all nodes are upgraded")
                         .with("limit", limit);
             case Rejection.SessionsExhausted(int limit) ->
                 Problem.of(

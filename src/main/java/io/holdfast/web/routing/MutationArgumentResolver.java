@@ -1,6 +1,7 @@
 package io.holdfast.web.routing;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.web.RandomIds;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -17,7 +18,8 @@ public final class MutationArgumentResolver implements HandlerMethodArgumentReso
     private final CoordinationGroup coordinationGroup;
     private final CoordinationMutation.Dependencies dependencies;
     private final RandomIds randomIds;
-    private final List<CurrentTokenCheck> tokens;
+    private final GuardChecks guardChecks;
+    private final FeatureLevel featureLevel;
     private final JsonInput json;
 
     public MutationArgumentResolver(
@@ -25,12 +27,14 @@ public final class MutationArgumentResolver implements HandlerMethodArgumentReso
             CoordinationMutation.Dependencies dependencies,
             RandomIds randomIds,
             List<CurrentTokenCheck> tokens,
-            JsonInput json) {
+            JsonInput json,
+            FeatureLevel featureLevel) {
         this.coordinationGroup = coordinationGroup;
         this.dependencies = dependencies;
         this.json = json;
         this.randomIds = randomIds;
-        this.tokens = List.copyOf(tokens);
+        this.guardChecks = new GuardChecks(tokens);
+        this.featureLevel = featureLevel;
     }
 
     @Override
@@ -50,12 +54,13 @@ public final class MutationArgumentResolver implements HandlerMethodArgumentReso
             throw new IllegalStateException(
                     "the request was not buffered by the routing filter: " + parameter.getMethod());
         }
+        bufferedRequest.useFeatureLevel(featureLevel.agreed());
         if (parameter.getParameterType() == CoordinationMutation.class) {
             return new CoordinationMutation(bufferedRequest, response, coordinationGroup, dependencies);
         }
         if (!bufferedRequest.isAnsweredAnywhere()) {
             throw new IllegalStateException("the path is not below an AnyNodeCollection: " + parameter.getMethod());
         }
-        return new DataGroupMutation(bufferedRequest, response, randomIds, tokens, json);
+        return new DataGroupMutation(bufferedRequest, response, randomIds, guardChecks, json);
     }
 }

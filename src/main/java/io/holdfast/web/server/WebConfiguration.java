@@ -196,7 +196,8 @@ class WebConfiguration {
             CoordinationMutation.Dependencies dependencies,
             RandomIds randomIds,
             ObjectProvider<CurrentTokenCheck> tokens,
-            JsonInput json) {
+            JsonInput json,
+            FeatureLevel featureLevel) {
         return new WebMvcConfigurer() {
             @Override
             public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
@@ -205,7 +206,8 @@ class WebConfiguration {
                         dependencies,
                         randomIds,
                         tokens.stream().toList(),
-                        json));
+                        json,
+                        featureLevel));
             }
 
             /** Last, after the access checks, so that unauthorized callers learn nothing about parameters. */
