@@ -35,6 +35,8 @@ class MirrorConfiguration {
     MirrorStore mirrorStore(
             RedisConnectionFactory factory, CircuitBreakerRegistry breakers, MirrorProperties properties) {
         var config = CircuitBreakerConfig.custom()
+                // An open breaker would also stop the removals that free memory.
+                .ignoreException(MirrorStore::isOutOfMemory)
                 .slidingWindowSize(CALLS)
                 .minimumNumberOfCalls(CALLS)
                 .permittedNumberOfCallsInHalfOpenState(1)

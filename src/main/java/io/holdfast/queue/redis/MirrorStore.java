@@ -37,6 +37,11 @@ final class MirrorStore {
         Unreachable(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
+
+        /** Whether Redis refused a write because it has reached its memory limit. Removals still work. */
+        boolean isFull() {
+            return isOutOfMemory(this);
+        }
     }
 
     /**
@@ -107,6 +112,12 @@ final class MirrorStore {
 
             throw new Unreachable(why, e);
         }
+    }
+
+    /** Before version 7, Redis puts the position in the script in front of the error. */
+    static boolean isOutOfMemory(Throwable failure) {
+        return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage())
+                .contains("OOM command not allowed");
     }
 
     /** The id of the cluster whose queues the mirror has; empty if it has none. */

@@ -89,13 +89,14 @@ final class MirrorWorker implements QueueMirrorControl {
             mirror.forget();
             incarnation = seen;
         }
-        become(State.KEEPING, found, "");
+        boolean unfinished = false;
         try {
-            return mirror.round();
+            unfinished = mirror.round();
         } catch (ClusterException e) {
             LOG.debug("mirror: update failed: {}", e.getMessage());
-            return false;
         }
+        become(State.KEEPING, found, "");
+        return unfinished;
     }
 
     private void become(State next, String whose, String why) {

@@ -10,10 +10,10 @@ import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.cluster.RaftRole;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQuery.ListShards;
-import io.holdfast.queue.QueueQueryResult.ShardMark;
 import io.holdfast.queue.Shard;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,13 +36,17 @@ final class QueueMirror {
     private final MirroredQueues queues;
     private final InstantSource clock;
 
-    private final Map<Shard, ShardMirror> shards = new TreeMap<>();
+    /** The shards of each group that this node leads. */
+    private final Map<String, Map<Shard, ShardMirror>> shards = new TreeMap<>();
     /** The log sequence of each group at which it was completely mirrored. */
     private final Map<String, Long> mirroredAt = new TreeMap<>();
 
     private final Map<String, Long> written = new TreeMap<>();
     private long catalogChanged = -1;
     private long catalogNanos;
+
+    /** Whether Redis has refused a write of the current round for lack of memory. */
+    private boolean isFull;
 
     final LongAdder added = new LongAdder();
     final LongAdder removed = new LongAdder();
@@ -71,9 +75,10 @@ final class QueueMirror {
     /** Updates the mirror once from all groups that this node leads; returns whether more work is pending. */
     boolean round() {
         var views = coordinationGroup.view().groups();
-        writeSequences(views);
+        isFull = false;
+        continueIfFull(() -> writeSequences(views));
         if (coordinationGroup.leads()) {
-            mirrorCatalog();
+            continueIfFull(this::mirrorCatalog);
         }
         boolean unfinished = false;
         for (int number = 0; number < groups.count(); number++) {
@@ -82,9 +87,25 @@ final class QueueMirror {
                 unfinished |= mirror(group, sequence(group.name(), views));
             } else {
                 mirroredAt.remove(group.name());
+                shards.remove(group.name());
             }
         }
+        if (isFull) {
+            throw new MirrorStore.Unreachable("it is out of memory; raise its maxmemory, or consume messages", null);
+        }
         return unfinished;
+    }
+
+    /** A refused write must not end the round, whose removals free memory. */
+    private void continueIfFull(Runnable write) {
+        try {
+            write.run();
+        } catch (MirrorStore.Unreachable e) {
+            if (!e.isFull()) {
+                throw e;
+            }
+            isFull = true;
+        }
     }
 
     private void writeSequences(List<RaftGroupView> views) {
@@ -120,6 +141,8 @@ final class QueueMirror {
             return false;
         }
         boolean unfinished = false;
+        var known = shards.computeIfAbsent(group.name(), _ -> new TreeMap<>());
+        var deleted = new HashSet<>(known.keySet());
         try {
             @Nullable Shard next = ListShards.FIRST;
             while (next != null) {
@@ -128,22 +151,25 @@ final class QueueMirror {
                     return false;
                 }
                 for (var mark : page.shards()) {
-                    unfinished |= mirror(group, mark);
+                    deleted.remove(mark.shard());
+                    unfinished |= mirror(
+                            group, known.computeIfAbsent(mark.shard(), shard -> new ShardMirror(shard, store, clock)));
                 }
                 next = page.next();
             }
         } catch (ClusterException _) {
             return false;
         }
+        deleted.forEach(known::remove);
         if (!unfinished) {
             mirroredAt.put(group.name(), sequence);
         }
         return unfinished;
     }
 
-    private boolean mirror(DataGroup group, ShardMark mark) {
-        var round = shards.computeIfAbsent(mark.shard(), shard -> new ShardMirror(shard, store, clock))
-                .round(group);
+    private boolean mirror(DataGroup group, ShardMirror shard) {
+        var round = shard.round(group);
+        isFull |= round.full();
         added.add(round.added());
         removed.add(round.removed());
         return round.unfinished();

@@ -29,12 +29,16 @@ final class ShardMirror {
     /** Maximum number of pages in one update, so that shards take turns. */
     private static final int PAGES = 20;
 
+    /** Half the distance between the message numbers of two clusters; a log entry spans 1,024 numbers. */
+    private static final long RESTORED_DISTANCE = QueueRestore.SEQUENCE_GAP * 512;
+
     /**
      * The result of one update.
      *
      * @param unfinished whether more work is pending
+     * @param full whether Redis had no memory for more messages
      */
-    record Round(long added, long removed, boolean unfinished) {}
+    record Round(long added, long removed, boolean unfinished, boolean full) {}
 
     private final Shard shard;
     private final MirrorStore store;
@@ -51,6 +55,9 @@ final class ShardMirror {
 
     private long end;
 
+    /** Entries up to this number were exempt from the last removal pass. */
+    private long spared;
+
     ShardMirror(Shard shard, MirrorStore store, InstantSource clock) {
         this.shard = shard;
         this.store = store;
@@ -64,7 +71,7 @@ final class ShardMirror {
             throw moved(group);
         }
         if (!view.exists()) {
-            return new Round(0, 0, false);
+            return new Round(0, 0, false, false);
         }
         if (view.birth() != birth) {
             // A new queue of the same name. Messages of the old one are still in the stream, but not in the counters of
@@ -74,15 +81,25 @@ final class ShardMirror {
             removing = -1;
         }
         long added = 0;
-        boolean more = true;
-        for (int page = 0; page < PAGES && more; page++) {
-            var rows = rowsAfter(group, last);
-            more = !rows.isEmpty();
-            added += more ? add(rows) : 0;
+        long pending = -1;
+        boolean full = false;
+        try {
+            for (int page = 0; page < PAGES && pending != 0; page++) {
+                var rows = rowsAfter(group, last);
+                pending = rows.isEmpty() ? 0 : rows.getFirst().number();
+                added += rows.isEmpty() ? 0 : add(rows);
+            }
+        } catch (MirrorStore.Unreachable e) {
+            if (!e.isFull()) {
+                throw e;
+            }
+            full = true;
         }
-        // Messages are removed only after all others have been added, because the stream may have the last copy.
-        long removed = more ? 0 : remove(group, removedFrom(view.counts()));
-        return new Round(added, removed, more || removing >= 0);
+        // The entries from which the shard was restored stay until all their copies have been added.
+        long restored = Math.max(0, pending - RESTORED_DISTANCE);
+        long gone = removedFrom(view.counts());
+        long removed = remove(group, gone, restored);
+        return new Round(added, removed, pending != 0 || removing >= 0 || gone != removedAt || spared > 0, full);
     }
 
     private static long removedFrom(Counts counts) {
@@ -140,14 +157,23 @@ final class ShardMirror {
         return new NoLeaderException(group.name() + " has moved away from this node");
     }
 
-    private long remove(DataGroup group, long gone) {
-        if (removing < 0) {
-            if (gone == removedAt || last == 0) {
-                return 0;
-            }
-            return beginPass(group, gone);
+    private long remove(DataGroup group, long gone, long restored) {
+        if (removing >= 0) {
+            return continuePass(group);
         }
-        return continuePass(group);
+        if (gone == removedAt && restored >= spared) {
+            return 0;
+        }
+        if (last == 0) {
+            // An earlier leader may have added messages.
+            last = store.add(shard, 0, List.of());
+        }
+        if (last == 0) {
+            removedAt = gone;
+            spared = 0;
+            return 0;
+        }
+        return beginPass(group, gone, restored);
     }
 
     /**
@@ -155,14 +181,16 @@ final class ShardMirror {
      * confirmed by a majority after that number was read, so the local replica has received all messages up to it, and
      * those that it does not have were deleted.
      */
-    private long beginPass(DataGroup group, long gone) {
+    private long beginPass(DataGroup group, long gone, long restored) {
         end = last;
         var unused = group.confirmTerm();
         var oldest = peek(group, 0, 1, false);
         long first = oldest.isEmpty() ? end + 1 : Math.min(oldest.getFirst().message(), end + 1);
+        long trimmed = restored == 0 ? store.removeBefore(shard, first) : 0;
         removing = gone;
-        cursor = first - 1;
-        return store.removeBefore(shard, first) + continuePass(group);
+        spared = restored;
+        cursor = restored == 0 ? first - 1 : restored;
+        return trimmed + continuePass(group);
     }
 
     private long continuePass(DataGroup group) {

@@ -22,10 +22,12 @@ import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
+import io.lettuce.core.RedisClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -363,5 +365,59 @@ class MirrorTest {
         assertThat(cluster.mirrored()).isEmpty();
         assertThat(cluster.store.queues()).isEmpty();
         assertThat(cluster.store.sequences()).isEmpty();
+    }
+
+    @Test
+    void aFullRedisIsEmptiedWhileAdditionsFail() {
+        cluster.define(QueueSettings.DEFAULT);
+        var numbers = send(5);
+        cluster.mirror();
+        limitMemory("1");
+        var later = send(1);
+        numbers.forEach(number -> cluster.ask(new Cancel(JOBS, number)));
+
+        cluster.worker.run();
+
+        assertThat(cluster.mirrored()).isEmpty();
+        assertThat(cluster.worker.view().state()).isEqualTo(State.UNREACHABLE);
+        limitMemory("0");
+        cluster.mirror();
+        assertThat(cluster.mirrored()).isEqualTo(later);
+        assertThat(cluster.worker.view().state()).isEqualTo(State.KEEPING);
+    }
+
+    @Test
+    void aFullRedisKeepsRestoredMessagesUntilTheirCopiesAreAdded() {
+        cluster.define(QueueSettings.DEFAULT);
+        var numbers = send(5);
+        cluster.mirror();
+        lose("new");
+        restore();
+        limitMemory("1");
+
+        cluster.worker.run();
+
+        assertThat(cluster.mirrored()).isEqualTo(numbers);
+        limitMemory("0");
+        cluster.mirror();
+        assertThat(cluster.mirrored()).hasSize(5).doesNotContainAnyElementsOf(numbers);
+    }
+
+    @Test
+    void aNewLeaderEmptiesTheStreamOfAnEmptyShard() {
+        cluster.define(QueueSettings.DEFAULT);
+        var numbers = send(5);
+        cluster.mirror();
+        numbers.forEach(number -> cluster.ask(new Cancel(JOBS, number)));
+
+        new ShardMirror(JOBS, cluster.store, InstantSource.system()).round(cluster.group(JOBS));
+
+        assertThat(cluster.mirrored()).isEmpty();
+    }
+
+    private void limitMemory(String bytes) {
+        try (var client = RedisClient.create("redis://127.0.0.1:" + redis.port())) {
+            client.connect().sync().configSet("maxmemory", bytes);
+        }
     }
 }
