@@ -52,6 +52,7 @@ final class PropertyCheck {
                 }
             }
         }
+        findings.errors().addAll(RedisUrlCheck.errors(environment));
         return findings;
     }
 

@@ -1,0 +1,46 @@
+package io.holdfast.startup;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** Finds Redis credentials that have no effect: given a URL, Spring Boot uses only those in the URL. */
+final class RedisUrlCheck {
+
+    private static final String PREFIX = "spring.data.redis.";
+
+    private RedisUrlCheck() {}
+
+    static List<String> errors(Environment environment) {
+        var settings = Binder.get(environment);
+        var url = settings.bind(PREFIX + "url", String.class).orElseGet(() -> "");
+        if (url.isEmpty()) {
+            return List.of();
+        }
+        var credentials = credentials(url);
+        int colon = credentials.indexOf(':');
+        return Stream.of(
+                        Map.entry(PREFIX + "username", credentials.substring(0, Math.max(0, colon))),
+                        Map.entry(PREFIX + "password", credentials.substring(colon + 1)))
+                .filter(used -> {
+                    var given = settings.bind(used.getKey(), String.class).orElseGet(() -> "");
+                    return !given.isEmpty() && !given.equals(used.getValue());
+                })
+                .map(used -> used.getKey() + " has no effect with " + PREFIX + "url; put it into the URL, or set "
+                        + PREFIX + "host and port instead of the URL")
+                .toList();
+    }
+
+    private static String credentials(String url) {
+        try {
+            return Objects.requireNonNullElse(new URI(url).getUserInfo(), "");
+        } catch (URISyntaxException _) {
+            return ""; // Spring Boot reports the URL
+        }
+    }
+}

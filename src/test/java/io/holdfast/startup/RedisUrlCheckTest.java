@@ -1,0 +1,39 @@
+package io.holdfast.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class RedisUrlCheckTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis://127.0.0.1:1, password, true",
+        "redis://:other@127.0.0.1:1, password, true",
+        "redis://:other@127.0.0.1:1, username, true",
+        "redis://:given@127.0.0.1:1, password, false",
+        "redis://given@127.0.0.1:1, password, false",
+        "redis://given:other@127.0.0.1:1, username, false"
+    })
+    void aCredentialIsReportedExactlyIfSpringIgnoresIt(String url, String name, boolean ignored) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class))
+                .withPropertyValues("spring.data.redis.url=" + url, "spring.data.redis." + name + "=given")
+                .run(context -> {
+                    var used = context.getBean(DataRedisConnectionDetails.class);
+                    var findings = new PropertyCheck(KnownProperties.load()).check(context.getEnvironment());
+
+                    assertThat("given".equals(name.equals("password") ? used.getPassword() : used.getUsername()))
+                            .isNotEqualTo(ignored);
+                    assertThat(findings.errors())
+                            .filteredOn(error -> error.startsWith("spring.data.redis." + name))
+                            .hasSize(ignored ? 1 : 0)
+                            .noneMatch(error -> error.contains("given"));
+                });
+    }
+}
