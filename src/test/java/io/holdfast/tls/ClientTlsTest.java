@@ -153,6 +153,30 @@ class ClientTlsTest {
         }
     }
 
+    @Test
+    @Order(3)
+    void cancelledWaitsLeaveTheirConnectionOpen() throws Exception {
+        try (var client = trusting("ours", Version.HTTP_2);
+                var holder = trusting("ours", Version.HTTP_1_1)) {
+            var lock = "/api/v1/locks/cancelled";
+            var held = send(holder, at(lock + "/acquire").POST(BodyPublishers.ofString("{\"owner\":\"a\"}")));
+            send(client, at("/readyz").GET());
+            var acquire = at(lock + "/acquire")
+                    .POST(BodyPublishers.ofString("{\"owner\":\"w\",\"wait\":\"20s\",\"mode\":\"S\"}"))
+                    .build();
+            var waiting = IntStream.range(0, STREAMS)
+                    .mapToObj(_ -> client.sendAsync(acquire, BodyHandlers.ofString()))
+                    .toList();
+            Eventually.until(() -> lockState(holder, lock).contains("\"waiterCount\":" + STREAMS));
+
+            waiting.stream().skip(1).forEach(request -> request.cancel(true));
+            Thread.sleep(500); // there is no signal that the cancellations have arrived
+            release(holder, lock, held.body());
+
+            assertThat(waiting.getFirst().join().statusCode()).isEqualTo(200);
+        }
+    }
+
     private String lockState(HttpClient client, String lock) {
         try {
             return send(client, at(lock).GET()).body().replace(" ", "");

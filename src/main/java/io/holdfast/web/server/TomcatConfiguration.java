@@ -18,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 class TomcatConfiguration {
 
+    /** One more than the credit for a request's headers, so that a flood of cancelled requests still counts as abuse. */
+    private static final int RESET_OVERHEAD = 21;
+
     /** Runs last, because Spring Boot sets an error report valve of its own. */
     private record ProblemReports(String node, JsonMapper mapper)
             implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
@@ -26,7 +29,7 @@ class TomcatConfiguration {
         public void customize(TomcatServletWebServerFactory factory) {
             factory.setProtocol(HttpProtocol.class.getName());
             factory.addContextCustomizers(this::report);
-            factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::carryOutAllStreams);
+            factory.addConnectorCustomizers(ProblemReports::passSlashes, ProblemReports::allowLongPolls);
         }
 
         /** Keeps encoded slashes and backslashes encoded: they are part of a name. */
@@ -39,10 +42,13 @@ class TomcatConfiguration {
          * Handles all streams of an HTTP/2 connection at once. By default only 20 of 100 are: requests that wait for a lock
          * would block the one that releases it.
          */
-        private static void carryOutAllStreams(Connector connector) {
+        private static void allowLongPolls(Connector connector) {
             for (var protocol : connector.findUpgradeProtocols()) {
                 if (protocol instanceof Http2Protocol http2) {
                     http2.setMaxConcurrentStreamExecution((int) http2.getMaxConcurrentStreams());
+                    // Tomcat closes a connection whose resets outweigh its requests. By default, four cancelled polls
+                    // do.
+                    http2.setOverheadResetFactor(RESET_OVERHEAD);
                 }
             }
         }
