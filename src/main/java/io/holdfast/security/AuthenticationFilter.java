@@ -7,13 +7,16 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
+import io.holdfast.web.routing.DisconnectDetection;
 import io.holdfast.web.routing.ForwardSignature;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.EOFException;
 import java.io.IOException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.authentication.BadCredentialsException;
@@ -23,6 +26,7 @@ final class AuthenticationFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
     private static final String BEARER = "Bearer ";
+    private static final Set<String> MAY_WAIT = Set.of("GET", "HEAD", "POST");
 
     private final transient Credentials credentials;
     private final transient Audit audit;
@@ -42,7 +46,25 @@ final class AuthenticationFilter extends HttpFilter {
         } else {
             Caller.ANYBODY.at(request.getRemoteAddr()).make(request);
         }
-        chain.doFilter(request, response);
+        // The node that forwards a request has its credentials, and verifies them again.
+        if (required && request.getHeader(Api.CALLER) == null && MAY_WAIT.contains(request.getMethod())) {
+            whileAuthenticated(request, response, chain);
+        } else {
+            chain.doFilter(request, response);
+        }
+    }
+
+    private void whileAuthenticated(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        var guarded = new ReauthenticatingResponse(request, response, () -> caller(request));
+        DisconnectDetection.disconnectUnless(request, guarded::isAuthenticated);
+        try {
+            chain.doFilter(request, guarded);
+        } catch (EOFException | ProblemException e) {
+            guarded.finish();
+            throw e;
+        }
+        guarded.finish();
     }
 
     /** Whether the request has credentials, or none are required. */

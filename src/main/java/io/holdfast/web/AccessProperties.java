@@ -2,10 +2,12 @@ package io.holdfast.web;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -36,6 +38,21 @@ public record AccessProperties(
         REQUIRED
     }
 
+    private static final class SecretEncodingException extends IllegalArgumentException implements ExitCodeGenerator {
+
+        private static final long serialVersionUID = 1L;
+        private static final int CONFIGURATION_REFUSED = 78;
+
+        private SecretEncodingException(Path file) {
+            super(file + " is binary or encoded in UTF-16; save it as UTF-8 text");
+        }
+
+        @Override
+        public int getExitCode() {
+            return CONFIGURATION_REFUSED;
+        }
+    }
+
     public boolean isRequired() {
         return authentication == Authentication.REQUIRED;
     }
@@ -47,7 +64,9 @@ public record AccessProperties(
 
     /** The configured value; null if there is none. */
     public @Nullable String firstKey() {
-        return from(adminKey, adminKeyFile);
+        // A byte order mark stays part of the cluster secret, which must be the same for all releases.
+        var key = from(adminKey, adminKeyFile);
+        return key == null ? null : key.replace("\ufeff", "").strip();
     }
 
     private static @Nullable String from(@Nullable String value, @Nullable Path file) {
@@ -59,6 +78,8 @@ public record AccessProperties(
         }
         try {
             return Files.readString(file, StandardCharsets.UTF_8).strip();
+        } catch (CharacterCodingException _) {
+            throw new SecretEncodingException(file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

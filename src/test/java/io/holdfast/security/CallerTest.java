@@ -51,4 +51,16 @@ class CallerTest {
         assertThat(refused.code()).isEqualTo("unauthenticated");
         assertThat(refused.detail()).contains("Authorization");
     }
+
+    @Test
+    void callerEndpointReturnsTheRemainingLifetimeOfTheKey() {
+        var admin = Tenant.admin(http);
+        var made = admin.post("/api/v1/keys", "{\"principal\":\"hourly\",\"role\":\"reader\",\"ttl\":\"1h\"}");
+
+        var me = http.get(ME, "X-Api-Key", made.string("token"));
+
+        assertThat(me.json().path("remainingMillis").asLong()).isBetween(3_000_000L, 3_600_000L);
+        assertThat(admin.get(ME).json().has("remainingMillis")).isFalse();
+        assertThat(admin.get("/actuator/prometheus").text()).containsPattern("\nholdfast_keys_expiring\\S* \\d");
+    }
 }

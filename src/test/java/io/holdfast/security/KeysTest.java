@@ -61,7 +61,7 @@ class KeysTest {
         var revoked = admin.delete(KEYS + "/" + tenant.key());
 
         assertThat(revoked.string("state")).isEqualTo("REVOKED");
-        // A node caches a key for one second.
+        // The documented delay.
         Thread.sleep(1_050);
         assertThat(tenant.get(CLUSTER).status()).isEqualTo(401);
     }

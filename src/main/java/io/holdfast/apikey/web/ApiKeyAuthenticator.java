@@ -18,14 +18,14 @@ import org.springframework.stereotype.Component;
 
 /**
  * Authenticates API keys with this node's copy of the state. Only if the copy lacks a key is it read linearizably,
- * because a node that has just started lags behind and would reject valid keys. Results are cached for a second, so a
- * node accepts a revoked key until its copy has caught up, and for up to a second more. A node that is cut off from the
+ * because a node that has just started lags behind and would reject valid keys. Results are cached for 500 ms, so a
+ * node accepts a revoked key until its copy has caught up, and for up to 500 ms more. A node that is cut off from the
  * cluster does not learn of the revocation, but cannot commit anything either.
  */
 @Component
 final class ApiKeyAuthenticator implements TokenAuthenticator {
 
-    static final long CACHED_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long CACHED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
      * A cached lookup. Unknown keys are cached too; the cache is cleared when it holds more entries than there can be

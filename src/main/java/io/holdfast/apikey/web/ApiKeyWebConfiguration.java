@@ -8,10 +8,12 @@ import io.holdfast.apikey.web.ApiKeyResponses.NewKeyView;
 import io.holdfast.apikey.web.ApiKeyResponses.PageView;
 import io.holdfast.apikey.web.ApiKeyResponses.RevokedView;
 import io.holdfast.apikey.web.CallerController.CallerView;
+import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.web.StateMeters;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -50,5 +52,22 @@ class ApiKeyWebConfiguration {
     MeterBinder keyMeters(CoordinationGroup coordinationGroup) {
         return meters -> new StateMeters(meters, coordinationGroup)
                 .gauge("holdfast.keys", "API keys", KEYS, ApiKeyMachine::count);
+    }
+
+    @Bean
+    MeterBinder keyExpiryMeter(CoordinationGroup coordinationGroup) {
+        return meters -> Gauge.builder(
+                        "holdfast.keys.expiring", coordinationGroup, ApiKeyWebConfiguration::expiringKeys)
+                .description("API keys that expire soon and have no successor")
+                .register(meters);
+    }
+
+    private static double expiringKeys(CoordinationGroup coordinationGroup) {
+        try {
+            return coordinationGroup.readLocal(KEYS, (keys, now) ->
+                    (double) KeyExpiry.countExpiring(keys.list("", null, Integer.MAX_VALUE), now));
+        } catch (ClusterException _) {
+            return Double.NaN;
+        }
     }
 }

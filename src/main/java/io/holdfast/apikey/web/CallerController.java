@@ -1,6 +1,12 @@
 package io.holdfast.apikey.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.apikey.ApiKeyId;
+import io.holdfast.apikey.ApiKeyMachine;
+import io.holdfast.apikey.ApiKeyPrimitive;
 import io.holdfast.cluster.BuildCommit;
+import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.StateReader;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.Api;
@@ -43,12 +49,19 @@ class CallerController {
             String commit,
 
             @Schema(description = "The highest feature level that the responding node supports")
-            int featureLevel) {}
+            int featureLevel,
+
+            @Schema(description = "The remaining lifetime of the API key; absent if it never expires, and for a JWT")
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable
+            Long remainingMillis) {}
 
     private final AccessProperties access;
     private final ServerVersion version;
+    private final CoordinationGroup coordinationGroup;
 
-    CallerController(AccessProperties access, ServerVersion version) {
+    CallerController(AccessProperties access, ServerVersion version, CoordinationGroup coordinationGroup) {
+        this.coordinationGroup = coordinationGroup;
         this.access = access;
         this.version = version;
     }
@@ -66,6 +79,18 @@ class CallerController {
                 access.isRequired(),
                 version.text(),
                 BuildCommit.current().orElse(null),
-                FeatureBound.CURRENT);
+                FeatureBound.CURRENT,
+                remainingMillis(caller.keyId()));
+    }
+
+    private @Nullable Long remainingMillis(String keyId) {
+        if (keyId.isEmpty() || keyId.startsWith(Caller.JWT)) {
+            return null;
+        }
+        StateReader<ApiKeyMachine, @Nullable Long> remaining = (keys, now) -> {
+            var key = keys.find(ApiKeyId.parse(keyId));
+            return key == null || key.expiresMillis() == 0 ? null : Math.max(0, key.expiresMillis() - now);
+        };
+        return coordinationGroup.readLocal(ApiKeyPrimitive.KEYS, remaining);
     }
 }

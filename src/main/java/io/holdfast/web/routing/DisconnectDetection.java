@@ -4,6 +4,7 @@ import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
@@ -17,6 +18,7 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 public final class DisconnectDetection {
 
     private static final String CONNECTION = DisconnectDetection.class.getName();
+    private static final String CONDITION = CONNECTION + ".condition";
 
     /**
      * The index of a Tomcat request note, from the range reserved for applications. Tomcat itself uses the second
@@ -45,11 +47,19 @@ public final class DisconnectDetection {
         }
     }
 
+    /** Makes the client count as disconnected once the condition is false, for example when its key is revoked. */
+    public static void disconnectUnless(HttpServletRequest request, BooleanSupplier condition) {
+        request.setAttribute(CONDITION, condition);
+    }
+
     /**
      * Whether the client is still connected and has not cancelled the request (HTTP/2), as far as this node knows. Call it from
      * the thread that handles the request, after the body was read.
      */
     public static boolean isClientThere(HttpServletRequest request) {
+        if (request.getAttribute(CONDITION) instanceof BooleanSupplier condition && !condition.getAsBoolean()) {
+            return false;
+        }
         // HTTP/2: Tomcat reads the connection all the time, and sets this attribute on requests that were cancelled.
         if (request.getAttribute(RequestDispatcher.ERROR_EXCEPTION) != null) {
             return false;
