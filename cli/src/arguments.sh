@@ -132,6 +132,25 @@ parse_arguments() { # command, description of the operand or nothing, arguments.
   require_path_safe "$NAME"
 }
 
+# Sets REST to the arguments without the first --. In the last position it separates nothing, and is an operand.
+operands() {
+  REST=()
+  while [ $# -gt 1 ] && [ "$1" != -- ]; do REST+=("$1"); shift; done
+  [ $# -le 1 ] || shift
+  REST+=("$@")
+}
+
+# For commands that would report success after taking -y for a name.
+reject_short_options() { # command, arguments...
+  local word
+  for word in "${@:2}"; do
+    case $word in
+      --) return 0 ;;
+      -[A-Za-z]*) misused "$1: unknown option '$word'; put a name that begins with a dash after --" ;;
+    esac
+  done
+}
+
 option() { # name; prints its value in OPTIONS, "yes" if it takes none, or nothing
   local given
   for given in ${OPTIONS[@]+"${OPTIONS[@]}"}; do
@@ -154,10 +173,13 @@ dispatch() { # command, action, arguments...
 }
 
 # Like dispatch, for an action whose first argument is the name of a resource.
-dispatch_named() { # queue or cache, action, arguments...
+dispatch_named() { # queue, topic or cache, action, arguments...
   local kind=$1 action=$2
   shift 2
-  [ "${1:-}" != -- ] || shift
+  case $SYNOPSIS in
+    *'[--'*) [ "${1:-}" != -- ] || shift ;; # the action parses its own options
+    *) operands "$@"; set -- ${REST[@]+"${REST[@]}"} ;;
+  esac
   [ -n "${1:-}" ] || misused "$kind $action: specify a $kind"
   require_path_safe "$1"
   ASKED=$(nodes_to_ask)
@@ -171,8 +193,8 @@ parse_output_option() { # command and its arguments; sets REST, and OUTPUT
     status\ * | locks\ * | who\ * | why\ * | unlock\ * | semaphores\ * | elections\ *) ;;
     deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ * | version\ *) ;;
     'queue list' | 'queue stats' | 'queue describe' | 'cache list' | 'cache stats' | 'cache describe' | 'keys list') ;;
-    'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume') ;;
-    'backup inspect') [ $# -gt 4 ] || return 0 ;;
+    'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume' | 'topic describe') ;;
+    'backup inspect' | 'cache view' | 'cache watch') [ $# -gt 4 ] || return 0 ;;
     'cache line') [ $# -gt 5 ] || return 0 ;;
     *) return 0 ;;
   esac

@@ -75,25 +75,25 @@ stream_backup() {
 
 # Downloads to a temporary file, and renames it when it is complete.
 backup_save() { # file
-  local part=$1.part node
+  local node
   if [ "$1" = - ]; then stream_backup; return; fi
   [ ! -e "$1" ] || fail "$1 already exists: choose another file name"
-  (umask 077 && : >"$part") 2>/dev/null || fail "cannot write $part"
   ASKED=$(nodes_to_ask)
+  PARTIAL=$(mktemp -- "$1.part.XXXXXX" 2>/dev/null) || fail "cannot write $1"
+  trap 'rm -f -- "$PARTIAL"' EXIT
   for node in $ASKED; do
-    STATUS=$(download_backup "$node" -o "$part" -w '%{http_code}') || STATUS=000
+    STATUS=$(download_backup "$node" -o "$PARTIAL" -w '%{http_code}') || STATUS=000
     if [ "$STATUS" = 200 ]; then
-      mv -- "$part" "$1"
+      mv -- "$PARTIAL" "$1"
       format_backup_size "$(($(wc -c <"$1") / 1024))"
       say "Saved the cluster in $1, $SIZE."
       return
     fi
     # Do not mistake a partial download for an error response.
-    ANSWER=$(head -c 4096 -- "$part" | tr -d '\000')
+    ANSWER=$(head -c 4096 -- "$PARTIAL" | tr -d '\000')
     case $ANSWER in '{'*) ;; *) ANSWER="" ;; esac
     is_ambiguous || break
   done
-  rm -f -- "$part"
   fail_request "nothing was saved"
 }
 

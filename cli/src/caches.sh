@@ -1,8 +1,9 @@
 # Caches and their entries.
 
 cache() {
+  case ${1:-} in delete | purge) reject_short_options "cache $1" "${@:2}" ;; esac
   case ${1:-} in
-    create | set | keys | get | put | purge | line | stats) dispatch_named cache "$@" ;;
+    create | set | keys | get | put | purge | line | stats | view | watch) dispatch_named cache "$@" ;;
     *) dispatch cache "$@" ;;
   esac
 }
@@ -32,6 +33,32 @@ cache_keys() {
   pages "/caches/$(encoded "$1")/entries?limit=500${2:+&prefix=$(encoded "$2")}" keys key
 }
 
+cache_view() {
+  [ $# -le 2 ] || misused "expected a cache, and at most one prefix"
+  VIEW="/caches/$(encoded "$1")/view?prefix=$(encoded "${2:-}")"
+  fetch "$VIEW"
+  print_view
+}
+
+print_view() { print_if_json || rows entries key version value | print_table "KEY VERSION VALUE"; }
+
+cache_watch() {
+  local state
+  cache_view "$@"
+  while :; do
+    say
+    state=$(member state)
+    while
+      call GET "$VIEW&after=$state&wait=10s" "" 25
+      [ "$STATUS" = 000 ] || [ "$STATUS/$(member state)" = "200/$state" ]
+    do
+      [ "$STATUS" != 000 ] || { note "holdfast: $(reason); retrying"; sleep 1; }
+    done
+    [ "$STATUS" = 200 ] || fail_request
+    print_view
+  done
+}
+
 cache_get() {
   [ $# -eq 2 ] || misused "cache get: expected a cache and a key"
   entry_path "$@"
@@ -49,6 +76,7 @@ cache_get() {
 }
 
 cache_put() {
+  if [ "${2:-}" = -- ] && [ $# -gt 2 ]; then set -- "$1" "$3" -- "${@:4}"; fi
   [ $# -ge 2 ] || misused "cache put: expected a cache and a key"
   local key=$2 type=application/octet-stream tags="" ttl=""
   local -a more
@@ -66,7 +94,8 @@ cache_put() {
             ;;
           --tag)
             require_header_safe --tag "$2"
-            tags="$tags $2"
+            [ -n "$2" ] || misused "cache put: --tag needs a value"
+            case $2 in *[\ ,\"]*) tags="$tags $(quote "$2")" ;; *) tags="$tags $2" ;; esac
             ;;
           --type) require_header_safe --type "$2"; type=$2 ;;
         esac
@@ -89,8 +118,9 @@ cache_put() {
 }
 
 cache_delete() {
-  if [ "${1:-}" = -- ] && [ $# -gt 2 ]; then
-    shift
+  if [ $# -gt 2 ] && [[ $1 = -- || ($2 = -- && $1 != --yes) ]]; then
+    operands "$@"
+    set -- "${REST[@]}"
   elif [ $# -lt 2 ] || [[ $1 = -- || $1 = --yes || $2 = --yes ]]; then
     delete_definition cache "$@"
     return

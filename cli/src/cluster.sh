@@ -102,7 +102,8 @@ regions_list() {
 regions_prefer() {
   local region list=""
   [ $# -gt 0 ] || misused "regions prefer: specify one or more regions"
-  for region in "$@"; do list="$list,$(quote "$region")"; done
+  operands "$@"
+  for region in "${REST[@]}"; do list="$list,$(quote "$region")"; done
   call PUT /cluster/placement "{\"leaderRegions\":[${list#,}]}" 15
   print_regions
 }

@@ -51,7 +51,7 @@ complete() { # words of a command line, the last one perhaps unfinished
   {
     case $#/${1:-} in
       0/ | 1/* | 2/help) say "$COMMANDS" | tr ' ' '\n' | sort -u ;;
-      2/queue | 2/cache | 2/session | 2/group | 2/definitions | 2/regions | 2/node | 2/keys | 2/backup | 2/context | 2/audit)
+      2/queue | 2/topic | 2/cache | 2/session | 2/group | 2/definitions | 2/regions | 2/node | 2/keys | 2/backup | 2/context | 2/audit)
         actions_of "$1" ;;
       2/completion) printf '%s\n' bash zsh fish ;;
       2/mirror) printf '%s\n' restore discard ;;

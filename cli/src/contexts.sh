@@ -1,18 +1,29 @@
 # Connection settings, and the contexts that save them.
 
 read_key() { # file, or - for standard input; sets KEY
-  KEY=""
-  if [ "$1" = - ]; then
-    IFS= read -r KEY || true
-  else
+  if [ "$1" != - ]; then
     require_readable "$1"
-    IFS= read -r KEY <"$1" || true
+    first_line <"$1"
+  else
+    first_line
   fi
-  KEY=${KEY%$'\r'}
   case $KEY in
+    $'\377\376'* | $'\376\377'*) fail "$1 is encoded in UTF-16 (the default of > in PowerShell): save it as UTF-8" ;;
     '') fail "there is no key in $1" ;;
     *[[:space:][:cntrl:]]*) fail "$1 does not contain a valid key: it has spaces or control characters" ;;
   esac
+}
+
+# Sets KEY to the first line that is not blank, trimmed. The rest of the input remains for the command.
+first_line() {
+  local LC_ALL=C unread=yes
+  KEY=""
+  while [ -z "$KEY" ] && [ -n "$unread" ]; do
+    IFS= read -r KEY || unread=""
+    KEY=${KEY#$'\357\273\277'}
+    KEY=${KEY#"${KEY%%[![:space:]]*}"}
+    KEY=${KEY%"${KEY##*[![:space:]]}"}
+  done
 }
 
 # The nodes to use, separated by spaces.

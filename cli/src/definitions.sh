@@ -21,13 +21,16 @@ define() { # queue or cache, name, settings as JSON
 }
 
 current_settings() { # prints the settings of the queue or cache in ANSWER in request format, one per line: name, JSON value
-  local name value
+  local name value period
   printf '%s' "$ANSWER" | json members | while IFS=$PART read -r name value; do
     case $name=$value in
-      queue=* | cache=* | version=* | birth=* | *=) ;;
+      queue=* | cache=* | version=* | birth=* | *=null) ;;
       *Millis=*) say "${name%Millis} \"$(exact_duration "$value")\"" ;;
-      *=true | *=false | *=[0-9]*) say "${name%Percent} $value" ;;
-      *) say "$name \"$value\"" ;;
+      rate=* | groupRate=*)
+        period=$(say "$value" | json values perMillis)
+        say "$name ${value%%\"perMillis\"*}\"per\":\"$(exact_duration "$period")\"${value#*\"perMillis\":"$period"}"
+        ;;
+      *) say "${name%Percent} $value" ;;
     esac
   done
 }
@@ -85,24 +88,27 @@ delete_definition() { # queue or cache, arguments...
 
 change_settings() { # queue or cache, name, settings as JSON
   [ $# -eq 3 ] || misused "$1 set: expected a name, and settings as one argument"
-  local path before name value old kept="" given=${3#"${3%%[![:space:]]*}"} changed="" mode
+  local path before after names name value old kept="" given=${3#"${3%%[![:space:]]*}"} changed="" mode
   case $given in '{'*'"'*) ;; *) misused "$1 set: settings must be a JSON object, such as '{\"ttl\":\"1h\"}'" ;; esac
   path=/$1s/$(encoded "$2")
   fetch "$path"
   before=$(current_settings)
-  mode=$(say "$given" | json values deduplicationMode)
+  mode=$(say "$given" | json values deduplicationMode | tr '[:upper:]' '[:lower:]')
+  names=$'\n'$(say "$given" | json members)
   while read -r name value; do
     # A change of the deduplication mode does not carry over the old window.
     [ "$name" != deduplication ] || [ -z "$mode" ] || [ "$mode" = "$(member deduplicationMode)" ] || continue
-    [ -n "$(say "$given" | json values "$name")" ] || kept="$kept\"$name\":$value,"
+    [[ $names = *$'\n'"$name$PART"* ]] || kept="$kept\"$name\":$value,"
   done <<<"$before"
   call PUT "$path" "{$kept${given#?}" 15 "If-Match: \"$(member version)\""
   [ "$STATUS" = 200 ] || fail_request "$2 was not changed"
   if print_if_json; then return; fi
-  while read -r name value; do
-    old=$(say "$before" | sed -n "s/^$name //p")
+  after=$(current_settings)
+  for name in $(printf '%s\n' "$after" "$before" | awk '!seen[$1]++ { print $1 }'); do
+    old=$(say "$before" | sed -n "s/^$name //p") old=${old:-none}
+    value=$(say "$after" | sed -n "s/^$name //p") value=${value:-none}
     [ "$old" = "$value" ] || { say "$name: ${old//\"/} -> ${value//\"/}"; changed=yes; }
-  done < <(current_settings)
+  done
   [ -n "$changed" ] || say "$2 has these settings already."
 }
 
@@ -141,12 +147,14 @@ definitions_apply() {
   [ "$OUTPUT" = json ] || say "$summary"
 }
 
-print_plan() { # of ANSWER; the values of settings never contain commas
-  rows changes action kind name 'differences.*.setting' 'differences.*.before' 'differences.*.after' | awk -F "$PART" '{
-    print tolower($1), $2, $3
-    count = split($4, setting, ","); split($5, before, ","); split($6, after, ",")
-    for (i = 1; i <= count; i++) print "  " setting[i] ": " ($1 == "UPDATE" ? before[i] " -> " : "") after[i]
-  }'
+print_plan() { # of ANSWER
+  local action kind name differences setting before after
+  rows changes action kind name differences | while IFS=$PART read -r action kind name differences; do
+    if [ "$action" = CREATE ]; then say "create $kind $name"; else say "update $kind $name"; fi
+    say "{\"all\":${differences:-[]}}" | json rows all setting before after | while IFS=$PART read -r setting before after; do
+      if [ "$action" = CREATE ]; then say "  $setting: $after"; else say "  $setting: ${before:-none} -> ${after:-none}"; fi
+    done
+  done
 }
 
 apply_changes() { # their number; reads them from standard input

@@ -32,7 +32,7 @@ Queues:
                              standard input, and is acknowledged if the command succeeds, or marked as failed if not
   holdfast queue peek NAME [ready|in-flight|delayed|dead]   show the first messages, without receiving them
   holdfast queue message NAME ID           show one message with its attributes, last failure and body
-  holdfast queue groups NAME               list the message groups of a queue
+  holdfast queue groups NAME               list the message groups of a queue, and what each waits for
   holdfast queue stats NAME                show the number of messages by state, and their size and age
   holdfast queue pause NAME [--only send|receive] [--for 10m]
                              pause sending and receiving, or only one of them; by default until the queue is resumed
@@ -44,12 +44,21 @@ Queues:
                              left in it, into a cluster without queues; or discard them
   holdfast restore           the same as mirror restore; for a backup, see backup restore
 
+Topics:
+  holdfast topic publish NAME [--subject S] [--optional] [--group G] [--delay 30s] [--ttl 1h] [--priority 0-9] [--id ID] [--type TYPE] [BODY]
+                             send a message to all matching subscriptions; with --optional, there need not be any
+  holdfast topic listen NAME [PATTERN...]  subscribe with a temporary queue, and print each body and a newline
+  holdfast topic list                      list the topics that have subscriptions
+  holdfast topic describe NAME             list the subscriptions of a topic: the queues with the setting "topic"
+
 Caches:
   holdfast cache create NAME [SETTINGS]    create a cache, or replace all its settings; they are JSON: '{"ttl":"5m"}'
   holdfast cache set NAME SETTINGS         change these settings of a cache, and keep the others
   holdfast cache list [PREFIX]             list the caches with their sizes; in a pipe, only their names
   holdfast cache describe NAME             show the size, counters and settings of a cache
   holdfast cache keys NAME [PREFIX]        list the keys of a cache
+  holdfast cache view NAME [PREFIX]        show the entries with this prefix, with their values
+  holdfast cache watch NAME [PREFIX]       show them now and after every change
   holdfast cache get NAME KEY              print a value; exits with 75 if there is none
   holdfast cache put NAME KEY [--ttl 5m] [--tag TAG]... [--type TYPE] [VALUE]
                              write a value, from the argument or standard input; with --ttl 0s it never expires
@@ -86,7 +95,7 @@ Security:
                              create a private certificate authority in DIR, unless there is one, and a certificate for each
                              node that is valid for these host names and addresses
   holdfast audit verify FILE...
-                             verify the hash chain of an audit log; give the oldest file first
+                             verify the hash chain of an audit log and its rotated files, given in any order
 
 Operation:
   holdfast events [PREFIX]   follow the event feed: changes of locks and all other resources
@@ -139,6 +148,12 @@ Settings (queue describe shows their values):
   onExpiry                   "drop" or "bury"
   deduplicationMode          "window", for the duration in deduplication, or "pending"
   messagesMax, bytesMax, inFlightMax   limits of the whole queue
+  topic, match               the topic to subscribe to, which cannot be changed later, and patterns: ["eu.*.paid","refund.#"]
+  whenFull                   "reject" or "skip": what a full or paused subscription does with a publication
+  groupConcurrency           messages in flight per group; makes groups unordered, and must be given at creation
+  rate, groupRate            deliveries of the queue and of each group: {"count":100,"per":"1s","burst":10}
+
+In queue set, null resets a setting.
 
 Example: holdfast queue set jobs '{"visibility":"2m","failuresMax":3}'
 TEXT
@@ -148,7 +163,8 @@ TEXT
 
 Settings (cache describe shows their values):
   maxBytes                   the size above which entries are evicted
-  eviction                   "use" or "written": evict unused entries first, or the least recently written
+  eviction                   "use" or "written": evict unused entries first, or the least recently written;
+                             or, only at creation, "none": refuse writes above maxBytes
   ttl, negativeTtl           how long entries and negative entries are fresh, such as "5m"
   jitter                     the percentage by which a lifetime may be shortened at random
   staleWhileRevalidate, staleIfError   how long a stale entry may still be returned

@@ -7,7 +7,7 @@ PART=$'\037'
 #
 #   json values PATH...        prints a line for each path; it is empty if there is nothing, or null
 #   json rows LIST FIELD...    prints a line for each item of a list, with $PART between the fields
-#   json members               prints a line for each member of the outermost object that is not an object or list: name, value
+#   json members               prints a line for each member of the outermost object: its name, and its value as JSON
 #
 # Numbers keep their digits, and objects and lists are printed as JSON. Control characters become spaces, so that a value never
 # spans lines and never moves the cursor of a terminal.
@@ -57,9 +57,10 @@ json() {
       at = substr(place[depth], 1, length(place[depth]) - 1)
       value[at] = text
       items[at] = size[depth]
+      if (mode == "members" && depth == 2) print at "\037" text
       depth--
     }
-    function found(text,    at, star) { # a value that is neither an object nor a list
+    function found(text, source,    at, star) { # a value that is neither an object nor a list
       if (kind[depth] == "[") {
         size[depth]++
         star = place[depth] "*"
@@ -67,14 +68,14 @@ json() {
       at = place[depth] name()
       if (star in value) value[star] = value[star] "," text; else value[star] = text
       value[at] = text
-      if (mode == "members" && depth == 1) print at "\037" text
+      if (mode == "members" && depth == 1) print at "\037" source
     }
     function between(s,    i, c) { # the text between two strings
       for (i = 1; i <= length(s); i++) {
         position++
         c = substr(s, i, 1)
         if (!index("{[]},: \t\r\n", c)) { literal = literal c; continue }
-        if (literal != "") { found(literal == "null" ? "" : literal); literal = "" }
+        if (literal != "") { found(literal == "null" ? "" : literal, literal); literal = "" }
         if (c == "{" || c == "[") enter(c)
         else if (c == "}" || c == "]") leave()
         else if (c == ",") named = kind[depth] == "["
@@ -98,8 +99,7 @@ json() {
         while (p < parts && match(part[p], /\\+$/) && RLENGTH % 2) s = s "\"" part[++p]
         position += length(s) + 2
         gsub(/[\001-\037\177]|\302[\200-\237]/, " ", s)
-        s = unescaped(s)
-        if (named) found(s); else key[depth] = s
+        if (named) found(unescaped(s), "\"" s "\""); else key[depth] = unescaped(s)
       }
       if (mode == "values") for (i = 2; i <= last; i++) print value[wanted[i]]
       else if (mode == "rows") for (item = 0; item < items[wanted[2]]; item++) {
@@ -118,7 +118,22 @@ rows() { # list, fields...; prints a line for each item of the list in ANSWER
   printf '%s' "$ANSWER" | json rows "$@"
 }
 
-# Indents compact JSON that consists of objects. Strings are copied unchanged.
+# Whether standard input is valid JSON. Each value is reduced to a mark, from the inside out, until one remains.
+is_json() {
+  LC_ALL=C awk '
+    { text = text $0 "\n" }
+    END {
+      if (text ~ /[\001\002]/) exit 1
+      gsub(/\\(["\\\/bfnrt]|u[0-9a-fA-F][0-9a-fA-F][0-9a-fA-F][0-9a-fA-F])/, "_", text)
+      gsub(/"[^"\\\001-\037]*"/, "\001", text)
+      gsub(/true|false|null|-?(0|[1-9][0-9]*)([.][0-9]+)?([eE][-+]?[0-9]+)?/, "\002", text)
+      gsub(/[ \t\r\n]/, "", text)
+      while (gsub(/\[([\001\002](,[\001\002])*)?\]|[{](\001:[\001\002](,\001:[\001\002])*)?[}]/, "\002", text)) continue
+      exit text !~ /^[\001\002]$/
+    }'
+}
+
+# Indents compact JSON. Strings are copied unchanged.
 indent_json() {
   LC_ALL=C awk -v RS='"' '
     function newline(    i) { printf "\n"; for (i = 0; i < depth; i++) printf "  " }
@@ -128,10 +143,10 @@ indent_json() {
       for (at = 1; at <= length($0); at++) {
         c = substr($0, at, 1)
         if (substr($0, at, 2) == "{}") { printf "{}"; at++; continue }
-        if (c == "}") { depth--; newline() }
+        if (c == "}" || c == "]") { depth--; newline() }
         printf "%s", (c == ":" ? ": " : c)
-        if (c == "{") depth++
-        if (c == "{" || c == ",") newline()
+        if (c == "{" || c == "[") depth++
+        if (c == "{" || c == "[" || c == ",") newline()
       }
       quoted = 1
     }'

@@ -29,8 +29,8 @@ queue_list() {
 
 queue_groups() {
   parse_arguments "queue groups" queue "$@"
-  print_list "GROUP READY IN-FLIGHT DELAYED BLOCKED:flag" "/queues/$(encoded "$NAME")/groups?limit=100" \
-    groups group ready inFlight delayed blocked
+  print_list "GROUP READY IN-FLIGHT DELAYED BLOCKED:flag WAITS-FOR" "/queues/$(encoded "$NAME")/groups?limit=100" \
+    groups group ready inFlight delayed blocked waitReason
 }
 
 queue_pause() {
@@ -56,14 +56,15 @@ queue_resume() {
   print_if_json || say "Resumed $NAME."
 }
 
-queue_send() {
-  local name=$1 body="" given="" type=text/plain path ended=""
-  path="/queues/$(encoded "$1")/messages?"
-  shift
+# Sends one message to a queue or topic, and sets ANSWER. check_options has rejected the options that the command lacks.
+post_message() { # command, name, arguments...
+  local command=$1 name=$2 body="" given="" type="" path ended=""
+  path="/${1% *}s/$(encoded "$2")/messages?"
+  shift 2
   while [ $# -gt 0 ]; do
     case $ended$1 in
-      --group | --delay | --ttl | --priority | --id | --type)
-        [ $# -ge 2 ] || misused "queue send: $1 needs a value"
+      --group | --delay | --ttl | --priority | --id | --type | --subject)
+        [ $# -ge 2 ] || misused "$command: $1 needs a value"
         case $1 in
           --type) type=$2 ;;
           --id) path="${path}deduplicationId=$(encoded "$2")&" ;;
@@ -71,43 +72,49 @@ queue_send() {
         esac
         shift 2
         ;;
+      --optional) path="${path}optional=true&"; shift ;;
       --) ended='='; shift ;;
-      -?*) misused "queue send: unknown option '$1'; put a value that begins with a dash after --" ;;
-      *) [ -z "$given" ] || misused "queue send: expected one body; quote it if it contains spaces"; body=$1 given=yes; shift ;;
+      -?*) misused "$command: unknown option '$1'; put a value that begins with a dash after --" ;;
+      *) [ -z "$given" ] || misused "$command: expected one body; quote it if it contains spaces"; body=$1 given=yes; shift ;;
     esac
   done
   require_header_safe --type "$type"
   make_work_dir
   if [ -n "$given" ] && [ "$body" != - ]; then printf '%s' "$body" >"$WORK/body"; else cat >"$WORK/body"; fi
-  case $body in '{'*'}' | '['*']') [ "$type" != text/plain ] || type=application/json ;; esac
-  exchange POST "${path%[?&]}" "$WORK/body" 15 -H "Content-Type: $type"
+  case $body in '{'*'}' | '['*']') if [ -z "$type" ] && is_json <"$WORK/body"; then type=application/json; fi ;; esac
+  exchange POST "${path%[?&]}" "$WORK/body" 15 -H "Content-Type: ${type:-text/plain}"
   case $STATUS in
     200 | 201) ;;
     *) fail_request "nothing was sent to $name" ;;
   esac
-  if [ "$OUTPUT" = json ]; then cat "$WORK/answer"; return; fi
   ANSWER=$(cat "$WORK/answer")
+}
+
+queue_send() {
+  post_message "queue send" "$@"
+  if print_if_json; then return; fi
   [ "$(member duplicate)" != true ] || note "holdfast: duplicate not sent: a message with this --id already exists; printing its id"
   member id
 }
 
 # Extends the visibility timeout of the message while the command runs.
-extend_visibility() { # path of the receipt, seconds
-  while sleep "$(($2 / 3 > 0 ? $2 / 3 : 1))"; do
-    call PATCH "$1" "{\"visibility\":\"$2s\"}" "$(($2 / 3 > 1 ? $2 / 3 : 1))"
+extend_visibility() { # path of the receipt, milliseconds
+  local pause=$(($2 / 3000 > 0 ? $2 / 3000 : 1))
+  while sleep "$pause"; do
+    call PATCH "$1" "{\"visibility\":\"$2ms\"}" "$pause"
     [ "$STATUS" != 410 ] || { note "holdfast: the visibility timeout has expired, and the message may be redelivered"; return; }
   done
 }
 
 queue_receive() {
-  local name=$1 wait=0s visibility=30s ack="" timeout seconds receipt code=0 keeper path
+  local name=$1 wait=0s visibility="" ack="" timeout receipt code=0 keeper path
   shift
   while [ $# -gt 0 ]; do
     case $1 in
       --) shift; break ;;
       --ack) ack=yes; shift ;;
       --wait | --visibility)
-        [ $# -ge 2 ] || misused "queue receive: $1 needs a value"
+        [ -n "${2:-}" ] || misused "queue receive: $1 needs a value"
         case $1 in
           --wait) wait=$2 ;;
           --visibility) visibility=$2 ;;
@@ -119,11 +126,12 @@ queue_receive() {
   done
   [ -z "$ack" ] || [ $# -eq 0 ] || misused "queue receive: use either --ack or a command, not both"
   timeout=$(seconds_of "$wait") || misused "queue receive: --wait must be a duration such as 20s, not '$wait'"
-  seconds=$(seconds_of "$visibility") || misused "queue receive: --visibility must be a duration such as 30s, 2m or 1h, not '$visibility'"
+  seconds_of "${visibility:-0s}" >/dev/null ||
+    misused "queue receive: --visibility must be a duration such as 30s, 2m or 1h, not '$visibility'"
   make_work_dir
   : >"$WORK/body"
   path=/queues/$(encoded "$name")
-  exchange POST "$path/receive?raw=true&wait=$wait&visibility=$visibility&consumer=cli-$$" "$WORK/body" \
+  exchange POST "$path/receive?raw=true&wait=$wait${visibility:+&visibility=$visibility}&consumer=cli-$$" "$WORK/body" \
     $((timeout + 15)) -H 'Content-Type:'
   case $STATUS in
     200) ;;
@@ -146,7 +154,8 @@ queue_receive() {
   HOLDFAST_FENCE=$(header holdfast-fence)
   export HOLDFAST_QUEUE=$name HOLDFAST_MESSAGE HOLDFAST_ATTEMPT HOLDFAST_FENCE
   cp "$WORK/answer" "$WORK/message"
-  extend_visibility "$receipt" "$seconds" &
+  visibility=$(header holdfast-visibility-millis)
+  extend_visibility "$receipt" "${visibility:-30000}" &
   keeper=$!
   "$@" <"$WORK/message" || code=$?
   kill "$keeper" 2>/dev/null || true
@@ -194,7 +203,7 @@ queue_message() {
   fetch "/queues/$(encoded "$1")/messages/$(encoded "$2")"
   print_if_json || fields Id=id State=state Group=group Priority=priority Age:time=ageMillis Attempts=attempts Failures=failures \
     Consumer=consumer Reason=reason "Last failure=failure" Attributes=attributes "Content type=contentType" Size:size=bytes \
-    Encoding=bodyEncoding Body=body | columns
+    "Waits for=waitReason" Encoding=bodyEncoding Body=body | columns
 }
 
 queue_stats() {
@@ -205,6 +214,7 @@ queue_stats() {
     fields Ready=ready "In flight=inFlight" Delayed=delayed Dead=dead Size:size=bytes "Oldest ready:time=oldestReadyMillis" \
       "Oldest in flight:time=oldestInFlightMillis" "Message groups=groups" "Blocked groups=blockedGroups" \
       "Waiting consumers=waiters" "Sending paused:flag=sendingPaused" "Receiving paused:flag=receivingPaused" \
+      Runnable=runnable "Throttled groups=throttledGroups" "Waits for=waitReason" "Missed publications=counts.skipped" \
       "Resumes in:limit=pauseRemainingMillis" "Unavailable shards=unavailable.*" | columns
     return
   fi

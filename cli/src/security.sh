@@ -26,20 +26,17 @@ keys_list() {
       keys key principal role ageMillis remainingMillis 'rules.*'
     return
   fi
-  fetch '/keys?limit=500'
-  if print_if_json; then return; fi
-  local key principal role rules
-  while IFS=$PART read -r key principal role rules; do
-    say "$key  $principal  $role  $rules"
-  done < <(rows keys key principal role 'rules.*')
+  if [ "$OUTPUT" = json ]; then pages '/keys?limit=500'; return; fi
+  pages '/keys?limit=500' keys key principal role 'rules.*' | sed "s/$PART/  /g"
 }
 
 keys_create() {
   local principal="" role="" rules="" ttl="" ended=""
   while [ $# -gt 0 ]; do
     case $ended$1 in
-      --ttl) [ $# -gt 1 ] || misused "--ttl needs a duration, such as 90d"; ttl=$2; shift ;;
+      --ttl) [ -n "${2:-}" ] || misused "--ttl needs a duration, such as 90d"; ttl=$2; shift ;;
       --) ended='=' ;;
+      '' | =) misused "keys create: an argument is empty" ;;
       -*) misused "keys create: unknown option $1" ;;
       *)
         if [ -z "$principal" ]; then principal=$1
@@ -62,6 +59,7 @@ ${ttl:+,\"ttl\":$(quote "$ttl")}}" 15
 }
 
 keys_revoke() {
+  [ "${1:-}" != -- ] || shift
   [ $# -eq 1 ] || misused "keys revoke: expected the id of one key"
   require_path_safe "$1"
   call DELETE "/keys/$(encoded "$1")" "" 15
@@ -70,25 +68,50 @@ keys_revoke() {
   if is_for_reading; then say "The key $1 was revoked."; else say "The key $1 is good for nothing."; fi
 }
 
+# Creates all files in a temporary directory first, so that a failure leaves the existing ones unchanged.
 certs() {
+  reject_short_options certs "$@"
+  operands "$@"
+  set -- ${REST[@]+"${REST[@]}"}
   [ $# -ge 2 ] || misused "certs: expected a directory, and one or more nodes, each with its host names: n1,n1.example.org,10.0.0.1"
   command -v openssl >/dev/null 2>&1 || fail "openssl is required: install it, e.g. apt install openssl"
-  local dir=$1 node
+  local dir=$1 authority=$1 node file
   shift
-  mkdir -p "$dir"
-  if [ ! -s "$dir/ca-key.pem" ]; then
-    (umask 077; openssl ecparam -genkey -name prime256v1 -noout 2>/dev/null |
-      openssl pkcs8 -topk8 -nocrypt -out "$dir/ca-key.pem")
-    openssl req -x509 -new -sha256 -days 3650 -key "$dir/ca-key.pem" -subj "/CN=Holdfast authority" \
+  make_work_dir
+  if [ -s "$dir/ca.pem" ]; then
+    [ -s "$dir/ca-key.pem" ] ||
+      fail "$dir/ca.pem exists without its private key: put the key at $dir/ca-key.pem, or use another directory for a new authority"
+  elif [ -s "$dir/ca-key.pem" ]; then
+    fail "$dir/ca-key.pem exists without its certificate: put it at $dir/ca.pem, or use another directory for a new authority"
+  else
+    authority=$WORK
+    private_key "$WORK/ca-key.pem"
+    openssl req -x509 -new -sha256 -days 3650 -key "$WORK/ca-key.pem" -subj "/CN=Holdfast authority" \
       -addext "basicConstraints=critical,CA:TRUE,pathlen:0" -addext "keyUsage=critical,keyCertSign,cRLSign" \
-      -out "$dir/ca.pem" || fail "openssl could not create the certificate authority"
-    say "$dir/ca.pem is the certificate authority, and $dir/ca-key.pem its private key: do not copy the key to any node"
+      -out "$WORK/ca.pem" || fail "openssl could not create the certificate authority"
+    say "$dir/ca.pem is the certificate authority, and $dir/ca-key.pem its private key: do not copy the key to any node" >"$WORK/report"
   fi
-  for node in "$@"; do certificate "$dir" "$node"; done
+  for node in "$@"; do certificate "$dir" "$node" "$authority" >>"$WORK/report"; done
+  mkdir -p -- "$dir"
+  for file in "$WORK"/*.pem; do
+    file=$dir/${file##*/}
+    [ ! -e "$file" ] || [[ -f $file && -w $file ]] || fail "cannot write $file; nothing was changed"
+  done
+  cp -- "$WORK"/*.pem "$dir"
+  cat "$WORK/report"
 }
 
-certificate() { # directory, node and its host names
+private_key() { # file
+  (umask 077; openssl ecparam -genkey -name prime256v1 -noout 2>/dev/null | openssl pkcs8 -topk8 -nocrypt -out "$1")
+}
+
+certificate() { # final directory, node and its host names, directory of the authority; writes to WORK
   local dir=$1 node=${2%%,*} host names="DNS:localhost,IP:127.0.0.1" hosts
+  case $node in
+    '' | .*) misused "certs: '$node' is not a valid host name" ;;
+    [Cc][Aa] | *-key) misused "certs: the files of '$node' could replace the authority or a key; put another name first: node,$2" ;;
+  esac
+  [ ! -e "$WORK/$node.pem" ] || misused "certs: $node is given twice; list all its host names in one argument"
   IFS=, read -r -a hosts <<<"$2"
   for host in "${hosts[@]}"; do
     case $host in
@@ -98,28 +121,37 @@ certificate() { # directory, node and its host names
       *) names="$names,IP:$host" ;;
     esac
   done
-  (umask 077; openssl ecparam -genkey -name prime256v1 -noout 2>/dev/null |
-    openssl pkcs8 -topk8 -nocrypt -out "$dir/$node-key.pem")
-  openssl req -new -sha256 -key "$dir/$node-key.pem" -subj "/CN=$node" -out "$dir/$node.csr"
-  openssl x509 -req -sha256 -days 825 -in "$dir/$node.csr" -CA "$dir/ca.pem" -CAkey "$dir/ca-key.pem" \
-    -set_serial "0x$(random 16 | od -An -tx1 | tr -d ' \n' | sed 's/^./4/')" -out "$dir/$node.pem" -extfile <(
+  private_key "$WORK/$node-key.pem"
+  openssl req -new -sha256 -key "$WORK/$node-key.pem" -subj "/CN=$node" -out "$WORK/request"
+  openssl x509 -req -sha256 -days 825 -in "$WORK/request" -CA "$3/ca.pem" -CAkey "$3/ca-key.pem" \
+    -set_serial "0x$(random 16 | od -An -tx1 | tr -d ' \n' | sed 's/^./4/')" -out "$WORK/$node.pem" -extfile <(
       printf 'subjectAltName=%s\nbasicConstraints=critical,CA:FALSE\n' "$names"
       printf 'keyUsage=critical,digitalSignature\nextendedKeyUsage=serverAuth,clientAuth\n'
-    ) 2>/dev/null || fail "openssl could not create a certificate for $node"
-  rm -f "$dir/$node.csr"
+    ) 2>/dev/null || fail "openssl could not create a certificate for $node: check that $dir/ca-key.pem is the key of $dir/ca.pem"
   say "$dir/$node.pem and $dir/$node-key.pem are for $node: $names"
 }
 
+# Sets REST to the audit files, ordered by the number of their first line.
+oldest_first() {
+  local index number order=""
+  for ((index = 1; index <= $#; index++)); do
+    [ -r "${!index}" ] || fail "cannot read ${!index}"
+    number=$(sed -n 's/^{"previous":"[0-9a-f]*","number":\([0-9]*\).*/\1/p;q' <"${!index}")
+    order="$order${number:-9223372036854775807} $index"$'\n'
+  done
+  REST=()
+  for index in $(printf '%s' "$order" | sort -k1,1n -k2,2n | cut -d ' ' -f 2); do REST+=("${!index}"); done
+}
+
 audit() {
-  if [ "${1:-}" != verify ] || [ $# -lt 2 ]; then misused "audit verify: expected one or more files, the oldest first"; fi
-  shift
+  if [ "${1:-}" != verify ] || [ $# -lt 2 ]; then misused "audit verify: expected one or more files"; fi
+  oldest_first "${@:2}"
   local sum="sha256sum" file before="" line=0 parts
   command -v sha256sum >/dev/null 2>&1 || sum="shasum -a 256"
   parts=$(mktemp -d)
   # shellcheck disable=SC2064
   trap "rm -rf '$parts'" EXIT
-  for file in "$@"; do
-    [ -r "$file" ] || fail "cannot read $file"
+  for file in "${REST[@]}"; do
     [ -z "$(tail -c 1 "$file" | tr -d '\n')" ] || fail "$file: the last line is incomplete"
     while [ "$line" -ge 0 ]; do
       rm -f "$parts"/*

@@ -74,7 +74,7 @@ class CommandLineTest {
     @Test
     void trailingOutputOptionIsNotParsedWhereItCouldBeAName() {
         run("cache line -o json");
-        run("cache purge users -o json");
+        run("cache purge users -- -o json");
 
         assertThat(node.requests())
                 .extracting(Request::line)
@@ -358,9 +358,9 @@ class CommandLineTest {
     }
 
     /** The commands that the help lists, without their arguments. */
-    private List<String> commands() {
+    static List<String> commands(String help) {
         var commands = Pattern.compile("(?m)^  holdfast((?: [a-z]+(?= |$))+?)(?:  | [^a-z]|$)")
-                .matcher(run("help").output())
+                .matcher(help)
                 .results()
                 .map(found -> found.group(1).strip())
                 .distinct()
@@ -371,7 +371,7 @@ class CommandLineTest {
 
     @Test
     void helpNeverRunsACommandAndAnUnknownOptionIsNeverAName() {
-        for (var command : commands()) {
+        for (var command : commands(run("help").output())) {
             for (var asked : List.of(command + " --help", command + " name -h", "help " + command)) {
                 var shown = run(asked);
                 assertThat(shown.exitCode()).as(asked).isZero();

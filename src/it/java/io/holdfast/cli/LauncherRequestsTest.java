@@ -240,13 +240,13 @@ class LauncherRequestsTest {
     }
 
     @Test
-    void oneOptionMayNameSeveralTags() {
+    void eachOptionNamesOneTag() {
         run("cache", "put", "users", "x", "--tag", "a b", "--tag", "c", "x");
 
         assertThat(node.requests())
                 .singleElement()
                 .extracting(request -> request.header("Cache-tag").strip())
-                .isEqualTo("a b c");
+                .isEqualTo("\"a b\" c");
     }
 
     /** The node parses the duration, so the launcher accepts every format that the API does. */

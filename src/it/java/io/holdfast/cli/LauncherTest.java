@@ -181,4 +181,20 @@ class LauncherTest {
         assertThat(shown.output().lines().findFirst().orElseThrow()).contains("holdfast " + command);
         assertThat(home.resolve(".holdfast")).doesNotExist();
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ~/x              | /no/home/x
+            $HOME/x          | /no/home/x
+            "${HOME}x$HOME"  | /no/homex/no/home
+            '$HOME/x'        | $HOME/x
+            /pa$word         | /pa$word
+            """)
+    void settingsFileExpandsVariablesOutsideSingleQuotes(String written, String expected) throws IOException {
+        launcher.set("HOME", "/no/home");
+        Files.writeString(home.resolve(".env"), "HOLDFAST_JAR=" + written);
+
+        assertThat(launcher.run(TIMEOUT, "up").output())
+                .contains("HOLDFAST_JAR=" + expected + ": there is no such file");
+    }
 }

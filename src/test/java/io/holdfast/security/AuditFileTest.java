@@ -78,7 +78,7 @@ class AuditFileTest {
 
         assertThat(directory.resolve("audit.3.jsonl")).exists();
         assertThat(directory.resolve("audit.4.jsonl")).doesNotExist();
-        assertThat(verify("audit.3.jsonl", "audit.2.jsonl", "audit.1.jsonl", "audit.jsonl")
+        assertThat(verify("audit.1.jsonl", "audit.2.jsonl", "audit.3.jsonl", "audit.jsonl")
                         .exit())
                 .isZero();
     }
