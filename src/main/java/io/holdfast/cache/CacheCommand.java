@@ -260,8 +260,17 @@ public sealed interface CacheCommand extends Command {
      * Invalidates all entries that carry one of these tags and were written before this command.
      *
      * @param soft whether the entries only become stale: their stale windows begin now
+     * @param summarizes whether purge records that this one displaces are summarized, if there is a backing store
      */
-    record Purge(CacheName cache, List<String> tags, boolean soft) implements CacheCommand {
+    record Purge(
+            CacheName cache,
+            List<String> tags,
+            boolean soft,
+            @Since(FeatureBound.RECLAMATION) boolean summarizes) implements CacheCommand {
+
+        public Purge(CacheName cache, List<String> tags, boolean soft) {
+            this(cache, tags, soft, false);
+        }
 
         public Purge {
             tags = checkedTags(tags);
@@ -275,6 +284,19 @@ public sealed interface CacheCommand extends Command {
         @Override
         public boolean touchesWholeCache() {
             return true;
+        }
+    }
+
+    /** Removes the oldest tombstones to free memory. Fill leases that are older than these become invalid. */
+    record DropTombstones(CacheName cache, int count) implements CacheCommand, FeatureBound {
+
+        public DropTombstones {
+            Bounds.check("count", count, 1, CacheLimits.STEP_MAX);
+        }
+
+        @Override
+        public int featureLevel() {
+            return FeatureBound.RECLAMATION;
         }
     }
 

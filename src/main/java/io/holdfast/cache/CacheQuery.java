@@ -32,8 +32,19 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
     /** Returns the state and counters of a cache's partition. */
     record OfPart(CacheName cache) implements CacheQuery<CacheQueryResult.PartView> {}
 
-    /** Selects entries to evict if the partition exceeds its size limit: the least recently written, oldest first. */
-    record SelectVictims(CacheName cache, int limit) implements CacheQuery<CacheQueryResult.Victims> {
+    /**
+     * Selects entries to evict if the partition exceeds its size limit: the least recently written, oldest first.
+     *
+     * @param minimum how many victims to select even if the partition fits its size limit
+     */
+    record SelectVictims(
+            CacheName cache,
+            int limit,
+            @Since(FeatureBound.RECLAMATION) int minimum) implements CacheQuery<CacheQueryResult.Victims> {
+
+        public SelectVictims(CacheName cache, int limit) {
+            this(cache, limit, 0);
+        }
 
         public SelectVictims {
             Bounds.check("limit", limit, 1, CacheLimits.EVICTION_MAX);
@@ -45,9 +56,13 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
      *
      * @param uses what nodes have reported about the candidates of the previous selection
      * @param lookahead how many candidates to return beyond the victims
+     * @param minimum how many victims to select even if the partition fits its size limit
      */
-    record SelectUnused(CacheName cache, List<CopyUse> uses, int lookahead)
-            implements CacheQuery<CacheQueryResult.Selection> {
+    record SelectUnused(
+            CacheName cache,
+            List<CopyUse> uses,
+            int lookahead,
+            @Since(FeatureBound.RECLAMATION) int minimum) implements CacheQuery<CacheQueryResult.Selection> {
 
         public SelectUnused {
             uses = List.copyOf(uses);
@@ -111,4 +126,7 @@ public sealed interface CacheQuery<A extends CacheQueryResult> extends RemoteQue
 
     /** Reads all entries whose keys begin with the prefix, with their contents. */
     record OfPrefix(CacheName cache, String prefix) implements CacheQuery<CacheQueryResult.PrefixEntries> {}
+
+    /** Lists the rows of each partition that may be removed to free memory. */
+    record ListDisposable() implements CacheQuery<CacheQueryResult.Disposable> {}
 }

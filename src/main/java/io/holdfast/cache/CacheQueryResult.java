@@ -1,6 +1,8 @@
 package io.holdfast.cache;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RemoteQueryResult;
+import io.holdfast.core.Since;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +111,8 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
             long fillsVoid,
             long refused,
             long writtenBack,
-            long reloaded) {}
+            long reloaded,
+            @Since(FeatureBound.RECLAMATION) long presumedPurged) {}
 
     record Victims(List<CacheCommand.Victim> victims) implements CacheQueryResult {
 
@@ -189,7 +192,7 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
         }
     }
 
-    record PrefixEntry(String key, long version, EntryContent content) {}
+    record PrefixEntry(String key, long version, EntryContent content, boolean stale) {}
 
     /**
      * The fresh and stale entries of a prefix, ordered by key.
@@ -203,6 +206,25 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
 
         public PrefixEntries {
             entries = List.copyOf(entries);
+        }
+    }
+
+    /**
+     * The rows of a partition that may be removed to free memory.
+     *
+     * @param rowBytes the average heap size of a row
+     */
+    record DisposableRows(CacheName cache, int entries, int tombstones, long rowBytes) {
+
+        public long bytes() {
+            return rowBytes * entries + rowBytes * tombstones;
+        }
+    }
+
+    record Disposable(List<DisposableRows> partitions) implements CacheQueryResult {
+
+        public Disposable {
+            partitions = List.copyOf(partitions);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.holdfast.cache;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Result;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link CacheCommand}. */
@@ -49,6 +50,17 @@ public sealed interface CacheResult extends Result {
         @Override
         public int parts() {
             return items.size();
+        }
+
+        @Override
+        public boolean isTemporary() {
+            var reasons = items.stream()
+                    .map(ItemResult::refused)
+                    .filter(Objects::nonNull)
+                    .toList();
+            boolean isUnchanged = !done || reasons.size() == items.size();
+            return isUnchanged
+                    && reasons.stream().anyMatch(reason -> reason.isLackOfRoom() || reason == Reason.ELSEWHERE);
         }
     }
 
@@ -100,7 +112,13 @@ public sealed interface CacheResult extends Result {
     record NotStored() implements CacheResult {}
 
     /** @param version the version that the entry has; 0 if there is none */
-    record Refused(Reason reason, long version) implements CacheResult {}
+    record Refused(Reason reason, long version) implements CacheResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason.isLackOfRoom();
+        }
+    }
 
     /** Why a command was refused. */
     enum Reason {
@@ -127,6 +145,10 @@ public sealed interface CacheResult extends Result {
         /** The fill lease belongs to another principal. */
         FILL_FOREIGN,
         /** The cache never evicts, and would exceed its size limit. */
-        SIZE_LIMIT
+        SIZE_LIMIT;
+
+        private boolean isLackOfRoom() {
+            return this == FULL || this == BACKLOG || this == PURGES_MAX || this == SIZE_LIMIT;
+        }
     }
 }

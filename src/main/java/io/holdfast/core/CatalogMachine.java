@@ -1,7 +1,9 @@
 package io.holdfast.core;
 
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,17 @@ public abstract class CatalogMachine<
 
     public final int count() {
         return definitions.size();
+    }
+
+    /** Reports the size of the catalog, and attributes it to the principal that has created the most definitions. */
+    protected final void reportCount(UsageReport report, Limit limit, int max) {
+        var counts = new TreeMap<String, Integer>();
+        definitions
+                .values()
+                .forEach(definition ->
+                        counts.merge(Objects.requireNonNullElse(definition.creator(), ""), 1, Integer::sum));
+        var largest = counts.entrySet().stream().max(Map.Entry.comparingByValue());
+        report.add(limit, LimitConsumer.principal(largest.map(Map.Entry::getKey).orElse("")), count(), max);
     }
 
     /** The log sequence of the last command that changed the catalog; 0 if none did. */

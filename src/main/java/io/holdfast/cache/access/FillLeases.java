@@ -14,8 +14,11 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A fill is accepted only under the lease that was granted last, in the current term. After the lease expires,
  * another client can get one; until that happens, its holder may still fill the entry, but no other principal may.
  */
-public final class FillLeases implements LeaderResponder {
+public final class FillLeases implements LeaderResponder, UsageSource {
 
     /**
      * Maximum number of tracked leases. Beyond it, leases are discarded, so several clients may load the same entry.
@@ -138,6 +141,11 @@ public final class FillLeases implements LeaderResponder {
     private Refused refuse(Reason reason) {
         refused.incrementAndGet();
         return new Refused(reason, 0);
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.FILL_LEASES, given.size(), LEASES_MAX);
     }
 
     private void makeRoom() {

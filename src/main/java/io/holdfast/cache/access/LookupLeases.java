@@ -16,8 +16,11 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * changes. All of this is soft state: an entry is loaded only if its key has not changed since the lookup, which the
  * replicated state checks.
  */
-public final class LookupLeases implements LeaderResponder {
+public final class LookupLeases implements LeaderResponder, UsageSource {
 
     /** Maximum number of tracked keys. Beyond it, keys are discarded and must be looked up in the store again. */
     static final int KEYS_MAX = 100_000;
@@ -108,6 +111,11 @@ public final class LookupLeases implements LeaderResponder {
             return command.found() ? null : new IssuedLease(last.lookup(), last.endNanos(), true);
         });
         return new NotStored();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.FILL_LEASES, given.size(), KEYS_MAX);
     }
 
     private void makeRoom() {

@@ -12,13 +12,14 @@ public interface VictimSelection {
 
     /** Selects the least recently written entries, which every version of the server can do. */
     VictimSelection BY_WRITE_ORDER =
-            (group, cache) -> group.ask(new CacheQuery.SelectVictims(cache, CacheLimits.EVICTION_MAX))
+            (group, cache, minimum) -> group.ask(new CacheQuery.SelectVictims(cache, CacheLimits.EVICTION_MAX, minimum))
                     .victims();
 
     /**
-     * Returns the victims for one eviction command; none if the partition fits its size limit.
+     * Returns the victims for one eviction command.
      *
+     * @param minimum how many victims to select even if the partition fits its size limit
      * @throws io.holdfast.cluster.ClusterException if the group's leader cannot be reached
      */
-    List<Victim> select(DataGroup group, CacheName cache);
+    List<Victim> select(DataGroup group, CacheName cache, int minimum);
 }

@@ -10,10 +10,12 @@ import io.holdfast.cache.catalog.CacheCatalogResult.Reason;
 import io.holdfast.cache.catalog.CacheCatalogResult.Refused;
 import io.holdfast.core.CatalogMachine;
 import io.holdfast.core.CommandOutcome;
+import io.holdfast.core.Limit;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.Topic;
+import io.holdfast.core.UsageReport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,5 +116,10 @@ public final class CacheCatalogMachine extends CatalogMachine<CacheCatalogComman
     @Override
     public Topic changes() {
         return new CacheCatalogEvent.CacheCatalogTopic();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        reportCount(report, Limit.CACHES, CACHES_MAX);
     }
 }

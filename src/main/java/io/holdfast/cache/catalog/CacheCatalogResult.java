@@ -17,7 +17,13 @@ public sealed interface CacheCatalogResult extends Result {
     /** The cache has been removed from the catalog. */
     record Deleted(long birth) implements CacheCatalogResult {}
 
-    record Refused(Reason reason) implements CacheCatalogResult {}
+    record Refused(Reason reason) implements CacheCatalogResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.CACHES_MAX || reason == Reason.QUOTA;
+        }
+    }
 
     /** Why a command changed nothing. */
     enum Reason {

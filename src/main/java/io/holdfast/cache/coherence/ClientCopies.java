@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 final class ClientCopies {
 
-    private static final int LEASES_MAX = 1_024;
+    static final int LEASES_MAX = 1_024;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final ClientDirectory directory;

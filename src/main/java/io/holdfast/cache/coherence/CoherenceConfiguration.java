@@ -3,6 +3,7 @@ package io.holdfast.cache.coherence;
 import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.ClientLeases;
 import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.access.CountersByCache;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.ReadThrough;
@@ -18,6 +19,8 @@ import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.cluster.ShutdownPhases;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageSource;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -72,12 +75,7 @@ class CoherenceConfiguration {
                     .description("Copies of entries in this node's memory")
                     .register(registry);
         }
-        Gauge.builder(
-                        "holdfast.cache.near.bytes",
-                        made,
-                        all -> all.parts().stream()
-                                .mapToLong(part -> part.node().bytes())
-                                .sum())
+        Gauge.builder("holdfast.cache.near.bytes", made, CoherentGroups::nearBytes)
                 .description("Memory that the copies in this node's near cache use")
                 .baseUnit("bytes")
                 .register(registry);
@@ -90,6 +88,22 @@ class CoherenceConfiguration {
                 .description("Entries in this node's directories, which record the nodes that have copies")
                 .register(registry);
         return made;
+    }
+
+    @Bean
+    UsageSource coherenceUsage(CoherentGroups groups, CoherenceProperties properties) {
+        return report -> {
+            report.add(
+                    Limit.NEAR_CACHE,
+                    groups.nearBytes(),
+                    Math.max(1, properties.nearBytes().toBytes()));
+            report.add(Limit.CLIENT_LEASES, groups.clients().leaseCount(), ClientCopies.LEASES_MAX);
+        };
+    }
+
+    @Bean
+    CountersByCache.Owner coherenceCounters(CoherentGroups groups) {
+        return groups::retainCounters;
     }
 
     @Bean

@@ -139,7 +139,10 @@ sealed interface CoherenceMessage {
     record ClientsListed(List<ClientView> clients) implements CoherenceMessage {}
 
     /** Asks the home which entries to evict. This message and the following ones require feature level 5. */
-    record AskVictims(String group, CacheName cache) implements CoherenceMessage {}
+    record AskVictims(
+            String group,
+            CacheName cache,
+            @Since(FeatureBound.RECLAMATION) int minimum) implements CoherenceMessage {}
 
     record VictimsSelected(List<CacheCommand.Victim> victims) implements CoherenceMessage {}
 

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -170,6 +171,17 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         return parts;
     }
 
+    /** The memory that this node's copies use. */
+    long nearBytes() {
+        return parts.stream().mapToLong(part -> part.node().bytes()).sum();
+    }
+
+    /** See {@link CountersByCache#retain}. */
+    void retainCounters(Predicate<CacheName> exists) {
+        meters.retain(exists);
+        refreshMeters.retain(exists);
+    }
+
     ClientCopies clients() {
         return clients;
     }
@@ -196,10 +208,10 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
     }
 
     /** See {@link VictimSelection#select}. */
-    List<CacheCommand.Victim> selectVictims(DataGroup group, CacheName cache) {
+    List<CacheCommand.Victim> selectVictims(DataGroup group, CacheName cache, int minimum) {
         return featureLevel.agreed() < FeatureBound.TOPOLOGY
-                ? VictimSelection.BY_WRITE_ORDER.select(group, cache)
-                : named(group.name()).victims().select(cache);
+                ? VictimSelection.BY_WRITE_ORDER.select(group, cache, minimum)
+                : named(group.name()).victims().select(cache, minimum);
     }
 
     @Override
@@ -217,7 +229,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
                 yield new CoherenceMessage.Noted();
             }
             case CoherenceMessage.AskVictims asked ->
-                named(asked.group()).victims().answer(asked.cache());
+                named(asked.group()).victims().answer(asked.cache(), asked.minimum());
             case CoherenceMessage.AskUses asked ->
                 new CoherenceMessage.UsesReported(named(asked.group()).node().takeUses(asked.cache(), asked.keys()));
             case CoherenceMessage.ClientRequest request -> clientLeases.answer(request);

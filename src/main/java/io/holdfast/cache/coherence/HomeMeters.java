@@ -5,28 +5,34 @@ import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.CountersByCache;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /** Metrics of this node as a home: invalidations by cache, leases and write latency. */
 final class HomeMeters {
 
-    /** The counters of one cache. Its metrics may be shared with other caches. */
-    private static final class Row {
+    private static final class Counts {
         private final LongAdder sent = new LongAdder();
         private final LongAdder acknowledged = new LongAdder();
         private final LongAdder answers = new LongAdder();
         private final LongAdder nanos = new LongAdder();
         private final LongAdder waits = new LongAdder();
+    }
+
+    private static final class Meters implements CountersByCache.Meters {
+
         private final Counter sentMeter;
         private final Counter acknowledgedMeter;
         private final Timer acknowledgement;
         private final Counter waitsMeter;
 
-        private Row(MeterRegistry registry, String cache) {
+        private Meters(MeterRegistry registry, String cache) {
             this.sentMeter = invalidations(registry, cache, "sent");
             this.acknowledgedMeter = invalidations(registry, cache, "acknowledged");
             this.acknowledgement = Timer.builder("holdfast.cache.acknowledgement")
@@ -39,6 +45,11 @@ final class HomeMeters {
                     .register(registry);
         }
 
+        @Override
+        public List<Meter> all() {
+            return List.of(sentMeter, acknowledgedMeter, acknowledgement, waitsMeter);
+        }
+
         private static Counter invalidations(MeterRegistry registry, String cache, String event) {
             return Counter.builder("holdfast.cache.invalidations")
                     .tag("cache", cache)
@@ -48,13 +59,13 @@ final class HomeMeters {
         }
     }
 
-    private final CountersByCache<Row> rows;
+    private final CountersByCache<Counts, Meters> rows;
     private final Counter lapses;
     private final Timer waitForCopies;
     private final Timer waitForCommit;
 
     HomeMeters(MeterRegistry registry) {
-        this.rows = new CountersByCache<>(cache -> new Row(registry, cache));
+        this.rows = new CountersByCache<>(registry, Counts::new, cache -> new Meters(registry, cache));
         this.lapses = Counter.builder("holdfast.cache.lease.lapses")
                 .description("Leases of nodes that have expired")
                 .register(registry);
@@ -77,8 +88,8 @@ final class HomeMeters {
         };
         var row = cache == null ? null : rows.row(cache);
         if (row != null) {
-            row.sent.increment();
-            row.sentMeter.increment();
+            row.counts().sent.increment();
+            row.meters().sentMeter.increment();
         }
     }
 
@@ -89,13 +100,11 @@ final class HomeMeters {
         orders.tags().forEach(order -> counts.merge(order.cache(), 1, Integer::sum));
         counts.forEach((cache, count) -> {
             var row = rows.row(cache);
-            if (row != null) {
-                row.acknowledged.add(count);
-                row.acknowledgedMeter.increment(count);
-                row.answers.increment();
-                row.nanos.add(nanos);
-                row.acknowledgement.record(nanos, TimeUnit.NANOSECONDS);
-            }
+            row.counts().acknowledged.add(count);
+            row.meters().acknowledgedMeter.increment(count);
+            row.counts().answers.increment();
+            row.counts().nanos.add(nanos);
+            row.meters().acknowledgement.record(nanos, TimeUnit.NANOSECONDS);
         });
     }
 
@@ -106,10 +115,8 @@ final class HomeMeters {
     /** Changes of the cache had to wait until a node's lease expired. */
     void waited(CacheName cache) {
         var row = rows.row(cache);
-        if (row != null) {
-            row.waits.increment();
-            row.waitsMeter.increment();
-        }
+        row.counts().waits.increment();
+        row.meters().waitsMeter.increment();
     }
 
     void cleared(long nanos) {
@@ -122,13 +129,15 @@ final class HomeMeters {
 
     /** The counters of the cache since this node started. */
     CoherenceInspector.InvalidationCounts of(CacheName cache) {
-        var row = rows.find(cache);
-        if (row == null) {
-            return CoherenceInspector.InvalidationCounts.NONE;
-        }
+        var row = rows.counts(cache);
+
         long answers = row.answers.sum();
         double meanMillis = answers == 0 ? 0 : row.nanos.sum() / (1e6 * answers);
         return new CoherenceInspector.InvalidationCounts(
                 row.sent.sum(), row.acknowledged.sum(), meanMillis, row.waits.sum());
+    }
+
+    void retain(Predicate<CacheName> exists) {
+        rows.retain(exists);
     }
 }

@@ -4,22 +4,33 @@ import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.CountersByCache;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /** Metrics of this node's refresh requests by cache. */
 final class RefreshMeters {
 
-    /** The counters of one cache. Its metrics may be shared with other caches. */
-    private static final class Row {
+    private static final class Counts {
         private final LongAdder kept = new LongAdder();
         private final LongAdder vain = new LongAdder();
+    }
+
+    private static final class Meters implements CountersByCache.Meters {
+
         private final Counter keptMeter;
         private final Counter vainMeter;
 
-        private Row(MeterRegistry registry, String cache) {
+        private Meters(MeterRegistry registry, String cache) {
             this.keptMeter = meter(registry, cache, "kept");
             this.vainMeter = meter(registry, cache, "vain");
+        }
+
+        @Override
+        public List<Meter> all() {
+            return List.of(keptMeter, vainMeter);
         }
 
         private static Counter meter(MeterRegistry registry, String cache, String result) {
@@ -31,26 +42,26 @@ final class RefreshMeters {
         }
     }
 
-    private final CountersByCache<Row> rows;
+    private final CountersByCache<Counts, Meters> rows;
 
     RefreshMeters(MeterRegistry registry) {
-        this.rows = new CountersByCache<>(cache -> new Row(registry, cache));
+        this.rows = new CountersByCache<>(registry, Counts::new, cache -> new Meters(registry, cache));
     }
 
     /** A refresh request has ended. */
     void ended(CacheName cache, boolean isKept) {
         var row = rows.row(cache);
-        if (row != null) {
-            (isKept ? row.kept : row.vain).increment();
-            (isKept ? row.keptMeter : row.vainMeter).increment();
-        }
+        (isKept ? row.counts().kept : row.counts().vain).increment();
+        (isKept ? row.meters().keptMeter : row.meters().vainMeter).increment();
     }
 
     /** The counters of the cache since this node started. */
     CoherenceInspector.RefreshCounts of(CacheName cache) {
-        var row = rows.find(cache);
-        return row == null
-                ? CoherenceInspector.RefreshCounts.NONE
-                : new CoherenceInspector.RefreshCounts(row.kept.sum(), row.vain.sum());
+        var row = rows.counts(cache);
+        return new CoherenceInspector.RefreshCounts(row.kept.sum(), row.vain.sum());
+    }
+
+    void retain(Predicate<CacheName> exists) {
+        rows.retain(exists);
     }
 }

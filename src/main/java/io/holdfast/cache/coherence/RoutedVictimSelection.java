@@ -36,8 +36,8 @@ final class RoutedVictimSelection implements UseSurvey.Holders {
     }
 
     /** See {@link io.holdfast.cache.access.VictimSelection#select}. Keeps trying during an election. */
-    List<Victim> select(CacheName cache) {
-        var request = new CoherenceMessage.AskVictims(group.name(), cache);
+    List<Victim> select(CacheName cache, int minimum) {
+        var request = new CoherenceMessage.AskVictims(group.name(), cache, minimum);
         long deadline = System.nanoTime() + HOME_TIMEOUT.toNanos();
         do {
             var leader = group.leader();
@@ -52,9 +52,9 @@ final class RoutedVictimSelection implements UseSurvey.Holders {
     }
 
     /** Answers a request for victims as the home. */
-    CoherenceMessage answer(CacheName cache) {
+    CoherenceMessage answer(CacheName cache, int minimum) {
         try {
-            return new CoherenceMessage.VictimsSelected(survey.select(cache));
+            return new CoherenceMessage.VictimsSelected(survey.select(cache, minimum));
         } catch (ClusterException e) {
             return new CoherenceMessage.NotHome(String.valueOf(e.getMessage()));
         }

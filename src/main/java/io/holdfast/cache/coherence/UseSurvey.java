@@ -49,23 +49,23 @@ final class UseSurvey {
         this.timeLimit = timeLimit;
     }
 
-    List<Victim> select(CacheName cache) {
+    List<Victim> select(CacheName cache, int minimum) {
         lock.lock();
         try {
-            return survey(cache);
+            return survey(cache, minimum);
         } finally {
             lock.unlock();
         }
     }
 
-    private List<Victim> survey(CacheName cache) {
+    private List<Victim> survey(CacheName cache, int minimum) {
         long deadline = System.nanoTime() + timeLimit.toNanos();
         var surveyed = new HashSet<String>();
         var silent = new HashSet<String>();
         List<CopyUse> uses = List.of();
         int lookahead = 0;
         while (true) {
-            var selection = replica.apply(new SelectUnused(cache, uses, lookahead));
+            var selection = replica.apply(new SelectUnused(cache, uses, lookahead, minimum));
             var victims = selection.victims();
             if (victims.stream().map(Victim::key).allMatch(surveyed::contains) || System.nanoTime() - deadline > 0) {
                 return victims;

@@ -20,6 +20,7 @@ import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.UsageReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -108,6 +109,7 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheCommand.Purge purge -> removalCommands.purge(purge);
             case CacheCommand.Clear _ -> removalCommands.clear();
             case CacheCommand.Evict evict -> removalCommands.evict(evict);
+            case CacheCommand.DropTombstones drop -> removalCommands.dropTombstones(drop.count());
             case CacheCommand.Clean clean -> new WriteBackState(partition, step).clean(clean);
             case CacheCommand.AttachStore meet -> new WriteBackState(partition, step).meet(meet);
             case CacheCommand.NoteMissing note -> new WriteBackState(partition, step).noteMissing(note);
@@ -206,11 +208,16 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheQuery.UseEntry(var key) -> PartitionQueries.use(find(key.cache()), key.key(), nowMillis);
             case CacheQuery.SelectUnused select -> PartitionQueries.unused(find(select.cache()), select);
             case CacheQuery.OfPart of -> PartitionQueries.part(find(of.cache()), nowMillis);
-            case CacheQuery.SelectVictims crowd -> PartitionQueries.crowd(find(crowd.cache()), crowd.limit());
+            case CacheQuery.SelectVictims crowd ->
+                PartitionQueries.crowd(find(crowd.cache()), crowd.limit(), crowd.minimum());
             case CacheQuery.Dirty dirty -> PartitionQueries.dirty(find(dirty.cache()), dirty, nowMillis);
             case CacheQuery.Keys keys -> PartitionQueries.keys(find(keys.cache()), keys);
             case CacheQuery.OfPrefix(var cache, var prefix) -> PartitionQueries.prefix(find(cache), prefix, nowMillis);
             case CacheQuery.ListPartitions roll -> roll(roll);
+            case CacheQuery.ListDisposable _ ->
+                new CacheQueryResult.Disposable(cachePartitions.values().stream()
+                        .map(CachePartition::disposableRows)
+                        .toList());
             case CacheQuery.Nodes _ -> new CacheQueryResult.NodeLeases(nodes.all());
         };
     }
@@ -269,6 +276,11 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
         return cachePartitions.values().stream()
                 .mapToLong(CachePartition::heapBytes)
                 .sum();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        cachePartitions.values().forEach(partition -> partition.reportUsage(report));
     }
 
     @Override

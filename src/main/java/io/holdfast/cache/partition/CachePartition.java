@@ -1,11 +1,16 @@
 package io.holdfast.cache.partition;
 
 import io.holdfast.cache.BackingStoreWatermark;
+import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
+import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.FillLease;
 import io.holdfast.core.HeapSize;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
+import io.holdfast.core.UsageReport;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -153,6 +158,23 @@ final class CachePartition {
     /** Approximate heap size. */
     long heapBytes() {
         return (long) rows.size() * ROW_HEAP_BYTES + (long) tagPurges.size() * FLOOR_HEAP_BYTES + textBytes;
+    }
+
+    void reportUsage(UsageReport report) {
+        var consumer = LimitConsumer.cache(cache.value());
+        report.heap(consumer, heapBytes());
+        report.add(settings.evicts() ? Limit.CACHE_BYTES : Limit.UNEVICTED_CACHE_BYTES, consumer, bytes, bytesMax);
+        report.add(Limit.TAG_PURGES, consumer, tagPurges.size(), CacheLimits.FLOORS_MAX);
+        report.add(Limit.CACHE_DELETIONS, consumer, tombstones.size(), CacheLimits.TOMBSTONES_MAX);
+        if (isBacked()) {
+            report.add(Limit.WRITE_BACK_BYTES, consumer, dirtyBytes, Math.max(1, bytesMax / 2));
+        }
+    }
+
+    CacheQueryResult.DisposableRows disposableRows() {
+        int entries = settings.evicts() ? Math.max(0, rows.size() - tombstones.size() - dirty.size()) : 0;
+        return new CacheQueryResult.DisposableRows(
+                cache, entries, tombstones.size(), ROW_HEAP_BYTES + textBytes / Math.max(1, rows.size()));
     }
 
     /** Adds a changed row to the indexes and stores its metadata. */

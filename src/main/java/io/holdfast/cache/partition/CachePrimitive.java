@@ -56,7 +56,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(18, 1, CacheCommand.EndLookup.class),
                 new TypeTag<>(19, 1, CacheCommand.Reload.class),
                 new TypeTag<>(20, 1, CacheCommand.NoteMissing.class),
-                new TypeTag<>(21, 1, CacheCommand.ReturnFill.class));
+                new TypeTag<>(21, 1, CacheCommand.ReturnFill.class),
+                new TypeTag<>(22, 1, CacheCommand.DropTombstones.class));
     }
 
     @Override
@@ -93,7 +94,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(7, 1, CacheQuery.Nodes.class),
                 new TypeTag<>(8, 1, CacheQuery.UseEntry.class),
                 new TypeTag<>(9, 1, CacheQuery.SelectUnused.class),
-                new TypeTag<>(10, 1, CacheQuery.OfPrefix.class));
+                new TypeTag<>(10, 1, CacheQuery.OfPrefix.class),
+                new TypeTag<>(11, 1, CacheQuery.ListDisposable.class));
     }
 
     @Override
@@ -107,7 +109,8 @@ public final class CachePrimitive extends Primitive<CacheCommand, CacheMachine> 
                 new TypeTag<>(6, 1, CacheQueryResult.PartitionPage.class),
                 new TypeTag<>(7, 1, CacheQueryResult.NodeLeases.class),
                 new TypeTag<>(8, 1, CacheQueryResult.Selection.class),
-                new TypeTag<>(9, 1, CacheQueryResult.PrefixEntries.class));
+                new TypeTag<>(9, 1, CacheQueryResult.PrefixEntries.class),
+                new TypeTag<>(10, 1, CacheQueryResult.Disposable.class));
     }
 
     @Override

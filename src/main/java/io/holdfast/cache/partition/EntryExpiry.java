@@ -117,7 +117,12 @@ final class EntryExpiry {
             return;
         }
         partition.save(row);
-        while (partition.tombstones.size() > CacheLimits.TOMBSTONES_MAX) {
+        trimTombstones(CacheLimits.TOMBSTONES_MAX);
+    }
+
+    /** Removes the oldest clean tombstones until at most this many remain. */
+    void trimTombstones(int kept) {
+        while (partition.tombstones.size() > kept) {
             forget(partition.tombstones.first());
         }
     }

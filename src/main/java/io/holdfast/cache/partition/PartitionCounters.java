@@ -18,6 +18,7 @@ final class PartitionCounters {
     long refused;
     long writtenBack;
     long reloaded;
+    long presumedPurged;
 
     CacheQueryResult.Tally view() {
         return new CacheQueryResult.Tally(
@@ -33,7 +34,8 @@ final class PartitionCounters {
                 fillsVoid,
                 refused,
                 writtenBack,
-                reloaded);
+                reloaded,
+                presumedPurged);
     }
 
     /** Adds the counts of a snapshot. */
@@ -51,5 +53,6 @@ final class PartitionCounters {
         refused += tally.refused();
         writtenBack += tally.writtenBack();
         reloaded += tally.reloaded();
+        presumedPurged += tally.presumedPurged();
     }
 }

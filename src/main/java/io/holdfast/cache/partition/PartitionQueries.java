@@ -167,17 +167,17 @@ final class PartitionQueries {
 
     static CacheQueryResult.Selection unused(@Nullable CachePartition partition, CacheQuery.SelectUnused asked) {
         if (partition != null && partition.settings.eviction() == CacheSettings.EvictionOrder.USE) {
-            var selection = partition.evictionOrder.select(asked.uses(), asked.lookahead());
+            var selection = partition.evictionOrder.select(asked.uses(), asked.lookahead(), asked.minimum());
             // It is also empty if dirty rows fill the front of the queues.
             if (!selection.victims().isEmpty()) {
                 return selection;
             }
         }
         return new CacheQueryResult.Selection(
-                crowd(partition, CacheLimits.EVICTION_MAX).victims(), List.of());
+                crowd(partition, CacheLimits.EVICTION_MAX, asked.minimum()).victims(), List.of());
     }
 
-    static Victims crowd(@Nullable CachePartition partition, int limit) {
+    static Victims crowd(@Nullable CachePartition partition, int limit, int minimum) {
         var victims = new ArrayList<CacheCommand.Victim>();
         long over = partition == null ? 0 : partition.bytes - partition.bytesMax;
         if (partition == null || !partition.settings.evicts()) {
@@ -185,7 +185,9 @@ final class PartitionQueries {
         }
         int looked = 0;
         for (var row : partition.byVersion) {
-            if (over <= 0 || victims.size() == limit || looked++ == CacheLimits.STEP_MAX) {
+            if ((over <= 0 && victims.size() >= minimum)
+                    || victims.size() == limit
+                    || looked++ == CacheLimits.STEP_MAX) {
                 break;
             }
             if (!partition.isUnwritten(row)) {
@@ -278,12 +280,14 @@ final class PartitionQueries {
                 break;
             }
             if (row.kind == EntryRow.Kind.PRESENT && !hasEnded(partition, row)) {
-                due = Math.min(due, dueMillis(row, freshUntil(partition, row)));
+                long freshUntil = freshUntil(partition, row);
+                due = Math.min(due, dueMillis(row, freshUntil));
                 bytes += Text.bytesOf(row.key) + row.size;
                 if (entries.size() == CacheLimits.VIEW_ENTRIES_MAX || bytes > CacheLimits.VIEW_BYTES_MAX) {
                     return new PrefixEntries(partition.birth, List.of(), true, left(due, now));
                 }
-                entries.add(new PrefixEntry(row.key, row.version, partition.storage.content(row.key)));
+                entries.add(
+                        new PrefixEntry(row.key, row.version, partition.storage.content(row.key), freshUntil <= now));
             }
         }
         return new PrefixEntries(partition.birth, entries, false, left(due, now));

@@ -9,13 +9,14 @@ import java.util.function.Consumer;
 
 /**
  * Stores the entries of one partition in the key-value store. A key consists of the partition's id, a letter and the
- * entry's key, so that a partition is one range. One letter stands for the metadata that memory holds too, the other
- * for the content.
+ * entry's key, so that a partition is one range. One letter stands for the metadata that memory holds too, another
+ * for the content. A third stands for the slots of the {@link PurgeSummary}.
  */
 final class PartitionStorage {
 
     private static final byte HEAD = 'h';
     private static final byte CONTENT = 'v';
+    private static final byte PURGE = 'p';
     private static final int DEFLATED = 1;
     private static final int DIRTY = 1;
     private static final int MISSING = 2;
@@ -97,6 +98,19 @@ final class PartitionStorage {
 
     void removeHead(String key) {
         keyValueStore.remove(key(HEAD, key));
+    }
+
+    void putPurge(int slot, long version) {
+        keyValueStore.put(purgeKey(slot), new ByteWriter().putLong(version).take());
+    }
+
+    long purge(int slot) {
+        var bytes = keyValueStore.get(purgeKey(slot));
+        return bytes == null ? EntryRow.NO_VERSION : new ByteWriter.Reading(bytes).takeLong();
+    }
+
+    private byte[] purgeKey(int slot) {
+        return new ByteWriter().putLong(id).put(PURGE).putInt(slot).take();
     }
 
     void scan(Consumer<EntryRow> each) {

@@ -20,7 +20,7 @@ final class RemovalCommands {
     }
 
     CacheResult purge(CacheCommand.Purge command) {
-        if (!partition.sweep.hasRoom(command.tags().size())) {
+        if (!partition.sweep.hasRoom(command.tags().size(), command.summarizes())) {
             return new Refused(Reason.PURGES_MAX, 0);
         }
         var mark = new TagPurges.Mark(step.sequence(), step.millis());
@@ -65,6 +65,11 @@ final class RemovalCommands {
             step.emit(new CacheEvent.Evicted(partition.cache, evicted));
         }
         return new CacheResult.Evicted(evicted);
+    }
+
+    CacheResult dropTombstones(int count) {
+        new EntryExpiry(partition).trimTombstones(Math.max(0, partition.tombstones.size() - count));
+        return new CacheResult.Dropped();
     }
 
     /** Performs due work on at most this many rows: expires entries first, then removes purged and cleared ones. */

@@ -79,7 +79,7 @@ final class RemovedEntrySweep {
     /** Removes purge records that nothing depends on any more. */
     void forget(CacheStepContext step) {
         while (partition.tagPurges.eldest() <= swept && floorDue() <= step.millis()) {
-            forgetEldest();
+            forgetEldest(false);
         }
     }
 
@@ -88,16 +88,21 @@ final class RemovedEntrySweep {
         return partition.isBacked() ? EntryRow.NEVER : partition.tagPurges.nextDue();
     }
 
-    private void forgetEldest() {
-        partition.fillFloor = Math.max(partition.fillFloor, partition.tagPurges.eldest());
-        partition.purgeFloor = Math.max(partition.purgeFloor, partition.tagPurges.eldest());
-        partition.tagPurges.forgetEldest();
+    private void forgetEldest(boolean summarizes) {
+        long version = partition.tagPurges.eldest();
+        var tag = partition.tagPurges.forgetEldest();
+        partition.fillFloor = Math.max(partition.fillFloor, version);
+        if (summarizes) {
+            new PurgeSummary(partition.storage).add(tag, version);
+        } else {
+            partition.purgeFloor = Math.max(partition.purgeFloor, version);
+        }
     }
 
     /** Makes room for this many purges; returns false if that is not possible. */
-    boolean hasRoom(int more) {
+    boolean hasRoom(int more, boolean summarizes) {
         while (partition.tagPurges.size() + more > CacheLimits.FLOORS_MAX && partition.tagPurges.eldest() <= swept) {
-            forgetEldest();
+            forgetEldest(summarizes && partition.isBacked());
         }
         return partition.tagPurges.size() + more <= CacheLimits.FLOORS_MAX;
     }

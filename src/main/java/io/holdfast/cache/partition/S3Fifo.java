@@ -73,8 +73,11 @@ final class S3Fifo {
         smallBytes += row.isInMain ? 0 : bytes;
     }
 
-    /** Selects enough victims to fit the size limit. They stay at the front of the queues until they are evicted. */
-    synchronized Selection select(List<CopyUse> uses, int lookahead) {
+    /**
+     * Selects enough victims to fit the size limit, and at least the minimum. They stay at the front of the queues until
+     * they are evicted.
+     */
+    synchronized Selection select(List<CopyUse> uses, int lookahead, int minimum) {
         for (var use : uses) {
             var row = partition.rows.get(use.key());
             if (row != null) {
@@ -83,7 +86,7 @@ final class S3Fifo {
             }
         }
         var scan = new Scan();
-        var victims = scan.victims();
+        var victims = scan.victims(minimum);
         var candidates = new ArrayList<>(victims.stream().map(Victim::key).toList());
         addKeys(scan.nextSmall, lookahead / 2, candidates);
         addKeys(scan.nextMain, lookahead / 2, candidates);
@@ -103,12 +106,14 @@ final class S3Fifo {
         private @Nullable EntryRow nextMain = main.oldest();
         private long smallBytesLeft = smallBytes;
 
-        List<Victim> victims() {
+        List<Victim> victims(int minimum) {
             var victims = new ArrayList<Victim>();
             long excess = partition.bytes - partition.bytesMax;
             int moves = 0;
             int dirty = 0;
-            while (excess > 0 && victims.size() < CacheLimits.EVICTION_MAX && dirty < CacheLimits.STEP_MAX) {
+            while ((excess > 0 || victims.size() < minimum)
+                    && victims.size() < CacheLimits.EVICTION_MAX
+                    && dirty < CacheLimits.STEP_MAX) {
                 var row = next();
                 if (row == null) {
                     break;
@@ -129,7 +134,7 @@ final class S3Fifo {
         /** The small queue must keep its share without the row, or a large entry would be evicted on arrival. */
         private @Nullable EntryRow next() {
             var row = nextSmall;
-            long share = partition.bytesMax * SMALL_PERCENT / 100;
+            long share = Math.min(partition.bytes, partition.bytesMax) * SMALL_PERCENT / 100;
             if (row != null && (nextMain == null || smallBytesLeft - row.weight() >= share)) {
                 smallBytesLeft -= row.weight();
                 nextSmall = row.newer;

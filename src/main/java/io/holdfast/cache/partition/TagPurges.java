@@ -135,8 +135,11 @@ final class TagPurges {
                 : byTag.firstEntry().getValue().last().version();
     }
 
-    void forgetEldest() {
-        marks -= byTag.pollFirstEntry().getValue().marks();
+    /** Removes the oldest record, and returns its tag. */
+    String forgetEldest() {
+        var eldest = byTag.pollFirstEntry();
+        marks -= eldest.getValue().marks();
+        return eldest.getKey();
     }
 
     List<FloorRow> save() {

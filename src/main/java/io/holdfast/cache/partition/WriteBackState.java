@@ -89,7 +89,14 @@ final class WriteBackState {
             partition.counters.fillsVoid++;
             return new Refused(Reason.FILL_VOID, WriteCommands.versionOf(row));
         }
-        if (hasEnded(command)) {
+        boolean hasEnded = hasEnded(command);
+        if (!hasEnded
+                && new PurgeSummary(partition.storage)
+                        .mayHaveEnded(command.version(), command.draft().tags())) {
+            partition.counters.presumedPurged++;
+            hasEnded = true;
+        }
+        if (hasEnded) {
             // The deletion has to be written back, or the entry would be looked up in the store forever.
             new EntryExpiry(partition).delete(row == null ? new EntryRow(key) : row, step);
             return new CacheResult.Deleted(step.sequence(), false);

@@ -163,7 +163,7 @@ final class PartitionWriteBack {
         if (view == null || view.bytes() <= view.bytesMax()) {
             return false;
         }
-        var victims = victimSelection.select(group, cache);
+        var victims = victimSelection.select(group, cache, 0);
         if (victims.isEmpty()) {
             return false;
         }

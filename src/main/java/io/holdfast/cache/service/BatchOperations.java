@@ -49,8 +49,11 @@ public final class BatchOperations {
     private final CacheRouter cacheRouter;
     private final EntryAccess entryAccess;
     private final Eviction eviction;
+    private final MemoryEviction memoryEviction;
 
-    BatchOperations(CacheRouter cacheRouter, EntryAccess entryAccess, Eviction eviction) {
+    BatchOperations(
+            CacheRouter cacheRouter, EntryAccess entryAccess, Eviction eviction, MemoryEviction memoryEviction) {
+        this.memoryEviction = memoryEviction;
         this.cacheRouter = cacheRouter;
         this.entryAccess = entryAccess;
         this.eviction = eviction;
@@ -58,6 +61,7 @@ public final class BatchOperations {
 
     public List<ItemChange> write(
             CacheDefinition cache, List<Item> drafts, boolean atomic, DataGroupMutation mutation) {
+        memoryEviction.throttle(drafts.size());
         settle(cache, drafts, Item::key, Item::ifVersion);
         var parts = parts(cache, drafts, Item::key, BatchOperations::size, atomic);
         return changed(
@@ -174,6 +178,10 @@ public final class BatchOperations {
             Function<List<T>, CacheCommand> command) {
         eviction.evict(cache.cache(), part.group());
         var before = first.batched();
+        if (before.isTemporary() && !first.replayed() && !mutation.storesTemporaryRejections()) {
+            // The idempotency key is still free, and a client's retry will look for the result there.
+            return submit(mutation, "b" + part.number(), part.group(), command.apply(part.items()));
+        }
         var places = IntStream.range(0, part.items().size())
                 .filter(i -> !before.done() || before.items().get(i).refused() == Reason.FULL)
                 .boxed()

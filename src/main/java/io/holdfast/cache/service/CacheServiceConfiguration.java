@@ -1,7 +1,9 @@
 package io.holdfast.cache.service;
 
+import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.access.CountersByCache;
 import io.holdfast.cache.access.DirectEntryAccess;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
@@ -16,12 +18,15 @@ import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ShutdownPhases;
+import io.holdfast.cluster.StateMemory;
 import io.holdfast.web.ParallelCalls;
 import io.holdfast.web.StateMeters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -104,6 +109,26 @@ class CacheServiceConfiguration {
     PeriodicTask cacheMeters(CoordinationGroup coordinationGroup, CacheRouter cacheRouter, MeterRegistry meters) {
         return new PeriodicTask(
                 "cache-meters", CacheMeters.PAUSE, new CacheMeters(coordinationGroup, cacheRouter, meters)::measure);
+    }
+
+    /** The local catalog may lag, so a missing cache is looked up linearizably. */
+    @Bean
+    PeriodicTask cacheCounterCleanup(CacheRouter cacheRouter, List<CountersByCache.Owner> owners) {
+        Predicate<CacheName> exists = cache -> cacheRouter.known(cache) != null || cacheRouter.find(cache) != null;
+        return new PeriodicTask(
+                "cache-counter-reconciler", CacheMeters.PAUSE, () -> owners.forEach(owner -> owner.retain(exists)));
+    }
+
+    /** @param memory missing if the web layer runs without a cluster */
+    @Bean
+    MemoryEviction memoryEviction(
+            CacheRouter cacheRouter, Eviction eviction, ObjectProvider<StateMemory> memory, MeterRegistry meters) {
+        return new MemoryEviction(cacheRouter, eviction, memory.getIfAvailable(), meters);
+    }
+
+    @Bean
+    PeriodicTask memoryEvictionTask(MemoryEviction eviction) {
+        return PeriodicTask.selfPaced("cache-memory", MemoryEviction.ROUND, eviction::round);
     }
 
     @Bean

@@ -52,6 +52,7 @@ public final class CacheStats {
         counts.put("refused", Tally::refused);
         counts.put("writtenBack", Tally::writtenBack);
         counts.put("reloaded", Tally::reloaded);
+        counts.put("presumedPurged", Tally::presumedPurged);
         return Collections.unmodifiableMap(counts);
     }
 

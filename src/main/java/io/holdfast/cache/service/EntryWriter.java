@@ -40,14 +40,18 @@ public final class EntryWriter {
     /** Applies the command in the entry's data group. If the cache is full, evicts entries and retries once. */
     public CacheResult change(CacheKey key, String part, CacheCommand command, DataGroupMutation mutation) {
         int home = cacheRouter.homeOf(key);
-        var reply = cacheRouter.submit(mutation, part, home, command);
+        var name = part;
+        var reply = cacheRouter.submit(mutation, name, home, command);
         for (int again = 1; again <= SETTLE_MAX && isElsewhere(reply) && entryAccess.settle(key); again++) {
-            reply = cacheRouter.submit(mutation, part + "settled" + again, home, command);
+            name = part + "settled" + again;
+            reply = cacheRouter.submit(mutation, name, home, command);
         }
         if (reply.result() instanceof Refused refused && refused.reason() == Reason.FULL) {
             eviction.evict(key.cache(), home);
-            // The refusal is stored under the first idempotency key, so the retry needs a new one.
-            reply = cacheRouter.submit(mutation, part + "room", home, command);
+            // A stored refusal occupies its idempotency key. A free key must be reused, or a client's retry would
+            // repeat the change.
+            boolean isStored = reply.replayed() || mutation.storesTemporaryRejections();
+            reply = cacheRouter.submit(mutation, isStored ? part + "room" : name, home, command);
         }
         if (mayCrowd(reply.result())) {
             eviction.begin(key.cache(), home);

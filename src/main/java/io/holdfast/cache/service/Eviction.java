@@ -64,14 +64,19 @@ public final class Eviction {
 
     private void evict(CacheName cache, int group, int rounds) {
         for (int round = 0; round < rounds; round++) {
-            var victims = victimSelection.select(cacheRouter.group(group), cache);
-            if (victims.isEmpty()) {
-                return;
-            }
-            var reply = cacheRouter.propose(group, new Evict(cache, victims));
-            if (!(reply.result() instanceof CacheResult.Evicted(int entries)) || entries == 0) {
+            if (evictOnce(cache, group, 0) == 0) {
                 return;
             }
         }
+    }
+
+    /** Sends one eviction command, and returns the number of evicted entries; see {@link VictimSelection#select}. */
+    int evictOnce(CacheName cache, int group, int minimum) {
+        var victims = victimSelection.select(cacheRouter.group(group), cache, minimum);
+        if (victims.isEmpty()) {
+            return 0;
+        }
+        var reply = cacheRouter.propose(group, new Evict(cache, victims));
+        return reply.result() instanceof CacheResult.Evicted(int entries) ? entries : 0;
     }
 }

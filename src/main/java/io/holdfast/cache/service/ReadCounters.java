@@ -8,17 +8,18 @@ import io.holdfast.cluster.LoadSurvey;
 import io.holdfast.core.ResourceCounter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Counts the reads on this node by cache and result, and by key for the load report. */
 @Component
-public final class ReadCounters {
+public final class ReadCounters implements CountersByCache.Owner {
 
     /** The result of a read. */
     public enum Kind {
@@ -51,48 +52,49 @@ public final class ReadCounters {
         }
     }
 
-    /** The counters of one cache, by kind. */
-    private record Row(List<LongAdder> counts, List<Counter> meters) {}
+    /** One meter for each kind. */
+    private record Meters(List<Counter> all) implements CountersByCache.Meters {}
 
-    private final MeterRegistry registry;
     private final ResourceCounter keys;
-    private final CountersByCache<Row> rows = new CountersByCache<>(this::begin);
+    private final CountersByCache<List<LongAdder>, Meters> rows;
 
     ReadCounters(MeterRegistry registry, LoadSurvey load) {
-        this.registry = registry;
         this.keys = load.counter();
+        this.rows = new CountersByCache<>(
+                registry,
+                () -> Stream.of(Kind.values()).map(_ -> new LongAdder()).toList(),
+                name -> register(registry, name));
     }
 
     public void count(CacheKey key, Kind kind) {
         keys.count(ResourceCounter.Kind.READ_KEY, key.cache(), key.key());
         var row = rows.row(key.cache());
-        if (row != null) {
-            row.counts().get(kind.ordinal()).increment();
-            row.meters().get(kind.ordinal()).increment();
-        }
+        row.counts().get(kind.ordinal()).increment();
+        row.meters().all().get(kind.ordinal()).increment();
     }
 
-    private Row begin(String name) {
-        var counts = new ArrayList<LongAdder>();
-        var meters = new ArrayList<Counter>();
-        for (var kind : Kind.values()) {
-            counts.add(new LongAdder());
-            meters.add(Counter.builder("holdfast.cache.gets")
-                    .description("Reads of entries on this node")
-                    .tag("cache", name)
-                    .tag("result", kind.name().toLowerCase(Locale.ROOT))
-                    .register(registry));
-        }
-        return new Row(counts, meters);
+    private static Meters register(MeterRegistry registry, String name) {
+        return new Meters(Stream.of(Kind.values())
+                .map(kind -> Counter.builder("holdfast.cache.gets")
+                        .description("Reads of entries on this node")
+                        .tag("cache", name)
+                        .tag("result", kind.name().toLowerCase(Locale.ROOT))
+                        .register(registry))
+                .toList());
     }
 
     /** The counters of the cache since this node started. */
     public Map<Kind, Long> of(CacheName cache) {
-        var row = rows.find(cache);
+        var row = rows.counts(cache);
         var counts = new EnumMap<Kind, Long>(Kind.class);
         for (var kind : Kind.values()) {
-            counts.put(kind, row == null ? 0L : row.counts().get(kind.ordinal()).sum());
+            counts.put(kind, row.get(kind.ordinal()).sum());
         }
         return counts;
+    }
+
+    @Override
+    public void retain(Predicate<CacheName> exists) {
+        rows.retain(exists);
     }
 }

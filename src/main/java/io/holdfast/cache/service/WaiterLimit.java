@@ -1,13 +1,16 @@
 package io.holdfast.cache.service;
 
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.web.ProblemException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.stereotype.Component;
 
 /** Limits the requests that wait on this node for an entry or a view. */
 @Component
-public final class WaiterLimit {
+public final class WaiterLimit implements UsageSource {
 
     /** The part of a request that waits. */
     interface Wait<T> {
@@ -21,7 +24,7 @@ public final class WaiterLimit {
         this.max = properties.waitersMax();
     }
 
-    public int waiting() {
+    int waiting() {
         return waiting.get();
     }
 
@@ -38,5 +41,10 @@ public final class WaiterLimit {
         } finally {
             waiting.decrementAndGet();
         }
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.WAITING_READS, waiting(), max);
     }
 }

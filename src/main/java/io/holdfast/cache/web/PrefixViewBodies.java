@@ -28,7 +28,10 @@ final class PrefixViewBodies {
             String version,
             @Schema(implementation = Object.class) JsonNode value,
             @Schema(description = "json, text or base64") String valueEncoding,
-            String contentType) {}
+            String contentType,
+
+            @Schema(description = "Whether the entry is in its stale period; this does not affect the state")
+            boolean stale) {}
 
     private final JsonMapper mapper;
     private final JsonValues values;
@@ -48,6 +51,7 @@ final class PrefixViewBodies {
     private Item item(PrefixEntry entry, boolean isBase64) {
         var type = entry.content().type();
         var encoded = values.encode(ValueCompression.plain(entry.content()), type, isBase64);
-        return new Item(entry.key(), Long.toString(entry.version()), encoded.value(), encoded.encoding(), type);
+        return new Item(
+                entry.key(), Long.toString(entry.version()), encoded.value(), encoded.encoding(), type, entry.stale());
     }
 }

@@ -9,6 +9,7 @@ import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.web.CacheResponses.PurgeView;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.web.Api;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
@@ -84,7 +85,8 @@ class PurgeController {
             CacheDefinition cache, List<String> given, @Nullable String text, DataGroupMutation mutation) {
         var tags = EntryTags.read(given);
         var mode = RequestInput.choice("mode", text, Mode.HARD);
-        var command = RequestInput.valid(() -> new Purge(cache.cache(), tags, mode == Mode.SOFT));
+        var command = RequestInput.valid(() ->
+                new Purge(cache.cache(), tags, mode == Mode.SOFT, cacheRouter.supports(FeatureBound.RECLAMATION)));
         return everywhere(command, new PurgeView(cache.cache().value(), tags, RequestInput.word(mode)), mutation);
     }
 

@@ -73,7 +73,7 @@ class CacheTuningTest {
         for (int i = 0; i < count; i++) {
             List.of(readMeanwhile).forEach(key -> cluster.read(far, key));
             cluster.write(near, "cold" + i, "x");
-            var victims = CoherentCluster.await(() -> node.selectVictims(node.group(0), cluster.cache()), _ -> true);
+            var victims = CoherentCluster.await(() -> node.selectVictims(node.group(0), cluster.cache(), 0), _ -> true);
             if (!victims.isEmpty()) {
                 cluster.change(near, new CacheCommand.Evict(cluster.cache(), victims));
             }

@@ -123,7 +123,7 @@ class EvictionHitsTest {
             if (apply(new CacheCommand.Write(key, ENTRY, CacheCommand.ANY_VERSION, null))
                             instanceof CacheResult.Written written
                     && written.crowded()) {
-                var evict = new CacheCommand.Evict(CACHE, survey.select(CACHE));
+                var evict = new CacheCommand.Evict(CACHE, survey.select(CACHE, 0));
                 copies.values().forEach(near -> evict.keys(near::remove));
                 apply(evict);
             }

@@ -68,4 +68,22 @@ class HomeMetersTest {
     void cacheWithoutCopiesHasZeroCounts() {
         assertThat(meters.of(USERS)).isEqualTo(InvalidationCounts.NONE);
     }
+
+    @Test
+    void deletedCachesReleaseTheirMetersToALiveOne() {
+        for (int number = 0; number < 105; number++) {
+            meters.waited(new CacheName("deleted-" + number));
+        }
+        meters.waited(USERS);
+
+        meters.retain(USERS::equals);
+        meters.waited(USERS);
+
+        assertThat(registry.getMeters())
+                .map(meter -> meter.getId().getTag("cache"))
+                .containsOnly("users", "(others)", null);
+        assertThat(count("holdfast.cache.lease.waits", "users")).isEqualTo(1);
+        assertThat(meters.of(USERS).leaseWaits()).isEqualTo(2);
+        assertThat(meters.of(new CacheName("deleted-0"))).isEqualTo(InvalidationCounts.NONE);
+    }
 }

@@ -462,7 +462,7 @@ final class CacheRun {
         var expected = new ArrayList<PrefixEntry>();
         cache.entries.forEach((key, entry) -> {
             if (key.startsWith(prefix) && entry.kind == Kind.PRESENT) {
-                expected.add(new PrefixEntry(key, entry.version, entry.content));
+                expected.add(new PrefixEntry(key, entry.version, entry.content, entry.freshUntil <= now));
             }
         });
         long bytes = expected.stream()

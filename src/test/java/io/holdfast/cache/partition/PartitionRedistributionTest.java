@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheQuery;
+import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.CacheQueryResult.Kind;
 import io.holdfast.cache.CacheQueryResult.PartView;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.CacheResult.Reason;
+import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cache.Freshness;
@@ -182,5 +184,31 @@ class PartitionRedistributionTest {
 
         assertThat(restored.views().getFirst().dirty()).isOne();
         assertThat(restored.see("alice").dirty()).isTrue();
+    }
+
+    @Test
+    void cacheWithoutEvictionKeepsEntriesBeyondItsNewShare() {
+        var old = new Old(Backing.NONE, 0);
+        var settings = new CacheSettings(
+                5_000,
+                Freshness.NEVER_EXPIRES,
+                0,
+                1,
+                Backing.NONE,
+                false,
+                CacheSettings.EvictionOrder.NONE,
+                CacheSettings.CopyScope.ALL);
+        old.fixture.ask(new CacheCommand.Configure(USERS, 1, 2, settings, settings.bytesMax()));
+        for (int i = 0; i < 20; i++) {
+            old.fixture.written("{a}" + i, "1");
+        }
+        var view = new CacheQuery.OfPrefix(USERS, "{a}");
+
+        var home = new New(8, old).home("{a}");
+
+        assertThat(home.query(view, 0)).isEqualTo(old.fixture.machine().query(view, 0));
+        assertThat(home.entryCount()).isEqualTo(20);
+        assertThat(home.query(new CacheQuery.SelectVictims(USERS, 10, 10), 0))
+                .isEqualTo(new CacheQueryResult.Victims(List.of()));
     }
 }

@@ -35,7 +35,7 @@ class S3FifoTest {
     private int lastKey = 10_000;
 
     private Selection select(List<CopyUse> uses) {
-        return (Selection) cache.machine().query(new CacheQuery.SelectUnused(USERS, uses, 0), cache.now());
+        return (Selection) cache.machine().query(new CacheQuery.SelectUnused(USERS, uses, 0, 0), cache.now());
     }
 
     private void write(String key, int size) {

@@ -34,6 +34,8 @@ import io.holdfast.cache.FillLease;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.InMemoryKeyValueStore;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -338,5 +340,33 @@ class WriteBackStateTest {
                 .isEqualTo(behind);
         assertThat(small.ask(new Delete(key("key1"), CacheCommand.ANY_VERSION)))
                 .isInstanceOf(CacheResult.Deleted.class);
+    }
+
+    @Test
+    void storedEntrySurvivesMorePurgesOfOtherTagsThanAreTracked() {
+        var kept = newEntry("1", MINUTE, "kept");
+        var purged = newEntry("1", MINUTE, "kept", "tag0");
+        long keptVersion = stored("alice", kept);
+        long purgedVersion = stored("bob", purged);
+        for (int i = 0; i < 2 * CacheLimits.FLOORS_MAX; i++) {
+            fixture.ask(new Purge(USERS, List.of("tag" + i), false, true));
+            fixture.pass(0);
+        }
+        long laterVersion = stored("carol", purged);
+
+        assertThat(reload("alice", keptVersion, kept, lookup("alice"))).isInstanceOf(Written.class);
+        assertThat(reload("bob", purgedVersion, purged, lookup("bob"))).isInstanceOf(CacheResult.Deleted.class);
+        assertThat(reload("carol", laterVersion, purged, lookup("carol"))).isInstanceOf(Written.class);
+        assertThat(fixture.view().tally().presumedPurged()).isOne();
+    }
+
+    @Test
+    void purgeSummaryMissesNoPurgeAndRarelyMatchesOtherTags() {
+        var summary = new PurgeSummary(new PartitionStorage(new InMemoryKeyValueStore(), 1));
+        IntStream.range(0, 100_000).forEach(i -> summary.add("order-" + i, 2));
+        IntPredicate matches = i -> summary.mayHaveEnded(1, List.of("order-" + i));
+
+        assertThat(IntStream.range(0, 10_000).allMatch(matches)).isTrue();
+        assertThat(IntStream.range(100_000, 110_000).filter(matches).count()).isBetween(100L, 200L);
     }
 }
