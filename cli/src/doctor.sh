@@ -3,6 +3,7 @@
 RENEW="create a new one (holdfast certs) and replace the node's files, which it reloads automatically"
 RENEW_DAYS=14 # a certificate that is renewed automatically never gets this close to expiry
 SATURATED_MILLIS=600000 # shorter bursts need no action
+MEMORY_REJECTS_PERCENT=85 # the server rejects the largest consumers from here on
 
 check_ok() { say "ok    $*"; }
 check_warning() { say "warn  $*"; }
@@ -82,7 +83,7 @@ skew_since() { # when the request was sent
 }
 
 check_caller() { # checks the key's principal and the server's version
-  local principal role required version level rules
+  local principal role required version level rules remaining
   call GET /me "" 5
   case $STATUS in
     200) ;;
@@ -94,6 +95,11 @@ check_caller() { # checks the key's principal and the server's version
   )
   if [ "$required" = true ]; then check_ok "you are $principal, with the role $role${rules:+, restricted to $rules}"
   else check_ok "the cluster asks for no key, and lets everybody do everything"
+  fi
+  remaining=$(member remainingMillis)
+  if [ -n "$remaining" ] && [ "$remaining" -lt $((RENEW_DAYS * 86400000)) ]; then
+    format_duration "$remaining"
+    check_warning "your key expires in $TIME: create its successor with $SELF keys create"
   fi
   if [ "$version" = "$VERSION" ] || [ -z "$version" ]; then check_ok "this program has the version of the server, $VERSION"
   else
@@ -146,6 +152,7 @@ check_cluster() {
   check_topology
   check_links
   check_load
+  check_capacity
 }
 
 # Compares the builds of the nodes with each other, and their feature levels with the one that the cluster uses.
@@ -229,6 +236,31 @@ check_load() {
     format_duration "$saturated"
     check_warning "$group has been saturated for $TIME: see $SELF load for the busiest resources, and check the disk and CPU of $leader"
   done < <(rows groups group leader saturatedMillis)
+}
+
+check_capacity() {
+  local limit node unit used max percent warning consumer remedy usage first=yes
+  call GET /cluster/capacity "" 10
+  case $STATUS in
+    200) ;;
+    404) return 0 ;; # an earlier version
+    *) say "note  the limits were not checked: $(reason)"; return ;;
+  esac
+  while IFS=$PART read -r limit node unit used max percent warning consumer remedy; do
+    if [ "$unit" = bytes ]; then
+      format_size "$used"; used=$SIZE
+      format_size "$max"; max=$SIZE
+    fi
+    usage="$limit is $percent % used on $node ($used of $max${consumer:+; largest consumer: $consumer})"
+    if [ "$limit" = state-memory ] && [ "$percent" -ge "$MEMORY_REJECTS_PERCENT" ]; then
+      check_failed "$usage, so writes are rejected: remove data, or enlarge the heap"
+    elif [ "$warning" = true ]; then check_warning "$usage: it is reclaimed by $remedy"
+    elif [ -n "$first" ] || [ "$limit" = state-memory ]; then check_ok "${first:+no limit is near; }$usage"
+    fi
+    first=""
+  done < <(rows limits limit node unit used max percent warning consumer reclaimedBy)
+  node=$(member 'missing.*')
+  [ -z "$node" ] || say "note  these nodes did not report their limits: $node"
 }
 
 check_settings() { # of the nodes in ANSWER

@@ -592,3 +592,39 @@ tests:
             exp_annotations:
               summary: "c has no majority; nodes up: 0"
               runbook: docs/operate/alerts.md#holdfastmajoritylost
+
+  - name: limits, the audit trail and keys run out
+    interval: 1m
+    input_series:
+      - series: holdfast_limit_ratio{job="holdfast", holdfast_cluster="c", node="n1", limit="state-memory"}
+        values: 0.8x70
+      - series: holdfast_limit_ratio{job="holdfast", holdfast_cluster="c", node="n1", limit="locks"}
+        values: 0.79x70
+      - series: holdfast_audit_retention_seconds{job="holdfast", node="n1"}
+        values: 3000x70
+      - series: holdfast_audit_retention_seconds{job="holdfast", node="n2"}
+        values: 90000x70
+      - series: holdfast_keys_expiring{job="holdfast", holdfast_cluster="c", node="n1"}
+        values: 1x70
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: HoldfastLimitNear
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c, limit: state-memory}
+            exp_annotations:
+              summary: The limit state-memory is 80% used
+              runbook: docs/operate/alerts.md#holdfastlimitnear
+      - eval_time: 16m
+        alertname: HoldfastAuditTrailShort
+        exp_alerts:
+          - exp_labels: {severity: warning, job: holdfast, node: n1}
+            exp_annotations:
+              summary: The audit trail of node n1 covers less than a day
+              runbook: docs/operate/alerts.md#holdfastaudittrailshort
+      - eval_time: 61m
+        alertname: HoldfastKeyExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, holdfast_cluster: c}
+            exp_annotations:
+              summary: API keys of c expire soon and have no successor
+              runbook: docs/operate/alerts.md#holdfastkeyexpiring

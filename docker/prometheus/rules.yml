@@ -232,6 +232,30 @@ groups:
 
   - name: holdfast-resources
     rules:
+      - alert: HoldfastLimitNear
+        expr: max by (holdfast_cluster, limit) (holdfast_limit_ratio{job="holdfast"}) >= 0.8
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The limit {{ $labels.limit }} is {{ $value | humanizePercentage }} used
+          runbook: docs/operate/alerts.md#holdfastlimitnear
+
+      - alert: HoldfastAuditTrailShort
+        expr: holdfast_audit_retention_seconds{job="holdfast"} < 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The audit trail of node {{ $labels.node }} covers less than a day
+          runbook: docs/operate/alerts.md#holdfastaudittrailshort
+
+      - alert: HoldfastKeyExpiring
+        expr: max by (holdfast_cluster) (holdfast_keys_expiring{job="holdfast"}) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: API keys of {{ $labels.holdfast_cluster }} expire soon and have no successor
+          runbook: docs/operate/alerts.md#holdfastkeyexpiring
+
       - alert: HoldfastDiskLow
         expr: disk_free_bytes{job="holdfast"} / disk_total_bytes{job="holdfast"} < 0.15
         for: 5m

@@ -13,6 +13,7 @@ const RULES = [
   ['DeadlockSearchTruncated', 'holdfast_lock_deadlock_search_truncated_total', 0, 15],
   ['MessageGroupStuck', 'holdfast_queue_oldest_blocked_seconds', 900],
   ['CacheNotWrittenBack', 'holdfast_cache_oldest_dirty_seconds', 300],
+  ['LimitNear', 'holdfast_limit_ratio', 0.8],
   ['MemoryLow', 'jvm_memory_usage_after_gc', 0.85],
   ['GarbageCollection', 'jvm_gc_overhead', 0.2],
   ['FilesLow', 'process_files_open_files/process_files_max_files', 0.8],

@@ -13,6 +13,7 @@ const readsSome = kind => () => prefixes('reader', kind).length > 0;
 export const NAVIGATION = {
   cluster: () => true,
   load: () => hasRole('admin', 'cluster'),
+  capacity: () => hasRole('reader', 'cluster'),
   locks: readsSome('lock'),
   waits: () => hasRole('reader', 'lock'),
   sessions: () => true,

@@ -26,6 +26,7 @@ const REMEDIES = {
   DeadLetters: ['Read the reasons on the page of the queue. Fix the cause and redrive the messages, or purge them.', 'queues', {sort: '-Dead'}],
   MessageGroupStuck: ['Find the first message of the group. If it keeps failing, fix the consumer or delete the message. If it stays in flight, restart its consumer.', 'queues', {sort: '-Ready'}],
   CacheNotWrittenBack: ['Check that Redis is reachable and has free memory; cacheStore in /actuator/health has the cause.', 'caches'],
+  LimitNear: ['Find the limit and its largest consumer. Reduce the usage, or raise the limit.', 'capacity'],
   DiskLow: [DISK, 'queues', {sort: '-Size'}],
   DiskAlmostFull: [`The node exits before the disk fills. ${DISK}`, 'queues', {sort: '-Size'}],
   MemoryLow: [HEAP, 'cluster'],

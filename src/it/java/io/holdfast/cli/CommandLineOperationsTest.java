@@ -330,6 +330,30 @@ class CommandLineOperationsTest {
         assertThat(run("-o table keys revoke k1")).isEqualTo(new Outcome(0, "The key k1 was revoked.\n"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"79, 0, 'ok    no limit is near; '", "80, 0, 'warn  '", "85, 1, 'WRONG '"})
+    void doctorNamesTheLargestConsumerAndAnExpiringKey(int percent, int exitCode, String prefix) {
+        node.answers(200, "")
+                .answers(200, "{\"remainingMillis\":259200000}")
+                .answers(200, "{}")
+                .answers(200, "{}")
+                .answers(200, """
+                {"limits":[{"limit":"state-memory","node":"n1","unit":"bytes","used":%s,"max":102400,"percent":%s,
+                            "warning":%s,"consumer":"cache users","reclaimedBy":"eviction"},
+                           {"limit":"events","percent":100,"warning":false}],"missing":["n3"]}""".formatted(percent * 1_024, percent, percent >= 80));
+
+        var checked = run("doctor");
+
+        assertThat(checked.exitCode()).as(checked.output()).isEqualTo(exitCode);
+        assertThat(checked.output())
+                .contains(
+                        prefix + "state-memory is " + percent + " % used on n1",
+                        "KiB of 100 KiB; largest consumer: cache users)",
+                        "did not report their limits: n3",
+                        "warn  your key expires in 3d")
+                .doesNotContain("events");
+    }
+
     @Test
     void doctorFailsIfTheServerHasAnotherFeatureLevel() {
         node.answers(200, "").answers(200, "{\"featureLevel\":99}");

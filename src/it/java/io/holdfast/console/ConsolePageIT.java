@@ -141,6 +141,7 @@ class ConsolePageIT {
         pages.put("groups/console.api", text);
         pages.put("keys", "Authentication is off");
         pages.put("load", "Busiest locks");
+        pages.put("capacity", "state-memory");
         pages.put("help", "Swagger UI");
         return pages;
     }

@@ -13,6 +13,7 @@ import io.holdfast.core.AccessRole;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Deadlines;
 import io.holdfast.core.Event;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
 import io.holdfast.core.MetadataMachine;
 import io.holdfast.core.Ranges;
@@ -20,6 +21,7 @@ import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.Topic;
+import io.holdfast.core.UsageReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -177,5 +179,10 @@ public final class ApiKeyMachine implements Machine<ApiKeyCommand>, MetadataMach
         while (rows.hasNext()) {
             put(rows.take(ApiKeyView.class));
         }
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.API_KEYS, keys.size(), ApiKeyLimits.KEYS_MAX);
     }
 }

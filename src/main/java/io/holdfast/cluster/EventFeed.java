@@ -1,6 +1,9 @@
 package io.holdfast.cluster;
 
 import io.holdfast.core.Event;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the same id on all nodes, so a reader can continue at another node. After a restart, the feed holds the events of the
  * log entries that the node applies again.
  */
-public final class EventFeed {
+public final class EventFeed implements UsageSource {
 
     /** The capacity of the ring buffer. */
     public static final int KEPT_MAX = 10_000;
@@ -215,5 +218,10 @@ public final class EventFeed {
 
     public synchronized boolean isClosed() {
         return closed;
+    }
+
+    @Override
+    public synchronized void reportUsage(UsageReport report) {
+        report.add(Limit.EVENTS, next - first, KEPT_MAX);
     }
 }

@@ -9,7 +9,9 @@ public interface NodeChannels {
     /** The recipients of messages. */
     enum Channel {
         HISTORY(-1),
-        EVENTS(-2);
+        EVENTS(-2),
+        /** Requires {@link io.holdfast.core.FeatureBound#RECLAMATION}. */
+        CAPACITY(-3);
 
         private final byte tag;
 

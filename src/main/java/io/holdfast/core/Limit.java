@@ -12,6 +12,21 @@ public enum Limit {
     FENCING_TOKENS(WhenFull.RECYCLES, "dropping the lowest token"),
     SESSIONS(WhenFull.REJECTS, "ending sessions, or their expiry"),
     LOCKS(WhenFull.REJECTS, "releasing locks"),
+    SESSION_ITEMS(WhenFull.REJECTS, "releasing them, or the end of the session"),
+    COMPLETED_TICKETS(WhenFull.RECYCLES, "dropping the oldest"),
+    SEMAPHORES(WhenFull.REJECTS, "deleting semaphores"),
+    ELECTIONS(WhenFull.REJECTS, "resigning"),
+    GROUPS(WhenFull.REJECTS, "leaving groups"),
+    VACANT_VERSIONS(WhenFull.RECYCLES, "dropping the oldest"),
+    API_KEYS(WhenFull.REJECTS, "revoking keys, or their expiry"),
+    NODES(WhenFull.REJECTS, "removing nodes"),
+    RAFT_LOG(Unit.BYTES, WhenFull.RECYCLES, "snapshots"),
+    AUDIT_TRAIL(Unit.BYTES, WhenFull.RECYCLES, "deleting the oldest file"),
+    EVENTS(WhenFull.RECYCLES, "dropping the oldest"),
+    EVENT_STREAMS(WhenFull.REJECTS, "closing streams"),
+    REQUESTS(WhenFull.REJECTS, "completing requests"),
+    REQUEST_BODIES(Unit.BYTES, WhenFull.REJECTS, "completing requests"),
+    METRIC_LABELS(WhenFull.RECYCLES, "deleting queues and caches"),
 
     QUEUES(WhenFull.REJECTS, "deleting queues"),
     QUEUE_MESSAGES(WhenFull.REJECTS, "acknowledging or purging messages, or their expiry"),
@@ -50,7 +65,7 @@ public enum Limit {
         REJECTS,
         /** Work is slowed down as its user has configured. */
         THROTTLES,
-        /** Old items make room for new ones; being full is normal. */
+        /** Items are dropped or merged to make room; being full is normal. */
         RECYCLES
     }
 

@@ -1,5 +1,7 @@
 package io.holdfast.core;
 
+import java.util.Map;
+
 /**
  * Something that uses up a {@link Limit}.
  *
@@ -22,13 +24,33 @@ public record LimitConsumer(String kind, String name) {
         return name.isEmpty() ? NONE : new LimitConsumer("principal", name);
     }
 
+    /** The principal with the highest count. */
+    public static LimitConsumer largestPrincipal(Map<String, Integer> counts) {
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(largest -> principal(largest.getKey()))
+                .orElse(NONE);
+    }
+
+    /** The sessions of a principal, with everything that they hold and await. */
+    public static LimitConsumer sessionsOf(String principal) {
+        return new LimitConsumer("sessions", principal);
+    }
+
+    /** Divides heap among the sessions of principals, in proportion to their positive counts. */
+    public static void divideHeap(UsageReport report, Map<String, Integer> counts, long heapBytes) {
+        long total = counts.values().stream().mapToLong(Integer::longValue).sum();
+        counts.forEach((principal, count) -> report.heap(sessionsOf(principal), heapBytes * count / total));
+    }
+
     /** The idempotency keys of a principal, with their results. */
     public static LimitConsumer keysOf(String principal) {
-        return new LimitConsumer("idempotency-keys", principal);
+        return new LimitConsumer("idempotency keys", principal);
     }
 
     @Override
     public String toString() {
-        return name.isEmpty() ? kind : kind + " " + name;
+        boolean isOwned = equals(sessionsOf(name)) || equals(keysOf(name));
+        return name.isEmpty() ? kind : kind + (isOwned ? " of " : " ") + name;
     }
 }

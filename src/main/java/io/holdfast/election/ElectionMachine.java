@@ -1,13 +1,19 @@
 package io.holdfast.election;
 
+import io.holdfast.core.Command;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
+import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.SessionIndex;
+import io.holdfast.core.SharedTable;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.TicketId;
+import io.holdfast.core.UsageReport;
 import io.holdfast.election.ElectionCommand.Campaign;
 import io.holdfast.election.ElectionCommand.Claim;
 import io.holdfast.election.ElectionCommand.Proclaim;
@@ -20,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state machine of elections: at most one leader under each name, and candidates that wait for the
@@ -38,7 +45,7 @@ import java.util.TreeSet;
  * <li>INV-6 every unclaimed leadership has a deadline.
  * </ul>
  */
-public final class ElectionMachine implements Machine<ElectionCommand> {
+public final class ElectionMachine implements Machine<ElectionCommand>, SharedTable {
 
     private final ElectionTable table = new ElectionTable();
 
@@ -264,6 +271,33 @@ public final class ElectionMachine implements Machine<ElectionCommand> {
     /** How many candidates wait in all elections. */
     public int candidateCount() {
         return table.tickets.waiting().size();
+    }
+
+    @Override
+    public SessionIndex<?, ?> sessionIndex() {
+        return table.sessionIndex;
+    }
+
+    @Override
+    public @Nullable Result refusalBeyondShare(Command command, String principal) {
+        return command instanceof Campaign campaign
+                        && table.sessionIndex.hasFullShare(
+                                principal, table.elections.size(), ElectionLimits.ELECTIONS_MAX)
+                        && !table.elections.containsKey(campaign.election())
+                ? new Refused(Reason.ELECTIONS_MAX)
+                : null;
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(
+                Limit.ELECTIONS,
+                table.sessionIndex.largestPrincipal(),
+                table.elections.size(),
+                ElectionLimits.ELECTIONS_MAX);
+        report.add(Limit.VACANT_VERSIONS, table.vacant.size(), ElectionLimits.VACANT_MAX);
+        report.add(Limit.COMPLETED_TICKETS, table.tickets.ended().size(), ElectionLimits.ENDED_TICKETS_MAX);
+        table.sessionIndex.reportUsage(report, ElectionLimits.SESSION_ROWS_MAX, heapBytes());
     }
 
     @Override

@@ -1,13 +1,18 @@
 package io.holdfast.group;
 
+import io.holdfast.core.Command;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
+import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.SessionIndex;
+import io.holdfast.core.SharedTable;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.UsageReport;
 import io.holdfast.group.MemberGroupCommand.Join;
 import io.holdfast.group.MemberGroupCommand.Leave;
 import io.holdfast.group.MemberGroupQueries.Membership;
@@ -18,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state machine of member groups: each member stays as long as its session lives.
@@ -31,7 +37,7 @@ import java.util.TreeMap;
  * leaves.
  * </ul>
  */
-public final class MemberGroupMachine implements Machine<MemberGroupCommand> {
+public final class MemberGroupMachine implements Machine<MemberGroupCommand>, SharedTable {
 
     /** A membership, in the index by session. */
     private record Entry(MemberGroupName group, MemberName member) implements Comparable<Entry> {
@@ -237,6 +243,27 @@ public final class MemberGroupMachine implements Machine<MemberGroupCommand> {
 
     public int memberCount() {
         return members;
+    }
+
+    @Override
+    public SessionIndex<?, ?> sessionIndex() {
+        return sessionIndex;
+    }
+
+    @Override
+    public @Nullable Result refusalBeyondShare(Command command, String principal) {
+        return command instanceof Join join
+                        && sessionIndex.hasFullShare(principal, groups.size(), MemberGroupLimits.GROUPS_MAX)
+                        && !groups.containsKey(join.group())
+                ? new Refused(Reason.GROUPS_MAX)
+                : null;
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.GROUPS, sessionIndex.largestPrincipal(), groups.size(), MemberGroupLimits.GROUPS_MAX);
+        report.add(Limit.VACANT_VERSIONS, empty.size(), MemberGroupLimits.EMPTY_MAX);
+        sessionIndex.reportUsage(report, MemberGroupLimits.SESSION_ROWS_MAX, heapBytes());
     }
 
     @Override

@@ -1,19 +1,25 @@
 package io.holdfast.lock;
 
+import io.holdfast.core.Command;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.Guard;
 import io.holdfast.core.GuardVerifier;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Rejection;
+import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionAware;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.SessionIndex;
 import io.holdfast.core.SessionOptions;
+import io.holdfast.core.SharedTable;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.TicketId;
+import io.holdfast.core.UsageReport;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockCommand.Cancel;
 import io.holdfast.lock.LockCommand.Claim;
@@ -47,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * <li>INV-6 the wait-for graph has no cycle.
  * </ul>
  */
-public final class LockMachine implements Machine<LockCommand>, GuardVerifier, SessionAware {
+public final class LockMachine implements Machine<LockCommand>, GuardVerifier, SessionAware, SharedTable {
 
     final LockTable table = new LockTable();
     final WaitForGraph graph = new WaitForGraph(table);
@@ -201,6 +207,27 @@ public final class LockMachine implements Machine<LockCommand>, GuardVerifier, S
     /** How many deadlock searches this node has aborted because too many owners wait. */
     public long truncatedSearches() {
         return deadlockResolver.truncated();
+    }
+
+    @Override
+    public SessionIndex<?, ?> sessionIndex() {
+        return table.sessionIndex;
+    }
+
+    @Override
+    public @Nullable Result refusalBeyondShare(Command command, String principal) {
+        return command instanceof Acquire acquire
+                        && table.sessionIndex.hasFullShare(principal, lockCount(), LockLimits.LOCKS_MAX)
+                        && !acquire.wants().stream().map(LockRequest::lock).allMatch(table.locks::containsKey)
+                ? new LockResult.Refused(LockResult.Reason.LOCKS_MAX)
+                : null;
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.LOCKS, table.sessionIndex.largestPrincipal(), lockCount(), LockLimits.LOCKS_MAX);
+        report.add(Limit.COMPLETED_TICKETS, table.tickets.ended().size(), LockLimits.ENDED_TICKETS_MAX);
+        table.sessionIndex.reportUsage(report, LockLimits.SESSION_LOCKS_MAX, heapBytes());
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.holdfast.nodes;
 
 import io.holdfast.core.CommandOutcome;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
 import io.holdfast.core.MetadataMachine;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.Topic;
+import io.holdfast.core.UsageReport;
 import io.holdfast.nodes.NodeCommand.Allot;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeCommand.Locate;
@@ -268,5 +270,10 @@ public final class NodeMachine implements Machine<NodeCommand>, MetadataMachine 
             var row = source.take(NodeRecord.class);
             rows.put(row.node(), row);
         }
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.NODES, activeCount(), NodeLimits.NODES_MAX);
     }
 }

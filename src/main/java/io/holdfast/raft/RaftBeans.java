@@ -10,9 +10,9 @@ import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ReplicaVerification;
-import io.holdfast.cluster.StateMemory;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
+import io.holdfast.core.UsageSource;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.config.GroupProperties;
@@ -27,6 +27,8 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessenger;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.tls.NodeCertificates;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Comparator;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -111,8 +113,26 @@ class RaftBeans {
     }
 
     @Bean
-    StateMemory stateMemory(RaftNode raftNode) {
+    MemoryLimit stateMemory(RaftNode raftNode) {
         return raftNode.memory();
+    }
+
+    @Bean
+    UsageSource diskUsage(RaftNode raftNode) {
+        return raftNode.disk();
+    }
+
+    @Bean
+    MeterBinder idempotencyMeters(RaftNode raftNode) {
+        return meters -> Gauge.builder(
+                        "holdfast.idempotency.window",
+                        () -> raftNode.groups().stream()
+                                .mapToDouble(group -> group.state().idempotencyWindowMillis() / 1e3)
+                                .min()
+                                .orElse(Double.NaN))
+                .description("How long idempotency keys are retained at the current load, in this node's busiest group")
+                .baseUnit("seconds")
+                .register(meters);
     }
 
     @Bean

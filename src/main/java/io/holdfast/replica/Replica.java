@@ -8,6 +8,7 @@ import io.holdfast.core.Guard;
 import io.holdfast.core.GuardVerifier;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.QueryableMachine;
@@ -15,13 +16,17 @@ import io.holdfast.core.Rejection;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
+import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Result;
 import io.holdfast.core.RowCodec;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionAware;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.SharedTable;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.session.IdempotencyTable;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.session.SessionEvent;
@@ -29,9 +34,11 @@ import io.holdfast.session.SessionMachine;
 import io.holdfast.session.SessionPrimitive;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariants: INV-1 sequence grows with each step, by one unless a command asks for more, and never goes back;
  * INV-2 time never runs backwards; INV-3 no primitive keeps a row for a session that is not alive.
  */
-public final class Replica {
+public final class Replica implements UsageSource {
 
     /** Receives the state of a replica for a snapshot, one section for each primitive. */
     public interface SectionSink {
@@ -71,6 +78,14 @@ public final class Replica {
 
         CommandOutcome<?> apply(Stamp at, Command command) {
             return machine.apply(at, primitive.commandType().cast(command));
+        }
+
+        boolean growsBy(Command command) {
+            return machine.growsBy(primitive.commandType().cast(command));
+        }
+
+        void countGrowth(Command command, ResourceCounter counter) {
+            machine.countGrowth(primitive.commandType().cast(command), counter);
         }
 
         @Nullable
@@ -137,6 +152,9 @@ public final class Replica {
         if (binding.machine() instanceof SessionAware sessionAware) {
             sessionAware.setSessionOptions(sessions);
         }
+        if (binding.machine() instanceof SharedTable table) {
+            table.sessionIndex().attributeBy(sessions::principalOf);
+        }
     }
 
     /** Applies one committed entry. */
@@ -197,7 +215,7 @@ public final class Replica {
             }
             events.addAll(opened.events());
         }
-        var commandOutcome = act(at, request.command(), principal);
+        var commandOutcome = act(at, request.command(), principal, request.revised());
         events.addAll(commandOutcome.events());
         settle(at, request.command().session(), events, first);
         return commandOutcome.result();
@@ -212,7 +230,7 @@ public final class Replica {
         throw new IllegalStateException("no primitive of this group checks fencing tokens");
     }
 
-    private CommandOutcome<?> act(Stamp at, Command command, String principal) {
+    private CommandOutcome<?> act(Stamp at, Command command, String principal, boolean revised) {
         if (command instanceof OpenSession open) {
             return sessions.open(at, open, principal);
         }
@@ -220,9 +238,14 @@ public final class Replica {
         if (session != null && !sessions.isOpenTo(session, principal)) {
             return CommandOutcome.of(new Rejection.SessionForeign(session));
         }
-        return session == null || sessions.touch(at, session)
-                ? bindingOf(command).apply(at, command)
-                : CommandOutcome.of(new Rejection.SessionGone(session));
+        if (session != null && !sessions.touch(at, session)) {
+            return CommandOutcome.of(new Rejection.SessionGone(session));
+        }
+        var binding = bindingOf(command);
+        var refusal = revised && !principal.isEmpty() && binding.machine() instanceof SharedTable table
+                ? table.refusalBeyondShare(command, principal)
+                : null;
+        return refusal == null ? binding.apply(at, command) : CommandOutcome.of(refusal);
     }
 
     private PrimitiveBinding<?, ?> bindingOf(Command command) {
@@ -291,6 +314,31 @@ public final class Replica {
     /** Whether this is a retry: a request under the same key has been answered before. */
     public boolean isAnswered(Request request) {
         return request.key() != null && idempotencyTable.find(request.key()) != null;
+    }
+
+    /** Whether the request may add to the state. A retry does not, because it gets its stored result. */
+    public boolean growsBy(Request request) {
+        var command = request.command();
+        return command.needsRoom() && !isAnswered(request) && bindingOf(command).growsBy(command);
+    }
+
+    /** The queues and caches to which the command would add. */
+    public Set<LimitConsumer> consumersOf(Command command) {
+        var consumers = new LinkedHashSet<LimitConsumer>();
+        bindingOf(command).countGrowth(command, (kind, name, _) -> {
+            if (kind == ResourceCounter.Kind.QUEUE) {
+                consumers.add(LimitConsumer.queue(name.value()));
+            } else if (kind == ResourceCounter.Kind.WRITTEN_KEY) {
+                consumers.add(LimitConsumer.cache(name.value()));
+            }
+        });
+        return consumers;
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        idempotencyTable.reportUsage(report);
+        bindings.values().forEach(binding -> binding.machine().reportUsage(report));
     }
 
     /** Additional data to return with this command's result; null if there is none. */

@@ -1,12 +1,14 @@
 package io.holdfast.security;
 
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /** Records mutations and rejected requests in the audit trail. */
-interface Audit {
+interface Audit extends UsageSource {
 
     /** Records nothing. */
     Audit NONE = new Audit() {};
@@ -24,4 +26,12 @@ interface Audit {
 
     /** Called when a request is rejected before it is carried out. */
     default void refused(HttpServletRequest request, Caller caller, ProblemType why) {}
+
+    /** How far back the trail reaches once rotation deletes files; infinite before that. */
+    default double retentionSeconds() {
+        return Double.POSITIVE_INFINITY;
+    }
+
+    @Override
+    default void reportUsage(UsageReport report) {}
 }

@@ -1,6 +1,9 @@
 package io.holdfast.security;
 
 import io.holdfast.cluster.NodeDirectory;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.web.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,12 +15,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A tamper-evident log file: each line has the hash of the line before, so changed or deleted lines are detected. A
  * full file is rotated, and the hash chain continues in the next one. Not thread-safe.
  */
-final class AuditFile implements AutoCloseable {
+final class AuditFile implements AutoCloseable, UsageSource {
 
     static final String NAME = "audit.jsonl";
 
@@ -119,6 +123,22 @@ final class AuditFile implements AutoCloseable {
         }
         Files.move(file(), numbered(1), StandardCopyOption.ATOMIC_MOVE);
         channel = open();
+    }
+
+    /** The age of the last line of the file that the next rotation deletes; infinite if there is none. Thread-safe. */
+    double retentionSeconds(long nowMillis) {
+        long writtenMillis = numbered(filesMax).toFile().lastModified();
+        return writtenMillis == 0 ? Double.POSITIVE_INFINITY : (nowMillis - writtenMillis) / 1e3;
+    }
+
+    /** Thread-safe. */
+    @Override
+    public void reportUsage(UsageReport report) {
+        long rotatedBytes = IntStream.rangeClosed(1, filesMax)
+                .mapToLong(index -> numbered(index).toFile().length())
+                .takeWhile(bytes -> bytes > 0)
+                .sum();
+        report.add(Limit.AUDIT_TRAIL, rotatedBytes + file().toFile().length(), (filesMax + 1L) * bytesMax);
     }
 
     private Path numbered(int index) {

@@ -2,6 +2,7 @@ package io.holdfast.security;
 
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
+import io.holdfast.core.UsageReport;
 import io.holdfast.web.Api;
 import io.holdfast.web.BatchAccount;
 import io.holdfast.web.Caller;
@@ -230,5 +231,15 @@ final class AuditTrail implements Audit, SmartLifecycle {
     @Override
     public int getPhase() {
         return 0;
+    }
+
+    @Override
+    public double retentionSeconds() {
+        return file.retentionSeconds(clock.millis());
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        file.reportUsage(report);
     }
 }

@@ -10,6 +10,8 @@ import io.holdfast.web.AccessProperties;
 import io.holdfast.web.Api;
 import io.holdfast.web.TokenAuthenticator;
 import io.holdfast.web.routing.ForwardSignature;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -215,5 +217,13 @@ class SecurityConfiguration {
     @Bean
     SecurityObservationSettings noSecurityObservations() {
         return SecurityObservationSettings.noObservations();
+    }
+
+    @Bean
+    MeterBinder auditMeters(Audit audit) {
+        return meters -> Gauge.builder("holdfast.audit.retention", audit::retentionSeconds)
+                .description("How far back the audit trail reaches; infinite until rotation deletes files")
+                .baseUnit("seconds")
+                .register(meters);
     }
 }

@@ -3,13 +3,17 @@ package io.holdfast.semaphore;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
 import io.holdfast.core.FencingToken;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Owner;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.SessionIndex;
+import io.holdfast.core.SharedTable;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.TicketId;
+import io.holdfast.core.UsageReport;
 import io.holdfast.semaphore.SemaphoreCommand.Acquire;
 import io.holdfast.semaphore.SemaphoreCommand.Cancel;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
@@ -45,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * <li>INV-7 every unclaimed grant has a deadline.
  * </ul>
  */
-public final class SemaphoreMachine implements Machine<SemaphoreCommand> {
+public final class SemaphoreMachine implements Machine<SemaphoreCommand>, SharedTable {
 
     private final SemaphoreTable table = new SemaphoreTable();
 
@@ -357,6 +361,23 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand> {
 
     public int waiterCount() {
         return table.tickets.waiting().size();
+    }
+
+    @Override
+    public SessionIndex<?, ?> sessionIndex() {
+        return table.sessionIndex;
+    }
+
+    @Override
+    public boolean growsBy(SemaphoreCommand command) {
+        return !(command instanceof Define define && table.semaphores.containsKey(define.semaphore()));
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.SEMAPHORES, table.semaphores.size(), SemaphoreLimits.SEMAPHORES_MAX);
+        report.add(Limit.COMPLETED_TICKETS, table.tickets.ended().size(), SemaphoreLimits.ENDED_TICKETS_MAX);
+        table.sessionIndex.reportUsage(report, SemaphoreLimits.SESSION_ROWS_MAX, table.sessionHeapBytes());
     }
 
     @Override

@@ -44,9 +44,13 @@ final class SemaphoreTable {
 
     long heapBytes() {
         return (long) semaphores.size() * SEMAPHORE_HEAP_BYTES
-                + (long) holds * HOLD_HEAP_BYTES
-                + (long) tickets.waiting().size() * WAIT_HEAP_BYTES
+                + sessionHeapBytes()
                 + (long) tickets.ended().size() * ENDED_HEAP_BYTES;
+    }
+
+    /** The heap size of the holds and waits. */
+    long sessionHeapBytes() {
+        return (long) holds * HOLD_HEAP_BYTES + (long) tickets.waiting().size() * WAIT_HEAP_BYTES;
     }
 
     SemaphoreName nameOf(TicketId ticket) {

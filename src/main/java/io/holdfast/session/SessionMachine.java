@@ -3,6 +3,8 @@ package io.holdfast.session;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.HeapSize;
 import io.holdfast.core.ImplicitSession;
+import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Result;
@@ -11,6 +13,7 @@ import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.SessionOptions;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.UsageReport;
 import io.holdfast.session.SessionCommand.AdvanceSequence;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.session.SessionCommand.ExpireSession;
@@ -233,6 +236,23 @@ public final class SessionMachine implements Machine<SessionCommand>, SessionOpt
     public long lockDelayMillis(SessionId id) {
         var session = sessions.get(id);
         return session == null ? 0 : session.opened.lockDelayMillis();
+    }
+
+    /** The principal that opened the session; empty if there is none. */
+    public String principalOf(SessionId id) {
+        var session = sessions.get(id);
+        return session == null ? "" : session.opened.principal();
+    }
+
+    /** The principal with the most sessions. */
+    public LimitConsumer largestPrincipal() {
+        return LimitConsumer.largestPrincipal(owned);
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.SESSIONS, largestPrincipal(), sessions.size(), SessionLimits.SESSIONS_MAX);
+        LimitConsumer.divideHeap(report, owned, heapBytes());
     }
 
     @Override

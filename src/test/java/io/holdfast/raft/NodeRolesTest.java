@@ -13,10 +13,12 @@ import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.RaftRole;
 import io.holdfast.core.Access;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand;
+import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
@@ -30,9 +32,11 @@ import io.holdfast.testing.counter.CounterResult.Added;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +104,34 @@ class NodeRolesTest {
                     () -> cluster.node("d2").read(LOCKS, (machine, _) -> machine.lockCount()));
             assertThat(locks).isZero();
             increment(cluster, 2);
+        }
+    }
+
+    @Test
+    void failedEdgeNodesAreRemovedWhenTheRegistryIsCrowded() throws IOException {
+        try (var cluster = open(1, 1).voters(1, Duration.ofMillis(100)).startAll()) {
+            var address = "127.0.0.1:" + Ports.free();
+            var requests = new ArrayList<Request>();
+            for (int number = 1; number <= 48; number++) {
+                var node = "e" + number;
+                requests.add(new Request(
+                        null,
+                        0,
+                        null,
+                        new NodeCommand.Enlist(node, node, address, "http://" + address, "http://" + address)));
+                requests.add(new Request(null, 0, null, new NodeCommand.Locate(node, "", "", NodeRole.EDGE)));
+            }
+            Eventually.until(
+                    () -> cluster.raftNode("n1").clusterMembership().features().agreed() == FeatureBound.CURRENT,
+                    "no feature level is agreed");
+            cluster.leader().submitAll(requests).forEach(Supplier::get);
+
+            Eventually.until(
+                    () -> cluster.leader()
+                            .read(
+                                    NodePrimitive.NODES,
+                                    (nodes, _) -> nodes.activeCount() == 48 && nodes.retiring() == null),
+                    "no edge node was removed");
         }
     }
 

@@ -57,6 +57,19 @@ class AuditFileTest {
     }
 
     @Test
+    void retentionIsReportedOnceRotationDeletesFiles() throws Exception {
+        try (var file = new AuditFile(directory, "n1", 1, 2)) {
+            file.append(List.of(line("first")));
+            assertThat(file.retentionSeconds(0)).isInfinite();
+
+            file.append(List.of(line("second")));
+            long written = Files.getLastModifiedTime(directory.resolve("audit.2.jsonl"))
+                    .toMillis();
+            assertThat(file.retentionSeconds(written + 60_000)).isEqualTo(60);
+        }
+    }
+
+    @Test
     void aTornLineIsTruncated() throws Exception {
         write(2);
         Files.writeString(directory.resolve("audit.jsonl"), "{\"previous\":\"12", StandardOpenOption.APPEND);

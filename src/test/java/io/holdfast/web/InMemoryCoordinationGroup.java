@@ -23,6 +23,8 @@ import io.holdfast.core.Primitive;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Topic;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.replica.LogEntry;
 import io.holdfast.replica.Replica;
@@ -44,7 +46,7 @@ import java.util.function.Supplier;
  * that. Cluster time advances only by {@link #pass}, so nothing expires while a test is delayed, and the leases of
  * earlier tests cause no events in the background.
  */
-public final class InMemoryCoordinationGroup implements CoordinationGroup, SessionLeases {
+public final class InMemoryCoordinationGroup implements CoordinationGroup, SessionLeases, UsageSource {
 
     public static final ClusterNode N1 = clusterNode("n1", 8081);
     public static final ClusterNode N2 = clusterNode("n2", 8082);
@@ -363,5 +365,10 @@ public final class InMemoryCoordinationGroup implements CoordinationGroup, Sessi
     @Override
     public OptionalLong remainingMillis(SessionId session) {
         return role == RaftRole.LEADER ? OptionalLong.of(REMAINING_MILLIS) : OptionalLong.empty();
+    }
+
+    @Override
+    public synchronized void reportUsage(UsageReport report) {
+        replica.reportUsage(report);
     }
 }

@@ -84,7 +84,8 @@ final class ElectionProblems {
             case ELECTIONS_MAX ->
                 Problem.of(
                                 ELECTION_LIMIT,
-                                ElectionLimits.ELECTIONS_MAX + " elections have a leader, which is the limit")
+                                "the limit of " + ElectionLimits.ELECTIONS_MAX
+                                        + " elections with a leader, or your share of it, is reached; resign from some")
                         .with("limit", ElectionLimits.ELECTIONS_MAX);
         };
     }

@@ -33,7 +33,12 @@ final class GroupProblems {
             case UNKNOWN_MEMBER -> Problem.of(MEMBER_UNKNOWN, "there is no member " + member + " in " + group);
             case MEMBERS_MAX ->
                 limit(MEMBER_LIMIT, group + " has", MemberGroupLimits.MEMBERS_MAX, "members; use several groups");
-            case GROUPS_MAX -> limit(GROUP_LIMIT, "there are", MemberGroupLimits.GROUPS_MAX, "groups with members");
+            case GROUPS_MAX ->
+                Problem.of(
+                                GROUP_LIMIT,
+                                "the limit of " + MemberGroupLimits.GROUPS_MAX
+                                        + " groups with members, or your share of it, is reached; leave some")
+                        .with("limit", MemberGroupLimits.GROUPS_MAX);
             case SESSION_ROWS_MAX ->
                 limit(
                         SESSION_MEMBER_LIMIT,

@@ -124,7 +124,10 @@ final class LockProblems {
                                         + " locks, which is the limit; release some or use another session")
                         .with("limit", LockLimits.SESSION_LOCKS_MAX);
             case LOCKS_MAX ->
-                Problem.of(LOCK_LIMIT, LockLimits.LOCKS_MAX + " locks are held, which is the limit; release some")
+                Problem.of(
+                                LOCK_LIMIT,
+                                "the limit of " + LockLimits.LOCKS_MAX
+                                        + " held locks, or your share of it, is reached; release some")
                         .with("limit", LockLimits.LOCKS_MAX);
             case UNKNOWN_TICKET, NOT_GRANTED -> WaitProblems.unknownTicket();
         };

@@ -2,7 +2,10 @@ package io.holdfast.raft.group;
 
 import io.holdfast.cluster.NoRoomException;
 import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.storage.DiskSpace;
@@ -30,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * them: first messages and cache entries, which take the most, and locks last. Requests that free space are still
  * accepted.
  */
-public final class DiskLimit {
+public final class DiskLimit implements UsageSource {
 
     private static final long TICK_MILLIS = 100;
     private static final long TICK_MILLIS_MAX = 500;
@@ -144,8 +147,7 @@ public final class DiskLimit {
             return;
         }
         var full = full(group, LocalGroups.isCoordination(group) ? Room.SCARCE : Room.LOW);
-        // A retry gets its stored result and adds no data.
-        if (full.isEmpty() || group.state().read(replica -> replica.isAnswered(request))) {
+        if (full.isEmpty() || group.state().read(replica -> !replica.growsBy(request))) {
             return;
         }
         throw new NoRoomException(
@@ -217,5 +219,14 @@ public final class DiskLimit {
         files.tick(open);
         // An interrupt could abort the repair of a file.
         watch.finish();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        budget.reportUsage(report);
+        long total = totalBytes();
+        if (freeBytes() <= total) {
+            report.add(Limit.DISK, total - freeBytes(), total - space.reserveBytes());
+        }
     }
 }

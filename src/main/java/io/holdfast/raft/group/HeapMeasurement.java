@@ -77,11 +77,12 @@ final class HeapMeasurement {
      */
     long stateBytesMax(long stateBytes, long least, long most) {
         long max = Math.clamp(roomFor(stateBytes), least, most);
+        long refusedFrom = max / 100 * MemoryShares.SHARED_PERCENT;
         // A state that hovers at the limit also counts as full: a collection every few seconds would cause leader
         // changes.
-        if (stateBytes < max / 10 * 9 || max == most) {
+        if (stateBytes < refusedFrom / 10 * 9 || max == most) {
             timeout = INTERVAL_NANOS;
-        } else if (stateBytes >= max && nanos.getAsLong() - measured >= timeout) {
+        } else if (stateBytes >= refusedFrom && nanos.getAsLong() - measured >= timeout) {
             measured = nanos.getAsLong();
             timeout = Math.min(2 * timeout, INTERVAL_NANOS_MAX);
             collector.run();

@@ -3,7 +3,11 @@ package io.holdfast.raft.group;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NoRoomException;
 import io.holdfast.cluster.StateMemory;
+import io.holdfast.cluster.UsageTally;
+import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.raft.config.MemoryProperties;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
@@ -12,6 +16,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DiskSpace;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,17 +24,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Limits the state to the memory of the nodes that hold it. A leader refuses requests that add state while any member
- * of the group, itself included, has no memory left; requests that read or free state are still accepted. Replicas may
+ * of the group, itself included, has no memory for them ({@link MemoryShares}); requests
+ * that read or free state are still accepted. Replicas may
  * have heaps of different sizes, so this is decided before a request is logged, never when it is applied, and nodes
  * report to one another how much they can hold.
  */
-public final class MemoryLimit implements StateMemory {
+public final class MemoryLimit implements StateMemory, UsageSource {
 
     /**
      * The state is guaranteed a quarter of its configured share, even if cached copies, the log and requests fill the
@@ -52,12 +57,15 @@ public final class MemoryLimit implements StateMemory {
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final HeapMeasurement heap = new HeapMeasurement();
+    private final MemoryShares shares = new MemoryShares();
     private volatile long share = maxBytesOf(MemoryProperties.PERCENT_DEFAULT);
     private volatile long maxBytes = share;
     private volatile long usedBytes;
     private volatile List<PeerResponse.Capacity> capacities = List.of();
-    /** The nodes that have no memory left, each with the message for clients and the log. */
-    private volatile Map<String, String> full = Map.of();
+    /** The nodes whose memory is short enough for consumers to be tracked. */
+    private volatile List<PeerResponse.Capacity> tracked = List.of();
+    /** The nodes for which some requests are rejected. */
+    private volatile Set<String> full = Set.of();
 
     /**
      * The last report of another node.
@@ -138,7 +146,6 @@ public final class MemoryLimit implements StateMemory {
         others.forEach(this::ask);
         reports.keySet().retainAll(others.stream().map(ClusterNode::node).collect(Collectors.toSet()));
 
-        var without = new HashMap<String, String>();
         var known = new ArrayList<>(List.of(own()));
         reports.forEach((node, other) -> {
             long due = sizes.entrySet().stream()
@@ -147,10 +154,25 @@ public final class MemoryLimit implements StateMemory {
                     .sum();
             known.add(other.with(due));
         });
-        known.forEach(capacity -> note(without, capacity));
         capacities = List.copyOf(known);
-        logChanges(without);
-        full = Map.copyOf(without);
+        var tally = new UsageTally();
+        var pressed = reaching(MemoryShares.TRACKED_PERCENT);
+        if (!pressed.isEmpty()) {
+            reportUsage(tally);
+        }
+        shares.update(tally);
+        tracked = pressed;
+        updateFull(tally);
+    }
+
+    private List<PeerResponse.Capacity> reaching(int percent) {
+        return capacities.stream()
+                .filter(node -> excessBytes(node, percent) >= 0)
+                .toList();
+    }
+
+    private static long excessBytes(PeerResponse.Capacity node, int percent) {
+        return node.stateBytes() - node.stateBytesMax() / 100 * percent;
     }
 
     private void ask(ClusterNode other) {
@@ -175,26 +197,26 @@ public final class MemoryLimit implements StateMemory {
                 && NodeRegistry.peers(here).stream().map(PeerDirectory::nodeOf).anyMatch(node::equals);
     }
 
-    private static void note(Map<String, String> without, PeerResponse.Capacity capacity) {
-        if (capacity.stateBytes() >= capacity.stateBytesMax()) {
-            without.put(
-                    capacity.node(),
-                    "node %s has no memory for more state: its state uses %d MB of heap, and the limit is %d MB"
-                            .formatted(capacity.node(), capacity.stateBytes() >> 20, capacity.stateBytesMax() >> 20));
-        }
+    private static String describe(PeerResponse.Capacity node) {
+        return "node %s has no memory for more state: its state uses %d MB of heap, and the limit is %d MB"
+                .formatted(node.node(), node.stateBytes() >> 20, node.stateBytesMax() >> 20);
     }
 
-    private void logChanges(Map<String, String> without) {
-        for (var node : without.keySet()) {
-            if (!full.containsKey(node)) {
-                LOG.warn("{}; requests that add state are rejected until data is removed", without.get(node));
+    private void updateFull(UsageTally tally) {
+        var nodes = new HashSet<String>();
+        for (var node : reaching(MemoryShares.SHARED_PERCENT)) {
+            nodes.add(node.node());
+            if (!full.contains(node.node())) {
+                LOG.warn(
+                        "{}; large consumers cannot grow until data is removed; largest here: {}",
+                        describe(node),
+                        tally.largest());
             }
         }
-        for (var node : full.keySet()) {
-            if (!without.containsKey(node)) {
-                LOG.info("node {} is below its memory limit again", node);
-            }
-        }
+        full.stream()
+                .filter(node -> !nodes.contains(node))
+                .forEach(node -> LOG.info("node {} is below its memory limit again", node));
+        full = nodes;
     }
 
     /** The capacity that this node reports to the others. */
@@ -202,7 +224,7 @@ public final class MemoryLimit implements StateMemory {
         return new PeerResponse.Capacity(peerDirectory.self().node(), usedBytes, maxBytes, disk.get());
     }
 
-    /** Whether any node has no memory left, as far as this one knows. */
+    /** Whether any node lacks the memory for some requests, as far as this one knows. */
     public boolean isFull() {
         return !full.isEmpty();
     }
@@ -224,24 +246,27 @@ public final class MemoryLimit implements StateMemory {
      * @throws NoRoomException if the request adds state, and a member of the group has no memory for it
      */
     void require(LocalGroup group, Request request) {
-        if (full.isEmpty() || !request.command().needsRoom()) {
+        if (tracked.isEmpty()
+                || !request.command().needsRoom()
+                || !group.state().read(replica -> replica.growsBy(request))) {
             return;
         }
-        var reason = reason(group);
-        // A retry gets its stored result and adds no data.
-        if (reason != null && !group.state().read(replica -> replica.isAnswered(request))) {
-            refusals.increment();
-            throw new NoRoomException(NoRoomException.Resource.MEMORY, reason);
-        }
-    }
-
-    private @Nullable String reason(LocalGroup group) {
-        for (var node : full.entrySet()) {
-            if (node.getKey().equals(peerDirectory.self().node()) || isIn(group, node.getKey())) {
-                return node.getValue();
+        var consumers = group.state().read(replica -> replica.consumersOf(request.command()));
+        for (var node : tracked) {
+            var reason = shares.refusal(request, consumers, node.stateBytes(), node.stateBytesMax());
+            if (reason != null && (node.node().equals(peerDirectory.self().node()) || isIn(group, node.node()))) {
+                refusals.increment();
+                throw new NoRoomException(NoRoomException.Resource.MEMORY, describe(node) + "; " + reason);
             }
         }
-        return null;
+        shares.admitted(request, consumers);
+    }
+
+    /** Reports this node's memory, and the tables of its replicas. */
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.STATE_MEMORY, usedBytes, maxBytes);
+        groups.get().forEach(group -> group.state().reportUsage(report));
     }
 
     @Override
@@ -264,7 +289,7 @@ public final class MemoryLimit implements StateMemory {
         var here = groups.get().stream().filter(one -> one.name().equals(group)).findAny();
         return capacities.stream()
                 .filter(node -> here.isEmpty() || isIn(here.get(), node.node()))
-                .mapToLong(node -> node.stateBytes() - node.stateBytesMax() / 100 * percent)
+                .mapToLong(node -> excessBytes(node, percent))
                 .max()
                 .orElse(-maxBytes);
     }

@@ -6,6 +6,8 @@ import io.holdfast.cluster.TopicWaiters;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.RowCodec;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.raft.storage.GroupStorage;
 import io.holdfast.replica.EntryOutcome;
 import io.holdfast.replica.LogEntry;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a replica and the index that it has applied, shared by the one thread that applies entries and the many
  * that read. Readers hold the lock only while they read.
  */
-public final class AppliedState {
+public final class AppliedState implements UsageSource {
 
     private final List<? extends Primitive<?, ?>> primitives;
     private final RowCodec codec;
@@ -194,6 +196,20 @@ public final class AppliedState {
     /** An estimate of how much heap the state takes. */
     public long heapBytes() {
         return inspect(Replica::heapBytes);
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        feed.reportUsage(report);
+        var unused = inspect(current -> {
+            current.reportUsage(report);
+            return report;
+        });
+    }
+
+    /** How long idempotency keys are retained at the current load. */
+    public long idempotencyWindowMillis() {
+        return inspect(current -> current.idempotencyWindowMillis(reckonedMillis()));
     }
 
     /** Like {@link #read}, but works while the state is being replaced too, on the empty replica. */

@@ -4,7 +4,10 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Retire;
+import io.holdfast.nodes.NodeLimits;
+import io.holdfast.nodes.NodeRecord;
 import io.holdfast.nodes.NodeRecord.Status;
+import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
@@ -21,10 +24,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts the removal of a voter or data node that has been unreachable for {@code replace-after}, provided that another
- * node can take its place. A vote never moves back, so it does not move to a worse zone or region. Runs on the leader
+ * node can take its place. A vote never moves back, so it does not move to a worse zone or region. An edge node
+ * is removed after that time only if the node registry is filling up. Runs on the leader
  * of the coordination group.
  */
 final class NodeReplacement {
+
+    /** The number of registered nodes above which failed edge nodes are removed; too few to raise the alert. */
+    private static final int CROWDED_NODES = NodeLimits.NODES_MAX / 4 * 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeReplacement.class);
 
@@ -41,6 +48,9 @@ final class NodeReplacement {
     /** When this leader first found each data node without a vote unreachable, by peer. */
     private final Map<String, Long> failedSince = new HashMap<>();
 
+    /** The same for edge nodes, by node. */
+    private final Map<String, Long> edgeFailedSince = new HashMap<>();
+
     NodeReplacement(
             NodeSetup setup, NodeRegistry nodeRegistry, FailureDetector failureDetector, LeaderHints leaderHints) {
         this.setup = setup;
@@ -56,6 +66,7 @@ final class NodeReplacement {
         var here = groups.isEmpty() ? null : groups.getFirst().division();
         if (here == null || graceMillis == 0 || !groups.getFirst().leads()) {
             failedSince.clear();
+            edgeFailedSince.clear();
             return;
         }
         var voters = nodeRegistry.currentVoters();
@@ -66,9 +77,28 @@ final class NodeReplacement {
         failedSince.keySet().retainAll(failed);
         failed.forEach(peer -> failedSince.putIfAbsent(peer, nowMillis));
         boolean isSettled = nodeRegistry.rows().stream().noneMatch(row -> row.standing() == Status.RETIRING);
-        if (isSettled && !replaceVoter(here, voters)) {
+        var failedEdges = nodeRegistry.rows().stream()
+                .filter(row -> !row.isLeaving())
+                .map(NodeRecord::node)
+                .filter(node ->
+                        nodeRegistry.roleOf(node) == NodeRole.EDGE && failureDetector.state(node) == PeerState.FAILED)
+                .toList();
+        edgeFailedSince.keySet().retainAll(failedEdges);
+        failedEdges.forEach(node -> edgeFailedSince.putIfAbsent(node, nowMillis));
+        if (isSettled && !replaceVoter(here, voters) && !removeEdgeNode(nowMillis)) {
             replaceDataNode(groups, nowMillis);
         }
+    }
+
+    /** A removed node needs an empty disk to return, so an edge node keeps its place until that is needed. */
+    private boolean removeEdgeNode(long nowMillis) {
+        long registered =
+                nodeRegistry.rows().stream().filter(row -> !row.isLeaving()).count();
+        var longest = edgeFailedSince.entrySet().stream()
+                .min(Map.Entry.comparingByValue())
+                .filter(edge -> registered > CROWDED_NODES && nowMillis - edge.getValue() >= graceMillis);
+        longest.ifPresent(edge -> retire(edge.getKey(), nowMillis - edge.getValue()));
+        return longest.isPresent();
     }
 
     private boolean replaceVoter(RaftServer.Division here, List<String> voters) {

@@ -1,5 +1,8 @@
 package io.holdfast.raft.storage;
 
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.store.LogFiles;
 import java.nio.file.Path;
@@ -18,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * logs can exceed the budget while a snapshot is written. Snapshots then remain due until the logs fit again, even if
  * no more entries arrive. {@code DiskLimit} protects the volume itself.
  */
-public final class LogBudget {
+public final class LogBudget implements UsageSource {
 
     /** The default budget, if the volume has room for several times as much. */
     private static final long DEFAULT_BYTES = 1L << 30;
@@ -92,6 +95,11 @@ public final class LogBudget {
 
     long used() {
         return logs.stream().mapToLong(Log::bytes).sum();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.RAFT_LOG, used(), bytesMax);
     }
 
     Log log() {

@@ -3,13 +3,18 @@ package io.holdfast.session.web;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.UsageSource;
 import io.holdfast.session.SessionMachine;
+import io.holdfast.session.SessionPrimitive;
 import io.holdfast.session.web.SessionResponses.EndedView;
 import io.holdfast.session.web.SessionResponses.LivingView;
 import io.holdfast.session.web.SessionResponses.OpenedView;
 import io.holdfast.session.web.SessionResponses.PageView;
 import io.holdfast.session.web.SessionResponses.StateView;
+import io.holdfast.web.AccessProperties;
 import io.holdfast.web.SessionOwners;
 import io.holdfast.web.StateMeters;
 import io.holdfast.web.event.EventReader.EventsView;
@@ -56,5 +61,19 @@ class SessionWebConfiguration {
     MeterBinder sessionMeters(CoordinationGroup coordinationGroup) {
         return meters -> new StateMeters(meters, coordinationGroup)
                 .gauge("holdfast.sessions", "Live sessions", SESSIONS, SessionMachine::count);
+    }
+
+    /** Reports the principal that is closest to its own limit of sessions. */
+    @Bean
+    UsageSource sessionQuota(CoordinationGroup coordinationGroup, AccessProperties access) {
+        return report -> {
+            var largest = coordinationGroup.readLocal(
+                    SessionPrimitive.SESSIONS, (sessions, _) -> sessions.largestPrincipal());
+            if (!largest.equals(LimitConsumer.NONE)) {
+                int count = coordinationGroup.readLocal(
+                        SessionPrimitive.SESSIONS, (sessions, _) -> sessions.count(largest.name()));
+                report.add(Limit.SESSIONS, largest, count, access.sessionsMax());
+            }
+        };
     }
 }

@@ -15,6 +15,7 @@ class AdminConfiguration {
         return ApiDocs.of(
                 OperationDocs.of("getCluster", ClusterStatusView.class).needsNoMajority(),
                 OperationDocs.of("getClusterLoad", LoadResponses.LoadView.class).needsNoMajority(),
+                OperationDocs.of("getClusterCapacity", CapacityView.class).needsNoMajority(),
                 OperationDocs.of("verifyCluster", VerificationController.VerificationView.class)
                         .unfenced(),
                 OperationDocs.of("getBackup"));

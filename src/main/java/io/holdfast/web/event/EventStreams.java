@@ -1,6 +1,10 @@
 package io.holdfast.web.event;
 
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.web.Caller;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
@@ -32,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * the node stops.
  */
 @Component
-public final class EventStreams {
+public final class EventStreams implements UsageSource {
 
     static final int STREAMS_MAX = 1_000;
 
@@ -190,5 +194,14 @@ public final class EventStreams {
         out.write(mapper.writeValueAsBytes(event));
         out.write('\n');
         out.write('\n');
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        var largest = LimitConsumer.largestPrincipal(openByPrincipal);
+        report.add(Limit.EVENT_STREAMS, largest, open.get(), STREAMS_MAX);
+        if (!largest.equals(LimitConsumer.NONE)) {
+            report.add(Limit.EVENT_STREAMS, largest, openByPrincipal.getOrDefault(largest.name(), 0), STREAMS_EACH_MAX);
+        }
     }
 }

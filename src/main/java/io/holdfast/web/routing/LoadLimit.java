@@ -1,5 +1,8 @@
 package io.holdfast.web.routing;
 
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.web.CapacityProblems;
 import io.holdfast.web.ProblemException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -9,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Load shedding: limits how many requests a node handles at a time, waits and streams included, and how many bytes their bodies
  * take, so that overload is answered with 429 and does not exhaust the heap.
  */
-public final class LoadLimit {
+public final class LoadLimit implements UsageSource {
 
     /** Memory for a request besides its body: buffers of the connection, the stack of the thread, and objects made from them. */
     private static final int BYTES_PER_REQUEST = 64 * 1_024;
@@ -58,6 +61,12 @@ public final class LoadLimit {
 
     public long bodyBytes() {
         return bodyBytes.get();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.REQUESTS, requests(), requestsMax);
+        report.add(Limit.REQUEST_BODIES, bodyBytes(), bodyBytesMax);
     }
 
     /** The rejection of a request that exceeds a limit. */

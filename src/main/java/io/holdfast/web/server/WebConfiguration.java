@@ -5,8 +5,11 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.SessionLeases;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageSource;
 import io.holdfast.tls.NodeCertificates;
 import io.holdfast.web.AccessProperties;
+import io.holdfast.web.NamedGauges;
 import io.holdfast.web.ProblemWriter;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.SessionOwners;
@@ -216,6 +219,21 @@ class WebConfiguration {
                 for (var check : List.of(new QueryParameterCheck(), new HeaderCheck(), new BodyCheck())) {
                     interceptors.addInterceptor(check).order(Ordered.LOWEST_PRECEDENCE);
                 }
+            }
+        };
+    }
+
+    /** Reports how many queues and caches have metric series of their own. */
+    @Bean
+    UsageSource metricLabels(MeterRegistry meters) {
+        return report -> {
+            for (var tag : List.of("queue", "cache")) {
+                long names = meters.getMeters().stream()
+                        .map(meter -> meter.getId().getTag(tag))
+                        .filter(name -> name != null && !name.equals(NamedGauges.OTHERS))
+                        .distinct()
+                        .count();
+                report.add(Limit.METRIC_LABELS, names, NamedGauges.NAMES_MAX);
             }
         };
     }
