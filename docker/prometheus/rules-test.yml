@@ -593,7 +593,7 @@ tests:
               summary: "c has no majority; nodes up: 0"
               runbook: docs/operate/alerts.md#holdfastmajoritylost
 
-  - name: limits, the audit trail and keys run out
+  - name: limits, the audit trail, keys and the mirror run out
     interval: 1m
     input_series:
       - series: holdfast_limit_ratio{job="holdfast", holdfast_cluster="c", node="n1", limit="state-memory"}
@@ -606,7 +606,16 @@ tests:
         values: 90000x70
       - series: holdfast_keys_expiring{job="holdfast", holdfast_cluster="c", node="n1"}
         values: 1x70
+      - series: holdfast_mirror_keeping{job="holdfast", node="n1"}
+        values: 0x70
     alert_rule_test:
+      - eval_time: 16m
+        alertname: HoldfastMirrorStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, job: holdfast, node: n1}
+            exp_annotations:
+              summary: Node n1 does not mirror queues to Redis
+              runbook: docs/operate/alerts.md#holdfastmirrorstopped
       - eval_time: 3m
         alertname: HoldfastLimitNear
         exp_alerts:

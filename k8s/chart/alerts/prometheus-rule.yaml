@@ -226,6 +226,14 @@ spec:
 
     - name: holdfast-caches
       rules:
+        - alert: HoldfastMirrorStopped
+          expr: holdfast_mirror_keeping{job="holdfast"} == 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: Node {{ $labels.node }} does not mirror queues to Redis
+            runbook: docs/operate/alerts.md#holdfastmirrorstopped
+
         - alert: HoldfastCacheNotWrittenBack
           expr: max by (holdfast_cluster, cache) (holdfast_cache_oldest_dirty_seconds) > 300
           labels: {severity: warning}

@@ -136,6 +136,7 @@ class MetricNamesIT {
                 .flatMap(expression -> expression.selectors().stream())
                 .distinct()
                 .filter(selector -> !PROMETHEUS_SERIES.contains(selector.metric()))
+                .filter(selector -> !selector.metric().equals("holdfast_mirror_keeping")) // needs Redis
                 .filter(selector -> !recorded.contains(selector.metric()))
                 .map(MetricNamesIT::ofAHealthyNode)
                 .map(selector -> DynamicTest.dynamicTest(

@@ -1,5 +1,6 @@
 package io.holdfast.process;
 
+import java.util.stream.Stream;
 import io.holdfast.testing.Authority;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -46,6 +47,12 @@ public record ClusterPlan(
 
     ClusterPlan withEnvironment(Map<String, String> variables) {
         return new ClusterPlan(name, nodes, jar, jvmOptions, properties, access, variables, usesNames);
+    }
+
+    /** Appends a JVM option, which overrides an earlier one. */
+    ClusterPlan withJvmOption(String option) {
+        var options = Stream.concat(jvmOptions.stream(), Stream.of(option)).toList();
+        return new ClusterPlan(name, nodes, jar, options, properties, access, environment, usesNames);
     }
 
     ClusterPlan withNames() {

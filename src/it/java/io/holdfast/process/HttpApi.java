@@ -56,6 +56,11 @@ public final class HttpApi implements AutoCloseable {
         return mutate("POST", node, path, JSON.writeValueAsString(body), key);
     }
 
+    /** Posts with the header {@code If-Fence}. */
+    Reply postFenced(String node, String path, Map<String, ?> body, String key, String fence) {
+        return mutate("POST", node, path, JSON.writeValueAsString(body), key, "If-Fence", fence);
+    }
+
     public Reply put(String node, String path, Map<String, ?> body, String key) {
         return mutate("PUT", node, path, JSON.writeValueAsString(body), key);
     }
@@ -83,10 +88,10 @@ public final class HttpApi implements AutoCloseable {
         client.close();
     }
 
-    private Reply mutate(String method, String node, String path, String body, String key) {
+    private Reply mutate(String method, String node, String path, String body, String key, String... headers) {
         var url = urlOf.apply(node).resolve(path);
         for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-            var request = request(url)
+            var request = (headers.length == 0 ? request(url) : request(url).headers(headers))
                     .header("Content-Type", "application/json")
                     .header("Idempotency-Key", key)
                     .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))

@@ -46,9 +46,12 @@ class LongRunTrial {
 
     private final List<Sample> looks = new ArrayList<>();
 
+    /** The resident megabytes of each node and owner, once a minute. */
+    private final Map<String, List<Long>> resident = new TreeMap<>();
+
     @Test
     void resourceUseAndLatencyStayFlat() throws IOException, InterruptedException {
-        var cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("long-run", 3)
+        var cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("long-run", 3).withJvmOption(ResidentMemory.JVM_OPTION)
                 .with("holdfast.raft.snapshot-threshold", 2_000)
                 .with("holdfast.raft.purge-gap", 100)
                 .with("holdfast.raft.segment-size", "1MB")));
@@ -65,6 +68,10 @@ class LongRunTrial {
             lives.stop();
             load.conclude();
 
+            resident.forEach((part, megabytes) -> System.out.printf("%s, resident MB by minute: %s%n", part, megabytes));
+            for (var node : cluster.names()) {
+                System.out.printf("%s: %s%n", node, ResidentMemory.trim(NodeFootprint.pid(node)));
+            }
             long warm = begun + WARM_UP.toNanos();
             var before = lives.p99(warm, middle);
             var after = lives.p99(middle, end);
@@ -87,6 +94,10 @@ class LongRunTrial {
         var nodes = new TreeMap<String, NodeFootprint>();
         for (var node : cluster.names()) {
             nodes.put(node, NodeFootprint.of(cluster, http, node));
+            if (looks.size() % Duration.ofMinutes(1).dividedBy(POLL_INTERVAL) == 0) {
+                ResidentMemory.byOwner(NodeFootprint.pid(node)).forEach((owner, bytes) ->
+                        resident.computeIfAbsent(node + ": " + owner, _ -> new ArrayList<>()).add(bytes >> 20));
+            }
         }
         looks.add(new Sample(System.nanoTime(), nodes));
     }

@@ -13,13 +13,7 @@ record NodeFootprint(long heap, long direct, long resident, long threads, long f
     static NodeFootprint of(ProcessCluster cluster, HttpApi http, String node)
             throws IOException, InterruptedException {
         long pid = pid(node);
-        var collect = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "" + pid, "GC.run")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        if (collect.waitFor() != 0) {
-            throw new IOException("cannot collect the garbage of " + node);
-        }
+ResidentMemory.jcmd(pid, "GC.run");
         var process = Path.of("/proc", "" + pid);
         return new NodeFootprint(
                 metric(http, node, "jvm.memory.used?tag=area:heap"),
@@ -30,7 +24,7 @@ record NodeFootprint(long heap, long direct, long resident, long threads, long f
                 size(cluster.dataDirectory(node)));
     }
 
-    private static long pid(String node) {
+    static long pid(String node) {
         return ProcessHandle.current()
                 .descendants()
                 .filter(process -> process.info().commandLine().orElse("").contains("--holdfast.node.id=" + node + " "))

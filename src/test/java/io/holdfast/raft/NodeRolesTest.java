@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.nodes.NodeResult;
 import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.nodes.NodePrimitive.NODES;
@@ -124,7 +125,7 @@ class NodeRolesTest {
             Eventually.until(
                     () -> cluster.raftNode("n1").clusterMembership().features().agreed() == FeatureBound.CURRENT,
                     "no feature level is agreed");
-            cluster.leader().submitAll(requests).forEach(Supplier::get);
+            assertThat(cluster.leader().submitAll(requests)).noneMatch(reply -> reply.get().result() instanceof NodeResult.Refused);
 
             Eventually.until(
                     () -> cluster.leader()
