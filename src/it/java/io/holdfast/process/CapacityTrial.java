@@ -1,26 +1,26 @@
 package io.holdfast.process;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Function;
-import java.util.concurrent.Future;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One principal uses ever new guarded lock names and cache keys, on nodes with the launcher's heap. Meanwhile no lock
@@ -74,11 +74,19 @@ class CapacityTrial {
             }
 
             var report = admin.call(_ -> admin.http.get(node, "/api/v1/cluster/capacity"));
-            System.out.printf("%d lock names and %d cache keys in %d s with retries %s; %d rounds of billing with retries %s%n",
-                    LOCKS, KEYS, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun), bulk.retries, rounds, billing.retries);
+            System.out.printf(
+                    "%d lock names and %d cache keys in %d s with retries %s; %d rounds of billing with retries %s%n",
+                    LOCKS,
+                    KEYS,
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun),
+                    bulk.retries,
+                    rounds,
+                    billing.retries);
             report.path("limits").forEach(System.out::println);
             // A leader change is not a rejection.
-            assertThat(billing.retries.keySet()).as("retries of the other principal").isSubsetOf("unavailable");
+            assertThat(billing.retries.keySet())
+                    .as("retries of the other principal")
+                    .isSubsetOf("unavailable");
             assertThat(report.path("missing")).isEmpty();
             assertThat(cluster.names()).allMatch(cluster::isRunning);
         }
@@ -87,10 +95,12 @@ class CapacityTrial {
     private static List<Future<?>> repeat(ExecutorService threads, int count, int batches, IntConsumer work) {
         var next = new AtomicInteger();
         return Stream.<Future<?>>generate(() -> threads.submit(() -> {
-            for (int batch = next.getAndIncrement(); batch < batches; batch = next.getAndIncrement()) {
-                work.accept(batch);
-            }
-        })).limit(count).toList();
+                    for (int batch = next.getAndIncrement(); batch < batches; batch = next.getAndIncrement()) {
+                        work.accept(batch);
+                    }
+                }))
+                .limit(count)
+                .toList();
     }
 
     private static void useLocks(Client bulk, int batch) {
@@ -98,7 +108,8 @@ class CapacityTrial {
         var operations = IntStream.range(0, LOCKS_PER_BATCH)
                 .mapToObj(i -> Map.of("lock", "order-" + batch + "-" + i, "acquire", Map.of("session", session)))
                 .toList();
-        for (var result : bulk.post("locks/batch", Map.of("operations", operations)).path("results")) {
+        for (var result :
+                bulk.post("locks/batch", Map.of("operations", operations)).path("results")) {
             var entry = Map.of("key", result.findValue("lock").asString(), "value", "paid");
             bulk.postFenced("caches/users/entries/batch-put", Map.of("items", List.of(entry)), result);
         }
@@ -148,7 +159,9 @@ class CapacityTrial {
         }
 
         ClientAccess createKey(String principal) {
-            return ADMIN.with(post("keys", Map.of("principal", principal, "role", "writer")).path("token").asString());
+            return ADMIN.with(post("keys", Map.of("principal", principal, "role", "writer"))
+                    .path("token")
+                    .asString());
         }
 
         String openSession() {
@@ -168,13 +181,16 @@ class CapacityTrial {
         }
 
         void postFenced(String path, Map<String, ?> body, JsonNode grant) {
-            var fence = "lock=" + grant.findValue("lock").asString() + ";token=" + grant.findValue("token").asString();
+            var fence = "lock=" + grant.findValue("lock").asString() + ";token="
+                    + grant.findValue("token").asString();
             call(key -> http.postFenced(node, API + path, body, key, fence));
         }
 
         JsonNode call(Function<String, Reply> request) {
             var key = UUID.randomUUID().toString();
-            return ((Reply.Answered) Await.until(RETRY_LIMIT, "a request to succeed", () -> request.apply(key), this::isSuccess)).body();
+            return ((Reply.Answered)
+                            Await.until(RETRY_LIMIT, "a request to succeed", () -> request.apply(key), this::isSuccess))
+                    .body();
         }
 
         private boolean isSuccess(Reply reply) {
@@ -183,7 +199,9 @@ class CapacityTrial {
                 retries.merge(isOverload ? "overloaded" : "unavailable", 1, Integer::sum);
                 return false;
             }
-            int worst = answered.body().findValues("status").stream().mapToInt(JsonNode::asInt).reduce(answered.status(), Math::max);
+            int worst = answered.body().findValues("status").stream()
+                    .mapToInt(JsonNode::asInt)
+                    .reduce(answered.status(), Math::max);
             if (worst >= 300) {
                 assertThat(worst).as("%s", answered).isIn(429, 503, 504, 507);
                 retries.merge(answered.body().findValue("code").asString(), 1, Integer::sum);

@@ -1,11 +1,11 @@
 package io.holdfast.process;
 
-import java.util.stream.Stream;
 import io.holdfast.testing.Authority;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The startup settings of a cluster's nodes.

@@ -51,7 +51,8 @@ class LongRunTrial {
 
     @Test
     void resourceUseAndLatencyStayFlat() throws IOException, InterruptedException {
-        var cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("long-run", 3).withJvmOption(ResidentMemory.JVM_OPTION)
+        var cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("long-run", 3)
+                .withJvmOption(ResidentMemory.JVM_OPTION)
                 .with("holdfast.raft.snapshot-threshold", 2_000)
                 .with("holdfast.raft.purge-gap", 100)
                 .with("holdfast.raft.segment-size", "1MB")));
@@ -68,7 +69,8 @@ class LongRunTrial {
             lives.stop();
             load.conclude();
 
-            resident.forEach((part, megabytes) -> System.out.printf("%s, resident MB by minute: %s%n", part, megabytes));
+            resident.forEach(
+                    (part, megabytes) -> System.out.printf("%s, resident MB by minute: %s%n", part, megabytes));
             for (var node : cluster.names()) {
                 System.out.printf("%s: %s%n", node, ResidentMemory.trim(NodeFootprint.pid(node)));
             }
@@ -95,8 +97,9 @@ class LongRunTrial {
         for (var node : cluster.names()) {
             nodes.put(node, NodeFootprint.of(cluster, http, node));
             if (looks.size() % Duration.ofMinutes(1).dividedBy(POLL_INTERVAL) == 0) {
-                ResidentMemory.byOwner(NodeFootprint.pid(node)).forEach((owner, bytes) ->
-                        resident.computeIfAbsent(node + ": " + owner, _ -> new ArrayList<>()).add(bytes >> 20));
+                ResidentMemory.byOwner(NodeFootprint.pid(node))
+                        .forEach((owner, bytes) -> resident.computeIfAbsent(node + ": " + owner, _ -> new ArrayList<>())
+                                .add(bytes >> 20));
             }
         }
         looks.add(new Sample(System.nanoTime(), nodes));

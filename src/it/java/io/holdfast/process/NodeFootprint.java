@@ -13,7 +13,7 @@ record NodeFootprint(long heap, long direct, long resident, long threads, long f
     static NodeFootprint of(ProcessCluster cluster, HttpApi http, String node)
             throws IOException, InterruptedException {
         long pid = pid(node);
-ResidentMemory.jcmd(pid, "GC.run");
+        ResidentMemory.jcmd(pid, "GC.run");
         var process = Path.of("/proc", "" + pid);
         return new NodeFootprint(
                 metric(http, node, "jvm.memory.used?tag=area:heap"),

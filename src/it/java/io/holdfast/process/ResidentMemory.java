@@ -1,12 +1,13 @@
 package io.holdfast.process;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+
 /**
  * Attributes the resident memory of a node that runs with {@link #JVM_OPTION}. Heap pages become resident when they are
  * first used, and the C allocator keeps freed memory, so the total can grow while nothing leaks.
@@ -26,7 +27,8 @@ final class ResidentMemory {
     /** The resident bytes of the process by owner. */
     static Map<String, Long> byOwner(long pid) throws IOException, InterruptedException {
         var parts = new TreeMap<String, Long>();
-        MAPPING.matcher(jcmd(pid, "System.map")).results()
+        MAPPING.matcher(jcmd(pid, "System.map"))
+                .results()
                 .forEach(mapping -> parts.merge(owner(mapping.group(2)), Long.parseLong(mapping.group(1)), Long::sum));
         var malloc = JVM_MALLOC.matcher(jcmd(pid, "VM.native_memory scale=1"));
         if (!parts.containsKey("javaheap") || !malloc.find()) {
@@ -52,7 +54,8 @@ final class ResidentMemory {
     }
 
     static String jcmd(long pid, String command) throws IOException, InterruptedException {
-        var tool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "" + pid, command)
+        var tool = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "" + pid, command)
                 .redirectErrorStream(true)
                 .start();
         var output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -80,7 +80,7 @@ final class OperationAccess {
             .row(READER, LISTED, "exportDefinitions")
             .row(READER, IN_BODY, "planDefinitions")
             .kind("cluster")
-            .row(READER, ALL, "getClusterHistory")
+            .row(READER, ALL, "getClusterHistory", "getClusterCapacity")
             .row(READER, NONE, "getCluster", "getPlacement")
             .row(OPERATOR, ALL, "removeNode", "verifyCluster", "setPlacement")
             .row(ADMIN, ALL, "getBackup", "getClusterLoad")

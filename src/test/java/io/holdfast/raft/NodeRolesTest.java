@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.nodes.NodeResult;
 import static io.holdfast.apikey.ApiKeyPrimitive.KEYS;
 import static io.holdfast.lock.LockPrimitive.LOCKS;
 import static io.holdfast.nodes.NodePrimitive.NODES;
@@ -20,6 +19,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand;
 import io.holdfast.nodes.NodePrimitive;
+import io.holdfast.nodes.NodeResult;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,7 +124,8 @@ class NodeRolesTest {
             Eventually.until(
                     () -> cluster.raftNode("n1").clusterMembership().features().agreed() == FeatureBound.CURRENT,
                     "no feature level is agreed");
-            assertThat(cluster.leader().submitAll(requests)).noneMatch(reply -> reply.get().result() instanceof NodeResult.Refused);
+            assertThat(cluster.leader().submitAll(requests))
+                    .noneMatch(reply -> reply.get().result() instanceof NodeResult.Refused);
 
             Eventually.until(
                     () -> cluster.leader()

@@ -1,30 +1,30 @@
 package io.holdfast.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.InMemoryKeyValueStore;
+import io.holdfast.core.Machine;
+import io.holdfast.core.Primitive;
+import io.holdfast.election.ElectionPrimitive;
+import io.holdfast.fence.FencePrimitive;
+import io.holdfast.group.MemberGroupPrimitive;
+import io.holdfast.lock.LockPrimitive;
+import io.holdfast.session.SessionPrimitive;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
+import io.holdfast.testing.Slow;
 import java.lang.reflect.Array;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import io.holdfast.election.ElectionPrimitive;
-import io.holdfast.fence.FencePrimitive;
-import io.holdfast.core.InMemoryKeyValueStore;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.holdfast.lock.LockPrimitive;
-import io.holdfast.core.Machine;
 import java.util.Map;
-import io.holdfast.group.MemberGroupPrimitive;
-import io.holdfast.core.Primitive;
-import io.holdfast.testing.Randomized;
-import io.holdfast.testing.Seeds;
-import io.holdfast.session.SessionPrimitive;
 import java.util.Set;
-import io.holdfast.testing.Slow;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.lang.reflect.Modifier;
-import java.util.IdentityHashMap;
+import org.junit.jupiter.api.Test;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -36,7 +36,8 @@ import org.springframework.util.ReflectionUtils;
 class SimulatedYearTest {
 
     /** The primitives that keep their last 10,000 tickets, versions or tokens. */
-    private static final Set<Primitive<?, ?>> WITH_HISTORY = Set.of(LockPrimitive.LOCKS, ElectionPrimitive.ELECTIONS, MemberGroupPrimitive.GROUPS, FencePrimitive.FENCES);
+    private static final Set<Primitive<?, ?>> WITH_HISTORY = Set.of(
+            LockPrimitive.LOCKS, ElectionPrimitive.ELECTIONS, MemberGroupPrimitive.GROUPS, FencePrimitive.FENCES);
 
     @Test
     void stateLevelsOffAndReturnsToAConstant() {
@@ -48,7 +49,8 @@ class SimulatedYearTest {
                 use.runDay();
                 var peaks = day <= 275 ? thirdQuarter : lastQuarter;
                 if (day > 185 && day % 30 == 5) {
-                    machines(use).forEach((primitive, machine) -> peaks.merge(primitive.name(), size(machine), Math::max));
+                    machines(use)
+                            .forEach((primitive, machine) -> peaks.merge(primitive.name(), size(machine), Math::max));
                 }
             }
             // A leak of one object per job would add 5,400.
@@ -69,7 +71,9 @@ class SimulatedYearTest {
             assertThat(rows.size()).as(primitive.name()).isEqualTo(10_001);
         } else {
             assertThat(machine.heapBytes()).as(primitive.name()).isZero();
-            assertThat(size(machine)).as(primitive.name()).isLessThan(size(primitive.newMachine(new InMemoryKeyValueStore())) + 20);
+            assertThat(size(machine))
+                    .as(primitive.name())
+                    .isLessThan(size(primitive.newMachine(new InMemoryKeyValueStore())) + 20);
         }
     }
 
@@ -104,13 +108,16 @@ class SimulatedYearTest {
             }
             case Collection<?> items -> to.addAll(items);
             case Object[] items -> Collections.addAll(to, items);
-            default -> ReflectionUtils.doWithFields(
-                    object.getClass(),
-                    field -> {
-                        field.setAccessible(true);
-                        to.add(field.get(object));
-                    },
-                    field -> !field.getType().isPrimitive() && !Modifier.isStatic(field.getModifiers()) && !field.getDeclaringClass().getModule().isNamed());
+            default ->
+                ReflectionUtils.doWithFields(
+                        object.getClass(),
+                        field -> {
+                            field.setAccessible(true);
+                            to.add(field.get(object));
+                        },
+                        field -> !field.getType().isPrimitive()
+                                && !Modifier.isStatic(field.getModifiers())
+                                && !field.getDeclaringClass().getModule().isNamed());
         }
     }
 }
