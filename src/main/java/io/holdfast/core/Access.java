@@ -28,6 +28,8 @@ public record Access(AccessRole role, List<AccessRule> rules) {
             "election",
             "group",
             "queue",
+            "topic",
+            "subscription",
             "cache",
             "session",
             "event",

@@ -25,6 +25,11 @@ public interface Command {
         return false;
     }
 
+    /** An estimate of the bytes that applying the command stores, if it makes several copies of its content; otherwise 0. */
+    default long copiedBytes() {
+        return 0;
+    }
+
     /**
      * The smallest sequence that the step applying this command may have. Skipped sequences are never used in this
      * group.

@@ -49,4 +49,8 @@ public record NewMessage(
         Bounds.checkMillis("ttl", ttlMillis, 0, QueueLimits.TTL_MILLIS_MAX);
         Bounds.check("the size of a message", payload.bytes().length, 0, QueueLimits.PAYLOAD_BYTES_MAX);
     }
+
+    public NewMessage withTtl(long millis) {
+        return new NewMessage(group, deduplicationId, fingerprint, priority, delayMillis, millis, payload);
+    }
 }

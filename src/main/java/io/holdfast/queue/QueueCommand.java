@@ -1,7 +1,6 @@
 package io.holdfast.queue;
 
 import io.holdfast.core.Bounds;
-import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Since;
@@ -10,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of a queue shard, replicated through the log of its data group. */
-public sealed interface QueueCommand extends Command {
+public sealed interface QueueCommand extends MessagingCommand {
 
     Shard shard();
 
@@ -28,17 +27,23 @@ public sealed interface QueueCommand extends Command {
      * @param version version of the settings in the catalog
      * @param revised whether the shard follows the rules of {@link FeatureBound#REVISED_RULES} from now on, whatever
      *     the version
+     * @param extended likewise for the rules of {@link FeatureBound#RECLAMATION}
      */
     record Configure(
             Shard shard,
             long birth,
             long version,
             QueueSettings settings,
-            @Since(FeatureBound.REVISED_RULES) boolean revised)
+            @Since(FeatureBound.REVISED_RULES) boolean revised,
+            @Since(FeatureBound.RECLAMATION) boolean extended)
             implements QueueCommand {
 
         public Configure(Shard shard, long birth, long version, QueueSettings settings) {
             this(shard, birth, version, settings, false);
+        }
+
+        public Configure(Shard shard, long birth, long version, QueueSettings settings, boolean revised) {
+            this(shard, birth, version, settings, revised, false);
         }
     }
 
@@ -177,8 +182,25 @@ public sealed interface QueueCommand extends Command {
      * Pauses sending, receiving or both. Messages can still be settled.
      *
      * @param forMillis the pause ends after this time; 0 for a pause that lasts until it is changed
+     * @param directions the directions to change; the other one keeps its state and its end
      */
-    record Pause(Shard shard, boolean sending, boolean receiving, long forMillis) implements QueueCommand {
+    record Pause(
+            Shard shard,
+            boolean sending,
+            boolean receiving,
+            long forMillis,
+            @Since(FeatureBound.RECLAMATION) Directions directions)
+            implements QueueCommand {
+
+        public enum Directions {
+            BOTH,
+            SENDING,
+            RECEIVING
+        }
+
+        public Pause(Shard shard, boolean sending, boolean receiving, long forMillis) {
+            this(shard, sending, receiving, forMillis, Directions.BOTH);
+        }
 
         public Pause {
             Bounds.checkMillis("for", forMillis, 0, QueueLimits.DELAY_MILLIS_MAX);

@@ -50,6 +50,26 @@ public final class QueueLimits {
     /** Shards on one page of a {@link QueueQuery.ListShards}. */
     public static final int SHARD_PAGE_MAX = 1_000;
 
+    /** Patterns of one subscription. */
+    public static final int PATTERNS_MAX = 16;
+
+    /** Subscriptions of one topic. */
+    public static final int SUBSCRIPTIONS_MAX = 100;
+
+    /** Temporary queues of one session. */
+    public static final int SESSION_QUEUES_MAX = 100;
+
+    /** Copies that one publish command makes, and their total size. */
+    public static final int COPIES_MAX = 2_000;
+
+    public static final int COPY_BYTES_MAX = 8 << 20;
+
+    public static final int RATE_COUNT_MAX = 1_000_000;
+    public static final long RATE_PERIOD_MILLIS_MAX = 24 * 3_600_000L;
+
+    /** Message groups whose rate a shard tracks at a time. */
+    public static final int RATED_GROUPS_MAX = 100_000;
+
     private QueueLimits() {}
 
     static void checkLength(String what, int length, int most) {

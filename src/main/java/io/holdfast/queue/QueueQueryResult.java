@@ -21,6 +21,7 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      * @param pauseEndsMillis time until the pause ends; 0 if the queue is paused indefinitely or not paused
      * @param redrive the running redrive; null if there is none
      * @param lastRedrive the redrive that ended last; null if none has
+     * @param flow null until the shard follows the rules of {@link FeatureBound#RECLAMATION}
      */
     record ShardView(
             boolean exists,
@@ -40,8 +41,25 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             long pauseEndsMillis,
             @Nullable RedriveView redrive,
             Counts counts,
-            @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive)
+            @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive,
+            @Since(FeatureBound.TOPICS) @Nullable Flow flow)
             implements QueueQueryResult {}
+
+    /**
+     * The effect of a shard's limits.
+     *
+     * @param runnable messages that are in flight, or could be if there were no rates
+     * @param throttledGroups groups that wait only for their rate
+     * @param waiting why the shard delivers nothing; null if it delivers
+     */
+    record Flow(
+            long runnable,
+            long throttledGroups,
+            long deduplicationIds,
+            @Nullable Waiting waiting) {}
+
+    /** @param millis the time until the reason ends; 0 if that is unknown */
+    record Waiting(WaitReason reason, long millis) {}
 
     /**
      * Counters of a shard. Every sent message was acked, expired, cancelled or purged, or is still in the shard.
@@ -53,6 +71,7 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      *     also the dead letters of {@code deadExpired}
      * @param deadExpired dead letters deleted because they had been kept for the queue's {@code keepDead}
      * @param buried how often a message became a dead letter, for any reason
+     * @param skipped publications that the subscription missed because it was full or paused
      */
     record Counts(
             long sent,
@@ -69,7 +88,8 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             long redriven,
             long cancelled,
             long purged,
-            @Since(FeatureBound.REVISED_RULES) long deadExpired) {}
+            @Since(FeatureBound.REVISED_RULES) long deadExpired,
+            @Since(FeatureBound.TOPICS) long skipped) {}
 
     /** @param total messages that were dead when the task began */
     record RedriveView(String task, long total, long seen, long redriven, int perSecond) {}
@@ -98,6 +118,7 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
      * @param reason why the message is dead; empty if it is not
      * @param failure reason of the last failure; empty if there is none
      * @param payload null if the query did not ask for payloads
+     * @param waiting why a ready message cannot be received; null if it only waits for a consumer
      */
     record MessageView(
             long message,
@@ -113,7 +134,8 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             String reason,
             String failure,
             long bytes,
-            @Nullable Payload payload) {}
+            @Nullable Payload payload,
+            @Since(FeatureBound.TOPICS) @Nullable Waiting waiting) {}
 
     /** @param next the cursor to pass as {@code after} for the next page; empty on the last page */
     record GroupViews(List<GroupView> groups, String next) implements QueueQueryResult {
@@ -127,7 +149,13 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
     }
 
     /** @param blocked whether no message of the group can be received now */
-    record GroupView(String group, long ready, long inFlight, long delayed, boolean blocked) {}
+    record GroupView(
+            String group,
+            long ready,
+            long inFlight,
+            long delayed,
+            boolean blocked,
+            @Since(FeatureBound.TOPICS) @Nullable Waiting waiting) {}
 
     /**
      * The age of the oldest ready message that waits behind an unfinished delivery of its group.
@@ -147,8 +175,14 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
     /** @param payload null if the message is no longer in flight under this lease */
     record Body(@Nullable Payload payload) {}
 
-    /** @param claimable how many receives of one message each could succeed now; 0 if receiving is paused */
-    record Availability(boolean exists, long claimable) implements QueueQueryResult {}
+    /**
+     * @param claimable how many receives of one message each could succeed now; 0 if receiving is paused
+     * @param recheckMillis the time until a rate allows more; 0 if no rate holds back a message
+     */
+    record Availability(
+            boolean exists,
+            long claimable,
+            @Since(FeatureBound.TOPICS) long recheckMillis) implements QueueQueryResult {}
 
     /** @param next first shard of the next page; null if this is the last */
     record ShardPage(List<ShardMark> shards, @Nullable Shard next) implements QueueQueryResult {
@@ -162,5 +196,8 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             Shard shard,
             long birth,
             long version,
-            @Since(FeatureBound.REVISED_RULES) boolean revised) {}
+            @Since(FeatureBound.REVISED_RULES) boolean revised,
+            @Since(FeatureBound.RECLAMATION) boolean extended,
+            @Since(FeatureBound.TOPICS) @Nullable TopicName topic,
+            @Since(FeatureBound.TOPICS) boolean temporary) {}
 }

@@ -1,7 +1,10 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Result;
+import io.holdfast.core.Since;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Results of {@link QueueCommand}. */
 public sealed interface QueueResult extends Result {
@@ -21,6 +24,55 @@ public sealed interface QueueResult extends Result {
         public int parts() {
             return messages.size();
         }
+
+        @Override
+        public boolean isTemporary() {
+            return areTemporary(messages);
+        }
+    }
+
+    /** One result for each message of a {@link PublishCommand}, in the same order. */
+    record Published(List<Publication> messages) implements QueueResult {
+
+        public Published {
+            messages = List.copyOf(messages);
+        }
+
+        @Override
+        public int parts() {
+            return messages.size();
+        }
+
+        @Override
+        public boolean isTemporary() {
+            return areTemporary(messages.stream().map(Publication::acceptance).toList());
+        }
+    }
+
+    /**
+     * The result of publishing one message.
+     *
+     * @param acceptance has no message number if no queue has the message
+     * @param queues the number of queues that got a copy
+     * @param refusedBy the queue that rejected the message; null if it was accepted
+     */
+    record Publication(
+            Acceptance acceptance,
+            int queues,
+            int duplicates,
+            int skipped,
+            @Nullable QueueName refusedBy) {}
+
+    /** Whether no message was added, and one was rejected that may be accepted later. */
+    private static boolean areTemporary(List<Acceptance> messages) {
+        boolean temporary = false;
+        for (var message : messages) {
+            if (message.fate() == SendOutcome.SENT) {
+                return false;
+            }
+            temporary |= message.fate().isTemporary();
+        }
+        return temporary;
     }
 
     /**
@@ -75,7 +127,19 @@ public sealed interface QueueResult extends Result {
 
     record RedriveCancelled(int messages) implements QueueResult {}
 
-    record Refused(Reason reason) implements QueueResult {}
+    record Refused(Reason reason) implements QueueResult {
+
+        @Override
+        public boolean isTemporary() {
+            return reason == Reason.PAUSED || reason == Reason.TOO_MANY_IN_FLIGHT;
+        }
+    }
+
+    /** A publication changed nothing, because the topic has no subscription. */
+    record NoSubscription() implements QueueResult {}
+
+    /** A publication changed nothing, because it would make this many copies of this total size. */
+    record TooManyCopies(int copies, long bytes) implements QueueResult {}
 
     /** Why a command changed nothing. */
     enum Reason {
@@ -101,8 +165,17 @@ public sealed interface QueueResult extends Result {
      * The result of one message of a send.
      *
      * @param message number of the message; for a duplicate, that of the earlier message; 0 if it was rejected
+     * @param retryMillis the time until the rejection ends; 0 if that is unknown
      */
-    record Acceptance(SendOutcome fate, long message) {}
+    record Acceptance(
+            SendOutcome fate,
+            long message,
+            @Since(FeatureBound.RECLAMATION) long retryMillis) {
+
+        public Acceptance(SendOutcome fate, long message) {
+            this(fate, message, 0);
+        }
+    }
 
     enum SendOutcome {
         SENT,
@@ -114,7 +187,16 @@ public sealed interface QueueResult extends Result {
         /** The limit of remembered deduplication ids is reached. */
         IDS_EXHAUSTED,
         /** Sending is paused. */
-        PAUSED
+        PAUSED;
+
+        public boolean isAccepted() {
+            return this == SENT || this == DUPLICATE;
+        }
+
+        /** Whether the same message may be accepted later. */
+        public boolean isTemporary() {
+            return !isAccepted() && this != ID_REUSED;
+        }
     }
 
     /** The result of one settlement. */

@@ -2,7 +2,9 @@ package io.holdfast.queue;
 
 import io.holdfast.core.Bounds;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.SessionId;
 import io.holdfast.core.Since;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a queue. Limits of the whole queue are divided evenly among its shards.
@@ -25,6 +27,12 @@ import io.holdfast.core.Since;
  * @param onFailure what happens to a message group after one of its messages failed
  * @param deadMillis how long a dead message is kept; 0 for no limit
  * @param deduplicationMode whether an id is taken for the window, or while its message is pending
+ * @param subscription null unless the queue gets the messages of a topic
+ * @param session the session with which a temporary queue ends; null for a permanent queue
+ * @param groupConcurrency the maximum number of messages in flight per group, which makes groups unordered; 0 for ordered
+ *     groups
+ * @param rate the limit on deliveries of the queue; null for none
+ * @param groupRate the limit on deliveries of each group; null for none
  */
 public record QueueSettings(
         int shards,
@@ -41,7 +49,12 @@ public record QueueSettings(
         int inFlightMax,
         OnFailure onFailure,
         long deadMillis,
-        @Since(FeatureBound.REVISED_RULES) DeduplicationMode deduplicationMode) {
+        @Since(FeatureBound.REVISED_RULES) DeduplicationMode deduplicationMode,
+        @Since(FeatureBound.TOPICS) @Nullable Subscription subscription,
+        @Since(FeatureBound.TOPICS) @Nullable SessionId session,
+        @Since(FeatureBound.TOPICS) int groupConcurrency,
+        @Since(FeatureBound.TOPICS) @Nullable DeliveryRate rate,
+        @Since(FeatureBound.TOPICS) @Nullable DeliveryRate groupRate) {
 
     /** How long a deduplication id stays in use. */
     public enum DeduplicationMode {
@@ -94,6 +107,46 @@ public record QueueSettings(
             0,
             DeduplicationMode.WINDOW);
 
+    /** The settings of a permanent queue with ordered groups, and without a topic or rates. */
+    public QueueSettings(
+            int shards,
+            long visibilityMillis,
+            int failuresMax,
+            int attemptsMax,
+            long backoffMillis,
+            long backoffMillisMax,
+            long ttlMillis,
+            Expiry expiry,
+            long deduplicationMillis,
+            long messagesMax,
+            long bytesMax,
+            int inFlightMax,
+            OnFailure onFailure,
+            long deadMillis,
+            DeduplicationMode deduplicationMode) {
+        this(
+                shards,
+                visibilityMillis,
+                failuresMax,
+                attemptsMax,
+                backoffMillis,
+                backoffMillisMax,
+                ttlMillis,
+                expiry,
+                deduplicationMillis,
+                messagesMax,
+                bytesMax,
+                inFlightMax,
+                onFailure,
+                deadMillis,
+                deduplicationMode,
+                null,
+                null,
+                0,
+                null,
+                null);
+    }
+
     public QueueSettings {
         Bounds.check("shards", shards, 1, QueueLimits.SHARDS_MAX);
         Bounds.checkMillis(
@@ -108,6 +161,28 @@ public record QueueSettings(
         Bounds.check("bytesMax", bytesMax, 1, QueueLimits.BYTES_MAX);
         Bounds.check("inFlightMax", inFlightMax, 1, QueueLimits.IN_FLIGHT_MAX);
         Bounds.checkMillis("keepDead", deadMillis, 0, QueueLimits.TTL_MILLIS_MAX);
+        Bounds.check("groupConcurrency", groupConcurrency, 0, QueueLimits.IN_FLIGHT_MAX);
+        if (shards > 1 && (subscription != null || rate != null)) {
+            throw new IllegalArgumentException(
+                    "\"" + (rate != null ? "rate" : "topic") + "\" requires a queue with one shard, not " + shards);
+        }
+        if (groupConcurrency > 0 && onFailure != OnFailure.SKIP) {
+            throw new IllegalArgumentException(
+                    "\"groupConcurrency\" makes groups unordered, so \"onFailure\" must be skip; omit one of them");
+        }
+    }
+
+    public @Nullable TopicName topic() {
+        return subscription == null ? null : subscription.topic();
+    }
+
+    public boolean hasOrderedGroups() {
+        return groupConcurrency == 0;
+    }
+
+    /** The time to live for a message that should not expire: the maximum if 0 would select the queue's default. */
+    public long longestTtlMillis() {
+        return ttlMillis == 0 ? 0 : QueueLimits.TTL_MILLIS_MAX;
     }
 
     /** A shard's part of a limit of the whole queue. The parts add up to the limit, but each is at least 1. */

@@ -102,7 +102,9 @@ class GoldenBytesTest {
     /** Leaves out the components that were appended after the release, provided that they have their default values. */
     private static String asReleased(String text) {
         return text.replaceAll(
-                ", (revised|onlyIfAbsent|restartsStale|onePerGroup|ordered|clientCopies)=false|, (guardCheckedAt|sharedBy|deadExpired)=0|, lastRedrive=null|, (creator|quota)=null|, summarizes=false|, presumedPurged=0|, deduplicationMode=WINDOW|, eviction=USE, copies=ALL|, newTags=\\[]",
+                ", (revised|onlyIfAbsent|restartsStale|onePerGroup|ordered|clientCopies)=false|, (guardCheckedAt|sharedBy|deadExpired)=0|, lastRedrive=null|, (creator|quota)=null|, summarizes=false|, presumedPurged=0|, deduplicationMode=WINDOW|, eviction=USE, copies=ALL|, newTags=\\[]"
+                        + "|, (extended|wasPending)=false|, (skipped|retryMillis|receivingEnds)=0|, (rates|topic)=null|, directions=BOTH"
+                        + "|, subscription=null, session=null, groupConcurrency=0, rate=null, groupRate=null",
                 "");
     }
 

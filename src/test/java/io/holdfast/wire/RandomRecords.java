@@ -5,9 +5,12 @@ import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.Command;
 import io.holdfast.core.Result;
+import io.holdfast.core.SessionId;
+import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.Subscription;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -99,8 +102,9 @@ final class RandomRecords {
 
     private QueueSettings queueSettings() {
         long backoff = random.nextLong(10_000);
+        boolean isPlain = random.nextBoolean();
         return new QueueSettings(
-                random.nextInt(1, QueueLimits.SHARDS_MAX + 1),
+                isPlain ? random.nextInt(1, QueueLimits.SHARDS_MAX + 1) : 1,
                 random.nextLong(QueueLimits.VISIBILITY_MILLIS_MIN, QueueLimits.VISIBILITY_MILLIS_MAX),
                 random.nextInt(1, QueueLimits.FAILURES_MAX),
                 random.nextInt(1, QueueLimits.ATTEMPTS_MAX),
@@ -112,9 +116,14 @@ final class RandomRecords {
                 random.nextLong(1, QueueLimits.MESSAGES_MAX),
                 random.nextLong(1, QueueLimits.BYTES_MAX),
                 random.nextInt(1, QueueLimits.IN_FLIGHT_MAX),
-                draw(List.of(QueueSettings.OnFailure.values())),
+                isPlain ? draw(List.of(QueueSettings.OnFailure.values())) : QueueSettings.OnFailure.SKIP,
                 random.nextLong(QueueLimits.TTL_MILLIS_MAX),
-                draw(List.of(QueueSettings.DeduplicationMode.values())));
+                draw(List.of(QueueSettings.DeduplicationMode.values())),
+                isPlain ? null : next(Subscription.class),
+                isPlain ? null : next(SessionId.class),
+                isPlain ? 0 : random.nextInt(100),
+                isPlain ? null : next(DeliveryRate.class),
+                isPlain ? null : next(DeliveryRate.class));
     }
 
     private @Nullable Object value(RecordComponent component) {

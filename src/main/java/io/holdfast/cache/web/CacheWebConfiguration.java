@@ -52,7 +52,15 @@ class CacheWebConfiguration {
     AnyNodeCollection belowCaches() {
         return new AnyNodeCollection(
                 Api.V1 + "/caches",
-                Map.of("entries/", CacheLimits.VALUE_BYTES_MAX, "entries/batch-put", BATCH_BYTES_MAX));
+                Map.of(
+                        "entries/",
+                        CacheLimits.VALUE_BYTES_MAX,
+                        "entries/batch-put",
+                        BATCH_BYTES_MAX,
+                        "entries/batch-get",
+                        BATCH_BYTES_MAX,
+                        "entries/batch-delete",
+                        BATCH_BYTES_MAX));
     }
 
     @Bean

@@ -9,6 +9,7 @@ import io.holdfast.lock.web.LockRequests.ReleaseLockRequest;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "LockBatchRequest")
 record LockBatchRequest(
         @Schema(description = "1 to 256 operations, which are applied in this order", requiredMode = REQUIRED) @Nullable
-        List<OperationRequest> operations) {
+        List<OperationRequest> operations)
+        implements JsonInput.Itemized {
 
     static final int OPERATIONS_MAX = 256;
 

@@ -2,8 +2,13 @@ package io.holdfast.queue.catalog;
 
 import io.holdfast.core.Bounds;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Quota;
+import io.holdfast.core.SessionId;
+import io.holdfast.core.Since;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
+import org.jspecify.annotations.Nullable;
 
 /** The commands of the queue catalog, replicated by the coordination group. */
 public sealed interface QueueCatalogCommand extends Command {
@@ -16,7 +21,16 @@ public sealed interface QueueCatalogCommand extends Command {
      *
      * @param ifVersion the version that the queue must have, or {@link #NO_VERSION}, or {@link #ANY_VERSION}
      */
-    record Define(QueueName queue, QueueSettings settings, long ifVersion) implements QueueCatalogCommand {
+    record Define(
+            QueueName queue,
+            QueueSettings settings,
+            long ifVersion,
+            @Since(FeatureBound.RECLAMATION) @Nullable Quota quota)
+            implements QueueCatalogCommand {
+
+        public Define(QueueName queue, QueueSettings settings, long ifVersion) {
+            this(queue, settings, ifVersion, null);
+        }
 
         public Define {
             Bounds.check("ifVersion", ifVersion, ANY_VERSION, Long.MAX_VALUE);
@@ -25,6 +39,11 @@ public sealed interface QueueCatalogCommand extends Command {
         @Override
         public boolean needsRoom() {
             return true;
+        }
+
+        @Override
+        public @Nullable SessionId session() {
+            return settings.session();
         }
     }
 

@@ -2,17 +2,30 @@ package io.holdfast.queue.catalog;
 
 import io.holdfast.core.CatalogMachine;
 import io.holdfast.core.CommandOutcome;
+import io.holdfast.core.Event;
+import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
+import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.Topic;
+import io.holdfast.core.UsageReport;
+import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
+import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
 import io.holdfast.queue.catalog.QueueCatalogResult.Deleted;
 import io.holdfast.queue.catalog.QueueCatalogResult.Reason;
 import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The catalog of queues: their names and settings, replicated by the coordination group. Messages are not here but in
@@ -22,7 +35,7 @@ import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
  *
  * <ul>
  * <li>INV-1 the version of a queue grows whenever its settings change, and a queue's birth is its first version;
- * <li>INV-2 the number of a queue's shards never changes;
+ * <li>INV-2 a queue's shards, topic and session never change, nor whether its groups are ordered;
  * <li>INV-3 {@link #changed} is the log sequence of the last command that changed anything.
  * </ul>
  */
@@ -32,6 +45,9 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     public static final int QUEUES_MAX = 10_000;
 
     private record Head(long changed, int queues) {}
+
+    private final QueueIndex<TopicName> byTopic = new QueueIndex<>();
+    private final QueueIndex<SessionId> bySession = new QueueIndex<>();
 
     public QueueCatalogMachine() {
         super(QueueDefinition.class, QueueDefinition::queue, QueueName::new);
@@ -50,20 +66,59 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
         if (!holds(command.ifVersion(), old)) {
             return refused(Reason.VERSION_DIFFERS);
         }
-        if (old == null && count() >= QUEUES_MAX) {
-            return refused(Reason.QUEUES_MAX);
-        }
-        if (old != null && old.settings().shards() != command.settings().shards()) {
-            return refused(Reason.SHARDS_FIXED);
+        var refusal = old == null ? reachedLimit(command) : changedFixedSetting(old.settings(), command.settings());
+        if (refusal != null) {
+            return refused(refusal);
         }
         if (old != null && old.settings().equals(command.settings())) {
             return CommandOutcome.of(new Defined(old.birth(), old.version(), false));
         }
         long birth = old == null ? at.sequence() : old.birth();
-        put(at, new QueueDefinition(command.queue(), command.settings(), birth, at.sequence()));
+        var queue = new QueueDefinition(
+                command.queue(), command.settings(), birth, at.sequence(), creatorOf(old, command.quota()));
+        put(at, queue);
+        index(queue);
         return CommandOutcome.of(
                 new Defined(birth, at.sequence(), old == null),
                 new QueueCatalogEvent.Defined(command.queue(), at.sequence(), old == null));
+    }
+
+    private @Nullable Reason reachedLimit(Define command) {
+        if (count() >= QUEUES_MAX) {
+            return Reason.QUEUES_MAX;
+        }
+        if (subscriptionCount(command.settings().topic()) >= QueueLimits.SUBSCRIPTIONS_MAX) {
+            return Reason.SUBSCRIPTIONS_MAX;
+        }
+        if (bySession.of(command.session()).size() >= QueueLimits.SESSION_QUEUES_MAX) {
+            return Reason.SESSION_QUEUES_MAX;
+        }
+        return isExhausted(command.quota()) ? Reason.QUOTA : null;
+    }
+
+    /** Why a queue cannot change from the old settings to the new ones; null if it can. */
+    public static @Nullable Reason changedFixedSetting(QueueSettings old, QueueSettings next) {
+        if (old.shards() != next.shards()) {
+            return Reason.SHARDS_FIXED;
+        }
+        if (!Objects.equals(old.session(), next.session())) {
+            return Reason.SESSION_FIXED;
+        }
+        if (!Objects.equals(old.topic(), next.topic())) {
+            return Reason.TOPIC_FIXED;
+        }
+        return old.hasOrderedGroups() == next.hasOrderedGroups() ? null : Reason.ORDERING_FIXED;
+    }
+
+    private void index(QueueDefinition queue) {
+        byTopic.add(queue.settings().topic(), queue.queue());
+        bySession.add(queue.settings().session(), queue.queue());
+    }
+
+    private void drop(Stamp at, QueueDefinition queue) {
+        remove(at, queue.queue());
+        byTopic.remove(queue.settings().topic(), queue.queue());
+        bySession.remove(queue.settings().session(), queue.queue());
     }
 
     private CommandOutcome<QueueCatalogResult> delete(Stamp at, Delete command) {
@@ -74,14 +129,71 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
         if (!holds(command.ifVersion(), old)) {
             return refused(Reason.VERSION_DIFFERS);
         }
-        remove(at, command.queue());
+        drop(at, old);
         return CommandOutcome.of(
-                new Deleted(old.birth(), old.settings().shards()),
-                new QueueCatalogEvent.Deleted(command.queue(), old.birth()));
+                new Deleted(old.birth(), old.settings().shards(), old.settings().topic()),
+                new QueueCatalogEvent.Deleted(
+                        command.queue(), old.birth(), old.settings().session()));
     }
 
     private static CommandOutcome<QueueCatalogResult> refused(Reason reason) {
         return CommandOutcome.of(new Refused(reason));
+    }
+
+    @Override
+    public List<Event> sessionEnded(Stamp at, SessionId session) {
+        if (!uses(session)) {
+            return List.of();
+        }
+        var events = new ArrayList<Event>();
+        for (var queue : definitions(bySession.of(session))) {
+            drop(at, queue);
+            events.add(new QueueCatalogEvent.Deleted(queue.queue(), queue.birth(), null));
+        }
+        return events;
+    }
+
+    @Override
+    public boolean growsBy(QueueCatalogCommand command) {
+        return find(command.queue()) == null;
+    }
+
+    @Override
+    public boolean uses(SessionId session) {
+        return !bySession.of(session).isEmpty();
+    }
+
+    /** The queues that subscribe to the topic, by name. */
+    public List<QueueDefinition> subscriptions(TopicName topic) {
+        return definitions(byTopic.of(topic));
+    }
+
+    private int subscriptionCount(@Nullable TopicName topic) {
+        return byTopic.of(topic).size();
+    }
+
+    private List<QueueDefinition> definitions(Set<QueueName> names) {
+        return names.stream().map(name -> Objects.requireNonNull(find(name))).toList();
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        reportCount(report, Limit.QUEUES, QUEUES_MAX);
+        for (var topic : byTopic.keys()) {
+            report.add(
+                    Limit.TOPIC_SUBSCRIPTIONS,
+                    new LimitConsumer("topic", topic.value()),
+                    subscriptionCount(topic),
+                    QueueLimits.SUBSCRIPTIONS_MAX);
+        }
+        for (var session : bySession.keys()) {
+            var queues = bySession.of(session);
+            report.add(
+                    Limit.TEMPORARY_QUEUES,
+                    LimitConsumer.queue(queues.iterator().next().value()),
+                    queues.size(),
+                    QueueLimits.SESSION_QUEUES_MAX);
+        }
     }
 
     @Override
@@ -94,6 +206,7 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     public void load(RowSource rows, int version) {
         var head = rows.take(Head.class);
         loadDefinitions(rows, head.changed(), head.queues());
+        list("", null, Integer.MAX_VALUE).forEach(this::index);
     }
 
     @Override

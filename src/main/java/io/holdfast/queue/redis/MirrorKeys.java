@@ -1,6 +1,6 @@
 package io.holdfast.queue.redis;
 
-import io.holdfast.queue.Shard;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** The names of the mirror's keys in Redis. */
@@ -33,8 +33,12 @@ final class MirrorKeys {
     }
 
     /** The key of the stream that holds the messages that are in a shard, by number. */
-    byte[] stream(Shard shard) {
-        return bytes(prefix + ":queue:" + shard.queue() + ":" + shard.number());
+    byte[] stream(MirrorStream stream) {
+        var topic = stream.topic() == null
+                ? ""
+                : "@" + URLEncoder.encode(stream.topic().value(), StandardCharsets.UTF_8);
+        return bytes(prefix + ":queue:" + stream.shard().queue() + ":"
+                + stream.shard().number() + topic);
     }
 
     /** A pattern that matches the keys of all streams. */

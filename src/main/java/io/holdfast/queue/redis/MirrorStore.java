@@ -5,7 +5,6 @@ import static io.holdfast.queue.redis.MirrorKeys.text;
 
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
-import io.holdfast.queue.Shard;
 import io.holdfast.redis.RedisCalls;
 import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
@@ -187,8 +186,8 @@ final class MirrorStore {
                 > 0;
     }
 
-    void forget(Shard shard) {
-        ask(redis -> redis.keyCommands().unlink(keys.stream(shard)));
+    void forget(MirrorStream stream) {
+        ask(redis -> redis.keyCommands().unlink(keys.stream(stream)));
     }
 
     Map<String, String> sequences() {
@@ -209,13 +208,13 @@ final class MirrorStore {
     }
 
     /** The number of the last restored message of the shard; 0 if there is none. */
-    long progress(Shard shard) {
-        var last = ask(redis -> redis.hashCommands().hGet(keys.progress(), keys.stream(shard)));
+    long progress(MirrorStream stream) {
+        var last = ask(redis -> redis.hashCommands().hGet(keys.progress(), keys.stream(stream)));
         return last == null ? 0 : Long.parseLong(text(last));
     }
 
-    void putProgress(Shard shard, long number) {
-        ask(redis -> redis.hashCommands().hSet(keys.progress(), keys.stream(shard), bytes(Long.toString(number))));
+    void putProgress(MirrorStream stream, long number) {
+        ask(redis -> redis.hashCommands().hSet(keys.progress(), keys.stream(stream), bytes(Long.toString(number))));
     }
 
     void forgetProgress() {
@@ -226,9 +225,9 @@ final class MirrorStore {
      * Appends messages, in the order of their numbers, if {@code last} is the number of the last message ever added;
      * otherwise adds none. Returns the number of the last message ever added afterwards.
      */
-    long add(Shard shard, long last, List<MirrorRow> rows) {
+    long add(MirrorStream stream, long last, List<MirrorRow> rows) {
         var arguments = new ArrayList<byte[]>();
-        arguments.add(keys.stream(shard));
+        arguments.add(keys.stream(stream));
         arguments.add(bytes(MirrorRow.entryId(last)));
         for (var row : rows) {
             var fields = row.fields();
@@ -242,9 +241,9 @@ final class MirrorStore {
     }
 
     /** Removes the messages before this number; returns how many there were. */
-    long removeBefore(Shard shard, long number) {
+    long removeBefore(MirrorStream stream, long number) {
         var removed = ask(
-                redis -> redis.execute("XTRIM", keys.stream(shard), bytes("MINID"), bytes(MirrorRow.entryId(number))));
+                redis -> redis.execute("XTRIM", keys.stream(stream), bytes("MINID"), bytes(MirrorRow.entryId(number))));
         return removed instanceof Long count ? count : 0;
     }
 
@@ -252,12 +251,12 @@ final class MirrorStore {
      * Removes the messages after one number and up to another, except those in {@code living}; returns how many were
      * removed.
      */
-    long keepOnly(Shard shard, long after, long upTo, List<Long> living) {
+    long keepOnly(MirrorStream stream, long after, long upTo, List<Long> living) {
         long removed = 0;
         var from = MirrorRow.entryId(after);
         while (!from.isEmpty()) {
             var arguments = new ArrayList<byte[]>();
-            arguments.add(keys.stream(shard));
+            arguments.add(keys.stream(stream));
             arguments.add(bytes(from));
             arguments.add(bytes(MirrorRow.entryId(upTo)));
             arguments.add(bytes(Integer.toString(KEEP_SCAN_MAX)));
@@ -272,10 +271,10 @@ final class MirrorStore {
     }
 
     /** Reads the first messages after this number, in order. */
-    List<MirrorRow> read(Shard shard, long after, int limit) {
+    List<MirrorRow> read(MirrorStream stream, long after, int limit) {
         var range = Range.rightUnbounded(Range.Bound.exclusive(MirrorRow.entryId(after)));
         var records = ask(redis -> redis.streamCommands()
-                .xRange(keys.stream(shard), range, Limit.limit().count(limit)));
+                .xRange(keys.stream(stream), range, Limit.limit().count(limit)));
         if (records == null) {
             return List.of();
         }

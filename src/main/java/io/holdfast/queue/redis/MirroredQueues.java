@@ -1,9 +1,11 @@
 package io.holdfast.queue.redis;
 
+import io.holdfast.core.Since;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
-import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,14 +28,20 @@ final class MirroredQueues {
      */
     record MirroredSettings(long birth, QueueSettings settings) {}
 
-    private static final String MODE = "deduplicationMode";
+    /** The settings that release 0.1.0-M1 does not have. */
+    private static final List<String> LATER_SETTINGS = Arrays.stream(QueueSettings.class.getRecordComponents())
+            .filter(setting -> setting.isAnnotationPresent(Since.class))
+            .map(RecordComponent::getName)
+            .toList();
 
     private final MirrorStore store;
     private final JsonMapper mapper;
+    private final ObjectNode defaults;
 
     MirroredQueues(MirrorStore store, JsonMapper mapper) {
         this.store = store;
         this.mapper = mapper;
+        defaults = mapper.<ObjectNode>valueToTree(QueueSettings.DEFAULT).retain(LATER_SETTINGS);
     }
 
     /** The names of the mirrored queues, with their entries as JSON. */
@@ -50,41 +58,48 @@ final class MirroredQueues {
 
     private MirroredSettings parse(String kept) {
         ObjectNode tree = mapper.readValue(kept, ObjectNode.class);
-        tree.withObjectProperty("settings")
-                .putIfAbsent(MODE, mapper.valueToTree(QueueSettings.DEFAULT.deduplicationMode()));
+        defaults.forEachEntry(tree.withObjectProperty("settings")::putIfAbsent);
         return mapper.treeToValue(tree, MirroredSettings.class);
     }
 
-    /** Leaves out the default mode, so that versions which do not know the setting can read the mirror. */
+    /** Leaves out the defaults of later settings, so that versions which do not know them can read the mirror. */
     private String format(QueueDefinition queue) {
         ObjectNode tree = mapper.valueToTree(new MirroredSettings(queue.birth(), queue.settings()));
-        if (queue.settings().deduplicationMode() == QueueSettings.DEFAULT.deduplicationMode()) {
-            tree.withObjectProperty("settings").remove(MODE);
-        }
+        tree.withObjectProperty("settings")
+                .properties()
+                .removeIf(setting -> setting.getValue().equals(defaults.get(setting.getKey())));
         return mapper.writeValueAsString(tree);
     }
 
     /** Updates the mirror to match the catalog, which must have been read after {@code mirrored}. */
     void write(Map<String, String> mirrored, List<QueueDefinition> catalog) {
-        var gone = new TreeMap<>(mirrored);
-        for (var queue : catalog) {
-            var name = queue.queue().value();
-            var kept = format(queue);
-            if (!kept.equals(gone.remove(name))) {
-                store.putQueue(name, kept);
+        var permanent = new TreeMap<String, QueueDefinition>();
+        catalog.stream()
+                .filter(queue -> queue.settings().session() == null)
+                .forEach(queue -> permanent.put(queue.queue().value(), queue));
+        // Removals come first, because a full Redis refuses additions.
+        mirrored.forEach((name, seen) -> {
+            if (!permanent.containsKey(name) && store.forgetQueue(name, seen)) {
+                forgetStreams(name, seen, List.of());
             }
-        }
-        gone.forEach(this::forget);
+        });
+        permanent.forEach((name, queue) -> {
+            var entry = format(queue);
+            var seen = mirrored.get(name);
+            if (!entry.equals(seen)) {
+                if (seen != null) {
+                    forgetStreams(name, seen, MirrorStream.of(queue.queue(), queue.settings()));
+                }
+                store.putQueue(name, entry);
+            }
+        });
     }
 
-    private void forget(String queue, String seen) {
-        if (!store.forgetQueue(queue, seen)) {
-            return;
-        }
+    private void forgetStreams(String queue, String seen, List<MirrorStream> inUse) {
         try {
-            for (int number = 0; number < parse(seen).settings().shards(); number++) {
-                store.forget(new Shard(new QueueName(queue), number));
-            }
+            MirrorStream.of(new QueueName(queue), parse(seen).settings()).stream()
+                    .filter(stream -> !inUse.contains(stream))
+                    .forEach(store::forget);
         } catch (JacksonException | IllegalArgumentException e) {
             LOG.warn("mirror: the entry of a queue cannot be parsed queue={}", queue, e);
         }

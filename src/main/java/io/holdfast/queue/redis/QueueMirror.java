@@ -13,6 +13,7 @@ import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.Shard;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class QueueMirror {
     private final InstantSource clock;
 
     /** The shards of each group that this node leads. */
-    private final Map<String, Map<Shard, ShardMirror>> shards = new TreeMap<>();
+    private final Map<String, Map<MirrorStream, ShardMirror>> shards = new TreeMap<>();
     /** The log sequence of each group at which it was completely mirrored. */
     private final Map<String, Long> mirroredAt = new TreeMap<>();
 
@@ -141,7 +142,7 @@ final class QueueMirror {
             return false;
         }
         boolean unfinished = false;
-        var known = shards.computeIfAbsent(group.name(), _ -> new TreeMap<>());
+        var known = shards.computeIfAbsent(group.name(), _ -> new HashMap<>());
         var deleted = new HashSet<>(known.keySet());
         try {
             @Nullable Shard next = ListShards.FIRST;
@@ -151,9 +152,12 @@ final class QueueMirror {
                     return false;
                 }
                 for (var mark : page.shards()) {
-                    deleted.remove(mark.shard());
-                    unfinished |= mirror(
-                            group, known.computeIfAbsent(mark.shard(), shard -> new ShardMirror(shard, store, clock)));
+                    if (!mark.temporary()) {
+                        var stream = new MirrorStream(mark.shard(), mark.topic());
+                        deleted.remove(stream);
+                        unfinished |= mirror(
+                                group, known.computeIfAbsent(stream, _ -> new ShardMirror(stream, store, clock)));
+                    }
                 }
                 next = page.next();
             }
@@ -183,11 +187,10 @@ final class QueueMirror {
                 .orElse(-1);
     }
 
-    /** Whether this cluster has no queue. */
+    /** Whether this cluster has no queue, apart from temporary ones. */
     boolean hasNoQueues() {
-        return coordinationGroup
-                .read(CATALOG, (catalog, _) -> catalog.list("", null, 1))
-                .isEmpty();
+        return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE)).stream()
+                .allMatch(queue -> queue.settings().session() != null);
     }
 
     MirroredQueues queues() {

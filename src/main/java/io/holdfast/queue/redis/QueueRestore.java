@@ -112,24 +112,25 @@ final class QueueRestore {
         if (!(defined instanceof Defined made)) {
             throw new IllegalStateException("the queue " + queue + " could not be created: " + defined);
         }
-        for (int number = 0; number < settings.shards(); number++) {
-            var shard = new Shard(queue, number);
-            submit(shard, new Request(null, 0, null, new Configure(shard, made.birth(), made.version(), settings)));
-            restore(shard);
+        for (var stream : MirrorStream.of(queue, settings)) {
+            submit(
+                    stream,
+                    new Request(null, 0, null, new Configure(stream.shard(), made.birth(), made.version(), settings)));
+            restore(stream);
         }
         var now = restored;
         restored = new Restored(false, now.queues() + 1, now.messages(), now.refused(), now.expired(), "");
     }
 
-    private void restore(Shard shard) {
-        long after = store.progress(shard);
-        var rows = store.read(shard, after, PAGE);
+    private void restore(MirrorStream stream) {
+        long after = store.progress(stream);
+        var rows = store.read(stream, after, PAGE);
         while (!rows.isEmpty()) {
             for (var part : parts(rows)) {
-                send(shard, part);
-                store.putProgress(shard, part.getLast().number());
+                send(stream, part);
+                store.putProgress(stream, part.getLast().number());
             }
-            rows = store.read(shard, rows.getLast().number(), PAGE);
+            rows = store.read(stream, rows.getLast().number(), PAGE);
         }
     }
 
@@ -160,7 +161,7 @@ final class QueueRestore {
         return isKey ? text : "restore/" + UUID.nameUUIDFromBytes(MirrorKeys.bytes(text));
     }
 
-    private void send(Shard shard, List<MirrorRow> rows) {
+    private void send(MirrorStream stream, List<MirrorRow> rows) {
         long now = clock.millis();
         var newMessages = new ArrayList<NewMessage>();
         for (var row : rows) {
@@ -170,9 +171,10 @@ final class QueueRestore {
         }
         long taken = 0;
         if (!newMessages.isEmpty()) {
-            var key = new IdempotencyKey("", keyOf(shard, rows.getFirst().number()));
-            var dataGroupReply =
-                    submit(shard, new Request(key, rows.getLast().number(), null, new Send(shard, newMessages)));
+            var key =
+                    new IdempotencyKey("", keyOf(stream.shard(), rows.getFirst().number()));
+            var dataGroupReply = submit(
+                    stream, new Request(key, rows.getLast().number(), null, new Send(stream.shard(), newMessages)));
             taken = taken(dataGroupReply);
         }
         var all = restored;
@@ -196,12 +198,13 @@ final class QueueRestore {
         };
     }
 
-    private DataGroupReply submit(Shard shard, Request request) {
+    private DataGroupReply submit(MirrorStream stream, Request request) {
         if (table == null) {
             throw new IllegalStateException(
                     "this cluster was formed without data groups, so it does not support queues");
         }
-        return groups.group(table.group(HashSlots.of(shard.queue().value(), shard.number())))
+        var shard = stream.shard();
+        return groups.group(table.group(HashSlots.of(shard.placementKey(stream.topic()), shard.number())))
                 .submit(request);
     }
 }

@@ -9,7 +9,6 @@ import io.holdfast.queue.QueueQuery.Peek;
 import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueQueryResult.Messages;
-import io.holdfast.queue.Shard;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ final class ShardMirror {
      */
     record Round(long added, long removed, boolean unfinished, boolean full) {}
 
-    private final Shard shard;
+    private final MirrorStream stream;
     private final MirrorStore store;
     private final InstantSource clock;
     private long birth;
@@ -58,15 +57,15 @@ final class ShardMirror {
     /** Entries up to this number were exempt from the last removal pass. */
     private long spared;
 
-    ShardMirror(Shard shard, MirrorStore store, InstantSource clock) {
-        this.shard = shard;
+    ShardMirror(MirrorStream stream, MirrorStore store, InstantSource clock) {
+        this.stream = stream;
         this.store = store;
         this.clock = clock;
     }
 
     /** Updates the stream from the shard in this node's replica. */
     Round round(DataGroup group) {
-        var view = group.askLocal(new OfShard(shard));
+        var view = group.askLocal(new OfShard(stream.shard()));
         if (view == null) {
             throw moved(group);
         }
@@ -103,12 +102,12 @@ final class ShardMirror {
     }
 
     private static long removedFrom(Counts counts) {
-        return counts.acked() + counts.expired() + counts.cancelled() + counts.purged();
+        return counts.acked() + counts.expired() + counts.deadExpired() + counts.cancelled() + counts.purged();
     }
 
     private long add(List<MirrorRow> rows) {
         long before = last;
-        last = store.add(shard, before, rows);
+        last = store.add(stream, before, rows);
         return last == rows.getLast().number() ? rows.size() : 0;
     }
 
@@ -142,7 +141,7 @@ final class ShardMirror {
 
     private Messages page(DataGroup group, long after, int limit, boolean payloads) {
         @Nullable MessageState all = null;
-        var page = group.askLocal(new Peek(shard, all, null, after, limit, payloads));
+        var page = group.askLocal(new Peek(stream.shard(), all, null, after, limit, payloads));
         if (page == null || !group.leads()) {
             throw moved(group);
         }
@@ -166,7 +165,7 @@ final class ShardMirror {
         }
         if (last == 0) {
             // An earlier leader may have added messages.
-            last = store.add(shard, 0, List.of());
+            last = store.add(stream, 0, List.of());
         }
         if (last == 0) {
             removedAt = gone;
@@ -186,7 +185,7 @@ final class ShardMirror {
         var unused = group.confirmTerm();
         var oldest = peek(group, 0, 1, false);
         long first = oldest.isEmpty() ? end + 1 : Math.min(oldest.getFirst().message(), end + 1);
-        long trimmed = restored == 0 ? store.removeBefore(shard, first) : 0;
+        long trimmed = restored == 0 ? store.removeBefore(stream, first) : 0;
         removing = gone;
         spared = restored;
         cursor = restored == 0 ? first - 1 : restored;
@@ -199,7 +198,7 @@ final class ShardMirror {
             var page = page(group, cursor, QueueLimits.PAGE_MAX, false);
             var living = page.messages().stream().map(MessageView::message).toList();
             long upTo = page.next() == 0 ? end : Math.min(end, page.next());
-            removed += store.keepOnly(shard, cursor, upTo, living);
+            removed += store.keepOnly(stream, cursor, upTo, living);
             cursor = upTo;
         }
         if (cursor >= end) {

@@ -42,9 +42,10 @@ public final class DeliveryClaims {
             return batch;
         }
         var extension = command(batch, Verdict.EXTEND);
-        var reply = shardRouter.submit(mutation, part(batch.getFirst()), extension);
+        var queue = batch.getFirst().queue();
+        var reply = shardRouter.submit(queue, mutation, part(batch.getFirst()), extension);
         // A stored result may be that of a release.
-        var result = reply.replayed() ? shardRouter.propose(extension).result() : reply.result();
+        var result = reply.replayed() ? shardRouter.propose(queue, extension).result() : reply.result();
         if (!(result instanceof Settled(var outcomes))) {
             return List.of(); // the queue has been deleted
         }
@@ -56,22 +57,22 @@ public final class DeliveryClaims {
 
     /** Requeues messages as if they had not been delivered. */
     public void release(List<ReceivedMessage> messages) {
-        release(messages, (_, command) -> shardRouter.propose(command));
+        release(messages, (first, command) -> shardRouter.propose(first.queue(), command));
     }
 
     /** Requeues messages as if they had not been delivered, unless an attempt of the request has claimed them. */
     public void releaseUnclaimed(List<ReceivedMessage> messages, DataGroupMutation mutation) {
         if (mutation.isRepeatable()) {
-            release(messages, (part, command) -> shardRouter.submit(mutation, part, command));
+            release(messages, (first, command) -> shardRouter.submit(first.queue(), mutation, part(first), command));
         } else {
             release(messages);
         }
     }
 
-    private static void release(List<ReceivedMessage> messages, BiConsumer<String, Settle> submitter) {
-        messages.stream().collect(Collectors.groupingBy(DeliveryClaims::part)).forEach((part, batch) -> {
+    private static void release(List<ReceivedMessage> messages, BiConsumer<ReceivedMessage, Settle> submitter) {
+        messages.stream().collect(Collectors.groupingBy(DeliveryClaims::part)).forEach((_, batch) -> {
             try {
-                submitter.accept(part, command(batch, Verdict.UNSEEN));
+                submitter.accept(batch.getFirst(), command(batch, Verdict.UNSEEN));
             } catch (ClusterException | ProblemException e) {
                 LOG.debug(
                         "could not release undelivered messages shard={} messages={}: {}",

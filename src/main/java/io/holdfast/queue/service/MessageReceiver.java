@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -136,12 +137,13 @@ public final class MessageReceiver {
             while (true) {
                 int number = stored.getOrDefault(shard, 0) + 1;
                 var command = command(shard, receiveOptions, max, QueueLimits.SEND_BYTES_MAX - bytes, mutation);
-                var reply = shardRouter.submit(mutation, "r" + shard.number() + "." + number, command);
-                if (reply.replayed() || reply.sequence() != 0) {
+                var reply = shardRouter.submit(queue, mutation, "r" + shard.number() + "." + number, command);
+                if (reply.replayed()
+                        || (reply.sequence() != 0 && !reply.result().isTemporary())) {
                     stored.put(shard, number);
                 }
                 var leases = reply.result() instanceof Refused ? List.<MessageLease>of() : leases(reply);
-                var messages = grants(shard, leases, reply.attachment());
+                var messages = grants(queue, shard, leases, reply.attachment());
                 boolean isEmpty = receiveOptions.isRetry() ? messages.isEmpty() : leases.isEmpty();
                 if (reply.replayed() && isEmpty) {
                     continue;
@@ -194,13 +196,13 @@ public final class MessageReceiver {
                 ? ShardRouter.of(queue)
                 : List.of(ShardRouter.of(queue, receiveOptions.shard()));
         if (receiveOptions.isRetry()) {
-            received.recover(order(from, false));
+            received.recover(order(queue, from, false));
             return received.result();
         }
         boolean there = receiveOptions.waitMillis() == 0
                 || await(received, from, TimeUnit.MILLISECONDS.toNanos(receiveOptions.waitMillis()));
         if (there && received.receivedMessages.isEmpty()) {
-            received.fill(order(from, false));
+            received.fill(order(queue, from, false));
         }
         return received.result();
     }
@@ -215,12 +217,14 @@ public final class MessageReceiver {
     /** Waits until a message was received or the timeout expires. Returns whether the client is still connected. */
     private boolean await(Collected received, List<Shard> from, long nanos) {
         long end = System.nanoTime() + nanos;
-        received.fill(withMessages(from));
+        received.fill(withMessages(received.queue, from));
         if (!received.receivedMessages.isEmpty()) {
             return true;
         }
-        try (var waiter = waiters.enter(received.queue.queue(), from)) {
-            received.fill(withMessages(from));
+        var groups = from.stream()
+                .collect(Collectors.toMap(shard -> shard, shard -> shardRouter.groupOf(received.queue, shard)));
+        try (var waiter = waiters.enter(received.queue.queue(), groups)) {
+            received.fill(withMessages(received.queue, from));
             for (long left = nanos; received.receivedMessages.isEmpty() && left > 0; left = end - System.nanoTime()) {
                 waiter.await(Math.min(left, PROBE_NANOS));
                 if (!received.mutation.isClientThere()) {
@@ -229,28 +233,28 @@ public final class MessageReceiver {
                 if (waiters.isClosed()) {
                     return true;
                 }
-                received.fill(withMessages(from));
+                received.fill(withMessages(received.queue, from));
             }
         }
         return true;
     }
 
     /** The shards that have messages according to the local replicas. */
-    private List<Shard> withMessages(List<Shard> from) {
-        return order(from, true);
+    private List<Shard> withMessages(QueueDefinition queue, List<Shard> from) {
+        return order(queue, from, true);
     }
 
     /**
      * Orders shards: those led by this node first, and each kind at random, so that no shard is always last. Of the
      * first two, the one with more messages comes first.
      */
-    private List<Shard> order(List<Shard> from, boolean onlyWithMessages) {
+    private List<Shard> order(QueueDefinition queue, List<Shard> from, boolean onlyWithMessages) {
         var local = new ArrayList<Candidate>();
         var remote = new ArrayList<Candidate>();
         var empty = new ArrayList<Candidate>();
         for (var shard : from) {
-            long claimable = shardRouter.localAvailability(shard);
-            boolean leads = shardRouter.groupOf(shard).leads();
+            long claimable = shardRouter.localAvailability(queue, shard);
+            boolean leads = shardRouter.groupOf(queue, shard).leads();
             var candidate = new Candidate(shard, claimable);
             if (claimable == 0) {
                 empty.add(candidate);
@@ -296,7 +300,8 @@ public final class MessageReceiver {
     }
 
     /** Combines leases with their payloads. Messages that are no longer in flight are left out. */
-    static List<ReceivedMessage> grants(Shard shard, List<MessageLease> leases, @Nullable Object attachment) {
+    static List<ReceivedMessage> grants(
+            QueueDefinition queue, Shard shard, List<MessageLease> leases, @Nullable Object attachment) {
         if (leases.isEmpty()) {
             return List.of();
         }
@@ -307,7 +312,7 @@ public final class MessageReceiver {
         for (int i = 0; i < leases.size(); i++) {
             var payload = bodies.get(i).payload();
             if (payload != null) {
-                receivedMessages.add(new ReceivedMessage(shard, leases.get(i), Envelope.open(payload)));
+                receivedMessages.add(new ReceivedMessage(queue, shard, leases.get(i), Envelope.open(payload)));
             }
         }
         return receivedMessages;

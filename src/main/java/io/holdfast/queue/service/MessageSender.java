@@ -70,12 +70,12 @@ public final class MessageSender {
         shardRouter.announceLeader(queue, mutation);
         if (outgoingMessage.group() == null && outgoingMessage.deduplicationId() == null && leadsAny(queue)) {
             mutation.generateKey(key -> shardRouter
-                    .groupOf(ShardRouter.of(queue, route(outgoingMessage, key, 0)))
+                    .groupOf(queue, ShardRouter.of(queue, route(outgoingMessage, key, 0)))
                     .leads());
         }
         var shard = ShardRouter.of(queue, route(outgoingMessage, mutation.key(), 0));
         var trace = MessageTraceContext.of(mutation, shardBytesMax(queue));
-        var dataGroupReply = shardRouter.submit(mutation, "", new Send(shard, trace.addTo(List.of(newMessage))));
+        var dataGroupReply = shardRouter.submit(queue, mutation, "", new Send(shard, trace.addTo(List.of(newMessage))));
         if (dataGroupReply.replayed()) {
             mutation.replayed();
         }
@@ -93,7 +93,7 @@ public final class MessageSender {
             throw new ProblemException(Objects.requireNonNull(results[0].problem()));
         }
         var trace = MessageTraceContext.of(mutation, shardBytesMax(queue));
-        var replies = shardRouter.each(parts, part -> send(part, trace, mutation));
+        var replies = shardRouter.each(parts, part -> send(queue, part, trace, mutation));
         if (replies.stream().allMatch(one -> one.failure() != null)) {
             throw replies.getFirst().failure();
         }
@@ -112,14 +112,10 @@ public final class MessageSender {
         var parts = new TreeMap<Shard, Part>();
         long bytes = 0;
         for (int place = 0; place < parsedMessages.size(); place++) {
-            var outgoingMessage = parsedMessages.get(place).message();
-            if (outgoingMessage == null) {
-                results[place] =
-                        new SendResult(null, false, parsedMessages.get(place).problem());
-                continue;
-            }
+            OutgoingMessage outgoingMessage;
             NewMessage newMessage;
             try {
+                outgoingMessage = parsedMessages.get(place).orThrow();
                 newMessage = newMessage(queue, outgoingMessage);
             } catch (ProblemException e) {
                 results[place] = new SendResult(null, false, e.problem());
@@ -138,11 +134,7 @@ public final class MessageSender {
     }
 
     private NewMessage newMessage(QueueDefinition queue, OutgoingMessage sent) {
-        var outgoingMessage = sent.ttlMillis() == OutgoingMessage.TTL_UNLIMITED ? sent.withTtl(longest(queue)) : sent;
-        if (outgoingMessage.envelope().body().length > bodyMax) {
-            throw new ProblemException(QueueProblems.tooLarge("a message body", bodyMax));
-        }
-        var newMessage = outgoingMessage.newMessage();
+        var newMessage = sent.newMessage(bodyMax, queue.settings().longestTtlMillis());
         int size = newMessage.payload().bytes().length;
         if (size > shardBytesMax(queue)) {
             // The local copy of the settings may be outdated.
@@ -160,28 +152,20 @@ public final class MessageSender {
         return settings.share(settings.bytesMax(), settings.shards() - 1);
     }
 
-    /**
-     * The time to live for a message that should not expire. If the queue has a default, this is the maximum, because
-     * 0 would select that default.
-     */
-    private static long longest(QueueDefinition queue) {
-        return queue.settings().ttlMillis() == 0 ? OutgoingMessage.TTL_QUEUE_DEFAULT : QueueLimits.TTL_MILLIS_MAX;
-    }
-
     private static ShardKey route(OutgoingMessage outgoingMessage, String key, int place) {
         return ShardKey.of(outgoingMessage.group(), outgoingMessage.deduplicationId(), key, place);
     }
 
     private boolean leadsAny(QueueDefinition queue) {
         return ShardRouter.of(queue).stream()
-                .anyMatch(shard -> shardRouter.groupOf(shard).leads());
+                .anyMatch(shard -> shardRouter.groupOf(queue, shard).leads());
     }
 
-    private PartReply send(Part part, MessageTraceContext trace, DataGroupMutation mutation) {
+    private PartReply send(QueueDefinition queue, Part part, MessageTraceContext trace, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
             var send = new Send(part.shard(), trace.addTo(part.messages()), shardRouter.hasOrderedBatches());
-            return new PartReply(part, shardRouter.submit(mutation, name, send), null);
+            return new PartReply(part, shardRouter.submit(queue, mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);
         }
@@ -206,10 +190,10 @@ public final class MessageSender {
 
     private static SendResult sendResult(QueueDefinition queue, Shard shard, Acceptance acceptance) {
         var fate = acceptance.fate();
-        return fate == SendOutcome.SENT || fate == SendOutcome.DUPLICATE
+        return fate.isAccepted()
                 ? new SendResult(
                         new MessageId(shard.number(), acceptance.message()), fate == SendOutcome.DUPLICATE, null)
-                : new SendResult(null, false, QueueProblems.refused(queue.queue(), fate));
+                : new SendResult(null, false, QueueProblems.refused(queue.queue(), acceptance));
     }
 
     static Problem problem(ClusterException failure) {

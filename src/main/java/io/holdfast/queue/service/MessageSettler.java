@@ -41,7 +41,16 @@ public final class MessageSettler {
             return new Decision(
                     receipt,
                     RequestInput.valid(() -> new Settlement(
-                            receipt.message(), receipt.lease(), receipt.nonce(), verdict, millis, reason)));
+                            receipt.message(), receipt.lease(), receipt.nonce(), verdict, millis, truncated(reason))));
+        }
+
+        /** A reason is often an exception's message, whose length must not prevent the settlement. */
+        private static @Nullable String truncated(@Nullable String reason) {
+            int end = QueueLimits.REASON_LENGTH_MAX;
+            if (reason == null || reason.length() <= end) {
+                return reason;
+            }
+            return reason.substring(0, Character.isHighSurrogate(reason.charAt(end - 1)) ? end - 1 : end);
         }
     }
 
@@ -56,7 +65,7 @@ public final class MessageSettler {
         UNAVAILABLE,
         /** The message may or may not have been settled. */
         UNKNOWN,
-        /** The text is not a receipt of this queue. */
+        /** The text is not a receipt of this queue, or another field of the item is invalid. */
         INVALID
     }
 
@@ -70,7 +79,7 @@ public final class MessageSettler {
             List<ReceivedMessage> grants,
             @Nullable Problem problem) {}
 
-    private record Part(Shard shard, List<Settlement> settlements, List<Integer> places) {}
+    private record Part(QueueDefinition queue, Shard shard, List<Settlement> settlements, List<Integer> places) {}
 
     private record PartReply(
             Part part,
@@ -152,7 +161,7 @@ public final class MessageSettler {
         for (int place = 0; place < decisions.size(); place++) {
             var decision = decisions.get(place);
             var shard = ShardRouter.of(queue, decision.receipt().shard());
-            var part = parts.computeIfAbsent(shard, _ -> new Part(shard, new ArrayList<>(), new ArrayList<>()));
+            var part = parts.computeIfAbsent(shard, _ -> new Part(queue, shard, new ArrayList<>(), new ArrayList<>()));
             part.settlements().add(decision.settlement());
             part.places().add(place);
         }
@@ -180,7 +189,8 @@ public final class MessageSettler {
                                 QueueLimits.SEND_BYTES_MAX,
                                 mutation));
         try {
-            var submitted = shardRouter.submit(mutation, "s" + part.shard().number(), command);
+            var submitted = shardRouter.submit(
+                    part.queue(), mutation, "s" + part.shard().number(), command);
             var reply = reply(part, submitted);
             if (receiveOptions == null) {
                 return reply;
@@ -211,7 +221,7 @@ public final class MessageSettler {
         return new PartReply(
                 part,
                 settlings.stream().map(MessageSettler::outcome).toList(),
-                MessageReceiver.grants(part.shard(), leases, attachment),
+                MessageReceiver.grants(part.queue(), part.shard(), leases, attachment),
                 null);
     }
 

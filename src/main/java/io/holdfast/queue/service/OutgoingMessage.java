@@ -1,6 +1,8 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.Subject;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.Sha256;
 import java.nio.ByteBuffer;
@@ -25,14 +27,41 @@ public record OutgoingMessage(
     public static final long TTL_UNLIMITED = -1;
 
     /** The attributes in which tracers propagate a W3C or B3 context. Each send of a message has another one. */
-    private static final Pattern TRACE_ATTRIBUTE = Pattern.compile("traceparent|tracestate|baggage|b3|x-b3-.+");
+    private static final Pattern TRACE_ATTRIBUTE = Pattern.compile("(ce-)?(traceparent|tracestate|baggage|b3|x-b3-.+)");
 
-    OutgoingMessage withTtl(long millis) {
-        return new OutgoingMessage(group, deduplicationId, priority, delayMillis, millis, envelope);
+    /** The routing key for a topic; empty if there is none. */
+    String subject() {
+        return envelope.attributes().getOrDefault(Subject.ATTRIBUTE, "");
     }
 
-    /** @throws io.holdfast.web.ProblemException if a value is outside the limits */
-    NewMessage newMessage() {
+    /**
+     * Sets the subject attribute.
+     *
+     * @param given null to keep the attribute, or else to use the type of a CloudEvent
+     */
+    public OutgoingMessage withSubject(@Nullable String given) {
+        var attributes = new TreeMap<>(envelope.attributes());
+        var own = attributes.get(Subject.ATTRIBUTE);
+        if (given != null && own != null && !given.equals(own)) {
+            throw ProblemException.badRequest("\"subject\" differs from the attribute of that name; omit one of them");
+        }
+        var subject = given != null ? given : own != null ? own : attributes.get(Envelope.CLOUD_EVENT + "type");
+        if (subject == null) {
+            return this;
+        }
+        attributes.put(Subject.ATTRIBUTE, RequestInput.normal(subject));
+        var addressed = RequestInput.valid(() -> new Envelope(envelope.contentType(), attributes, envelope.body()));
+        return new OutgoingMessage(group, deduplicationId, priority, delayMillis, ttlMillis, addressed);
+    }
+
+    /**
+     * @param longestTtlMillis replaces {@link #TTL_UNLIMITED}
+     * @throws ProblemException if a value is outside the limits
+     */
+    NewMessage newMessage(int bodyMax, long longestTtlMillis) {
+        if (envelope.body().length > bodyMax) {
+            throw new ProblemException(QueueProblems.tooLarge("a message body", bodyMax));
+        }
         return RequestInput.valid(() -> {
             var payload = envelope.seal();
             return new NewMessage(
@@ -41,7 +70,7 @@ public record OutgoingMessage(
                     deduplicationId == null ? 0 : fingerprint(withoutTraceContext(payload.bytes())),
                     priority,
                     delayMillis,
-                    ttlMillis,
+                    ttlMillis == TTL_UNLIMITED ? longestTtlMillis : ttlMillis,
                     payload);
         });
     }

@@ -2,6 +2,7 @@ package io.holdfast.queue.service;
 
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,5 +16,18 @@ public record ParsedMessage(
         } catch (ProblemException e) {
             return new ParsedMessage(null, e.problem());
         }
+    }
+
+    /** See {@link OutgoingMessage#withSubject}. */
+    public ParsedMessage withSubject(@Nullable String subject) {
+        return of(() -> orThrow().withSubject(subject));
+    }
+
+    /** @throws ProblemException if the message is invalid */
+    OutgoingMessage orThrow() {
+        if (message == null) {
+            throw new ProblemException(Objects.requireNonNull(problem));
+        }
+        return message;
     }
 }

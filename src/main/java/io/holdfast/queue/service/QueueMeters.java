@@ -4,8 +4,10 @@ import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.queue.QueueQuery.OldestBlocked;
+import io.holdfast.queue.QueueQueryResult.Flow;
 import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.LocalViews;
 import io.holdfast.web.NamedGauges;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /** Gauges of the shards that this node leads. */
 final class QueueMeters {
@@ -50,6 +53,7 @@ final class QueueMeters {
                         Map.entry("sent", shard -> shard.counts().sent()),
                         Map.entry("duplicate", shard -> shard.counts().duplicates()),
                         Map.entry("refused", shard -> shard.counts().refused()),
+                        Map.entry("skipped", shard -> shard.counts().skipped()),
                         Map.entry("delivered", shard -> shard.counts().delivered()),
                         Map.entry("redelivered", shard -> shard.counts().redelivered()),
                         Map.entry("acked", shard -> shard.counts().acked()),
@@ -58,11 +62,21 @@ final class QueueMeters {
                         Map.entry("expired", shard -> shard.counts().expired()),
                         Map.entry("dead-expired", shard -> shard.counts().deadExpired()),
                         Map.entry("buried", shard -> shard.counts().buried())));
+        flowGauge("holdfast.queue.runnable", "Messages that are in flight, or could be without rates", Flow::runnable);
+        flowGauge(
+                "holdfast.queue.throttled.groups",
+                "Message groups that wait only for their rate",
+                Flow::throttledGroups);
+        flowGauge("holdfast.queue.deduplication.ids", "Ids in the deduplication window", Flow::deduplicationIds);
         blockedGauge = new NamedGauges<>(meters, "queue");
         blockedGauge.longest(
                 "holdfast.queue.oldest.blocked",
                 "Age of the oldest message that waits behind an unfinished delivery of its message group",
                 Long::doubleValue);
+    }
+
+    private void flowGauge(String name, String description, ToLongFunction<Flow> value) {
+        gauges.sum(name, description, null, shard -> shard.flow() == null ? 0 : value.applyAsLong(shard.flow()));
     }
 
     /** Updates all gauges. */
@@ -75,8 +89,8 @@ final class QueueMeters {
             blocked.put(
                     queue.queue().value(),
                     ShardRouter.of(queue).stream()
-                            .filter(shard -> shardRouter.groupOf(shard).leads())
-                            .map(this::oldestBlockedMillis)
+                            .filter(shard -> shardRouter.groupOf(queue, shard).leads())
+                            .map(shard -> oldestBlockedMillis(queue, shard))
                             .toList());
         }
         gauges.update(shards);
@@ -84,11 +98,11 @@ final class QueueMeters {
     }
 
     /** Reads page by page, so that a shard with many message groups does not hold up its log. */
-    private long oldestBlockedMillis(Shard shard) {
+    private long oldestBlockedMillis(QueueDefinition queue, Shard shard) {
         long oldest = 0;
         var after = "";
         do {
-            var page = shardRouter.groupOf(shard).askLocal(new OldestBlocked(shard, after));
+            var page = shardRouter.groupOf(queue, shard).askLocal(new OldestBlocked(shard, after));
             if (page == null) {
                 break;
             }

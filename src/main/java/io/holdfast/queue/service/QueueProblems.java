@@ -1,12 +1,17 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.cluster.QueueMirrorControl;
+import io.holdfast.core.Bounds;
+import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
+import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Reason;
-import io.holdfast.queue.QueueResult.SendOutcome;
+import io.holdfast.queue.QueueResult.TooManyCopies;
+import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
 import io.holdfast.queue.catalog.QueueCatalogResult;
 import io.holdfast.web.Api;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
@@ -15,10 +20,12 @@ import io.holdfast.web.RequestInput;
 public final class QueueProblems {
 
     static final ProblemType QUEUE_UNKNOWN = new ProblemType("queue-unknown", 404, "The queue does not exist");
+    static final ProblemType TOPIC_UNKNOWN = new ProblemType("topic-unknown", 404, "The topic has no subscription");
     static final ProblemType MESSAGE_UNKNOWN = new ProblemType("message-unknown", 404, "The message does not exist");
     static final ProblemType REDRIVE_UNKNOWN = new ProblemType("redrive-unknown", 404, "No redrive is running");
     static final ProblemType QUEUE_PAUSED = new ProblemType("queue-paused", 409, "The queue is paused");
     static final ProblemType SHARDS_FIXED = new ProblemType("shards-fixed", 409, "The number of shards cannot change");
+    static final ProblemType SETTING_FIXED = new ProblemType("setting-fixed", 409, "The setting cannot change");
     static final ProblemType MESSAGE_IN_FLIGHT = new ProblemType("message-in-flight", 409, "The message is in flight");
     static final ProblemType MESSAGE_DEAD = new ProblemType("message-dead", 409, "The message is dead");
     static final ProblemType MESSAGE_GROUPED =
@@ -51,6 +58,20 @@ public final class QueueProblems {
     static Problem unknown(QueueName queue) {
         return Problem.of(QUEUE_UNKNOWN, "there is no queue " + queue + "; create it with PUT and {}")
                 .with("queue", queue.value());
+    }
+
+    static Problem unknown(TopicName topic) {
+        return Problem.of(
+                TOPIC_UNKNOWN,
+                "no queue subscribes to " + topic + "; create one with this \"topic\", or publish with optional=true");
+    }
+
+    static Problem tooManyCopies(TooManyCopies excess) {
+        return Problem.of(
+                ProblemType.BODY_TOO_LARGE,
+                "the request would make %d copies of %d bytes in total, but the limits are %d and %d; publish fewer or smaller messages"
+                        .formatted(
+                                excess.copies(), excess.bytes(), QueueLimits.COPIES_MAX, QueueLimits.COPY_BYTES_MAX));
     }
 
     static Problem noGroups() {
@@ -106,17 +127,31 @@ public final class QueueProblems {
                         SHARDS_FIXED,
                         queue + " keeps the number of shards that it was created with; leave \"shards\" out, or create"
                                 + " another queue");
-            case QUEUES_MAX ->
-                Problem.of(
-                                QUEUE_LIMIT,
-                                "there are " + QueueCatalogMachine.QUEUES_MAX
-                                        + " queues, which is the limit; delete some")
-                        .with("limit", QueueCatalogMachine.QUEUES_MAX);
+            case TOPIC_FIXED -> fixed(queue, "\"topic\"");
+            case SESSION_FIXED -> fixed(queue, "\"session\"");
+            case ORDERING_FIXED -> fixed(queue, "the presence of \"groupConcurrency\"");
+            case QUEUES_MAX -> limit("there are", QueueCatalogMachine.QUEUES_MAX);
+            case SUBSCRIPTIONS_MAX -> limit("the topic has", QueueLimits.SUBSCRIPTIONS_MAX);
+            case SESSION_QUEUES_MAX -> limit("the session has", QueueLimits.SESSION_QUEUES_MAX);
+            case QUOTA -> CatalogQuotas.exhausted(QUEUE_LIMIT, "queue");
         };
     }
 
+    private static Problem fixed(QueueName queue, String what) {
+        return Problem.of(
+                SETTING_FIXED,
+                what + " was fixed when " + queue + " was created; specify it as it was then, or create another queue");
+    }
+
+    private static Problem limit(String owner, int queues) {
+        return Problem.of(QUEUE_LIMIT, owner + " " + queues + " queues, which is the limit; delete some")
+                .with("limit", queues);
+    }
+
     /** The problem of a message that was rejected. */
-    public static Problem refused(QueueName queue, SendOutcome fate) {
+    public static Problem refused(QueueName queue, Acceptance rejection) {
+        var fate = rejection.fate();
+        int seconds = Math.clamp(Math.ceilDiv(rejection.retryMillis(), 1_000), 1, Integer.MAX_VALUE);
         return switch (fate) {
             case ID_REUSED ->
                 Problem.of(
@@ -133,9 +168,9 @@ public final class QueueProblems {
             case IDS_EXHAUSTED ->
                 Problem.of(
                                 IDS_EXHAUSTED,
-                                queue + " has reached the limit of deduplication ids; try again shortly, or make its"
-                                        + " \"deduplication\" shorter")
-                        .retryAfterSeconds(1);
+                                queue + " has reached the limit of deduplication ids; try again in "
+                                        + Bounds.duration(seconds * 1_000L) + ", or make its \"deduplication\" shorter")
+                        .retryAfterSeconds(seconds);
             case PAUSED -> paused(queue, "accepts no messages");
             case SENT, DUPLICATE -> throw new IllegalStateException("no refusal: " + fate);
         };

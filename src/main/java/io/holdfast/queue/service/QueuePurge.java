@@ -59,13 +59,16 @@ public final class QueuePurge {
                 .each(
                         first,
                         purge -> inSteps(
-                                purge, (next, step) -> submit(next, step, mutation), () -> System.nanoTime() >= end))
+                                purge,
+                                (next, step) -> submit(queue, next, step, mutation),
+                                () -> System.nanoTime() >= end))
                 .stream()
                 .reduce(new Sum(0, List.of()), Sum::plus);
     }
 
-    private Purged submit(Purge purge, int step, DataGroupMutation mutation) {
-        var dataGroupReply = shardRouter.submit(mutation, "g" + purge.shard().number() + '.' + step, purge);
+    private Purged submit(QueueDefinition queue, Purge purge, int step, DataGroupMutation mutation) {
+        var dataGroupReply =
+                shardRouter.submit(queue, mutation, "g" + purge.shard().number() + '.' + step, purge);
         return Results.expect(dataGroupReply.result(), Purged.class);
     }
 

@@ -18,8 +18,8 @@ import org.springframework.context.event.ContextClosedEvent;
 class QueueServiceConfiguration {
 
     @Bean
-    ReceiveWaiters receiveWaiters(ShardRouter shardRouter, QueueProperties properties) {
-        return new ReceiveWaiters(shardRouter::groupOf, properties.waitersMax());
+    ReceiveWaiters receiveWaiters(QueueProperties properties) {
+        return new ReceiveWaiters(properties.waitersMax());
     }
 
     /** Waiting receives are answered before the server stops accepting requests. */

@@ -3,22 +3,25 @@ package io.holdfast.queue.service;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.Timeouts;
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import io.holdfast.queue.QueueEvent.QueueTopic;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQueryResult.Availability;
 import io.holdfast.queue.Shard;
 import io.holdfast.web.ProblemException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 
 /**
  * The receives that wait on this node for a message, in memory and in first-come, first-served order. While receives
@@ -27,7 +30,7 @@ import java.util.function.Function;
  * <p>All nodes with a replica of the shard learn of a new message. The leader wakes its waiters first; the other nodes
  * wait a few milliseconds, and wake a waiter only if the message is still there.
  */
-public final class ReceiveWaiters {
+public final class ReceiveWaiters implements UsageSource {
 
     /** How long other nodes wait for the leader to deliver a message to its own waiters. */
     private static final int LEADER_FIRST_MILLIS_MIN = 3;
@@ -45,10 +48,14 @@ public final class ReceiveWaiters {
 
     private static final long POLL_MILLIS_MAX = 1_000;
 
-    /** The key of a wait queue: a queue, and the shards from which its receives take messages. */
-    private record WaitKey(QueueName queue, List<Shard> shards) {}
+    /** The shortest interval between checks of a shard whose rate holds back messages. */
+    private static final long RECHECK_MILLIS_MIN = 5;
 
-    private final Function<Shard, DataGroup> groups;
+    private static final Availability NOTHING = new Availability(false, 0, 0);
+
+    /** The key of a wait queue: a queue, and the shards from which its receives take messages. */
+    private record WaitKey(QueueName queue, Map<Shard, DataGroup> shards) {}
+
     private final int waitersMax;
     private final Timeouts timeouts = new Timeouts();
     private final ReentrantLock lock = new ReentrantLock();
@@ -57,8 +64,8 @@ public final class ReceiveWaiters {
     private int count;
     private boolean closed;
 
-    ReceiveWaiters(Function<Shard, DataGroup> groups, int waitersMax) {
-        this.groups = groups;
+    ReceiveWaiters(int waitersMax) {
+
         this.waitersMax = waitersMax;
     }
 
@@ -143,7 +150,7 @@ public final class ReceiveWaiters {
      *
      * @throws ProblemException if the limit of waiters is reached
      */
-    Waiter enter(QueueName queue, List<Shard> shards) {
+    Waiter enter(QueueName queue, Map<Shard, DataGroup> shards) {
         lock.lock();
         try {
             if (count >= waitersMax) {
@@ -152,7 +159,7 @@ public final class ReceiveWaiters {
             count++;
             var key = new WaitKey(queue, shards);
             var waitQueue = waitQueues.computeIfAbsent(key, _ -> new WaitQueue());
-            for (var shard : shards) {
+            for (var shard : shards.keySet()) {
                 if (!closed && waitQueue.watched.add(shard)) {
                     Thread.ofVirtual().name("queue-watch-" + shard).start(() -> watch(key, waitQueue, shard));
                 }
@@ -164,7 +171,7 @@ public final class ReceiveWaiters {
     }
 
     private void watch(WaitKey key, WaitQueue waitQueue, Shard shard) {
-        var group = groups.apply(shard);
+        var group = Objects.requireNonNull(key.shards().get(shard));
         try {
             boolean heard = true;
             long pauseMillis = POLL_MILLIS_MIN;
@@ -173,9 +180,10 @@ public final class ReceiveWaiters {
                     heard = listen(waitQueue, group, shard);
                     pauseMillis = POLL_MILLIS_MIN;
                 } else {
-                    heard = check(waitQueue, group, shard);
+                    var seen = check(waitQueue, group, shard);
+                    heard = seen.claimable() > 0;
                     pauseMillis = heard ? POLL_MILLIS_MIN : Math.min(2 * pauseMillis, POLL_MILLIS_MAX);
-                    Thread.sleep(pauseMillis);
+                    Thread.sleep(untilNextCheck(seen, Duration.ofMillis(pauseMillis)));
                 }
             }
         } catch (InterruptedException _) {
@@ -186,9 +194,14 @@ public final class ReceiveWaiters {
     /** Waits for an event of the shard; returns whether there was one. */
     private boolean listen(WaitQueue waitQueue, DataGroup group, Shard shard) throws InterruptedException {
         try (var parked = group.park(new QueueTopic(shard))) {
-            var unused = check(waitQueue, group, shard);
-            return parked.await(CHECK_INTERVAL);
+            return parked.await(untilNextCheck(check(waitQueue, group, shard), CHECK_INTERVAL));
         }
+    }
+
+    private static Duration untilNextCheck(Availability seen, Duration longest) {
+        return seen.recheckMillis() == 0
+                ? longest
+                : Duration.ofMillis(Math.clamp(seen.recheckMillis(), RECHECK_MILLIS_MIN, longest.toMillis()));
     }
 
     /**
@@ -211,20 +224,20 @@ public final class ReceiveWaiters {
         }
     }
 
-    /** Wakes as many waiters as there are messages; returns whether there are any. */
-    private boolean check(WaitQueue waitQueue, DataGroup group, Shard shard) throws InterruptedException {
+    /** Wakes as many waiters as there are messages. */
+    private Availability check(WaitQueue waitQueue, DataGroup group, Shard shard) throws InterruptedException {
         if (!isNeeded(waitQueue)) {
-            return false;
+            return NOTHING;
         }
-        long ready = ready(group, shard);
-        if (ready > 0 && !group.leads()) {
+        var ready = ready(group, shard);
+        if (ready.claimable() > 0 && !group.leads()) {
             Thread.sleep(ThreadLocalRandom.current().nextInt(LEADER_FIRST_MILLIS_MIN, LEADER_FIRST_MILLIS_MAX));
             ready = ready(group, shard);
         }
-        if (ready > 0) {
-            wake(waitQueue, ready);
+        if (ready.claimable() > 0) {
+            wake(waitQueue, ready.claimable());
         }
-        return ready > 0;
+        return ready;
     }
 
     private boolean isNeeded(WaitQueue waitQueue) {
@@ -240,13 +253,13 @@ public final class ReceiveWaiters {
      * The number of messages that can be received, according to the local replica. Without a replica, the watcher asks
      * the leader once for all waiters, each of which would otherwise ask for every shard.
      */
-    private static long ready(DataGroup group, Shard shard) {
+    private static Availability ready(DataGroup group, Shard shard) {
         try {
             var localAvailability = new QueueQuery.CheckAvailability(shard);
             var seen = group.askLocal(localAvailability);
-            return (seen == null ? group.ask(localAvailability) : seen).claimable();
+            return seen == null ? group.ask(localAvailability) : seen;
         } catch (ClusterException _) {
-            return 0;
+            return NOTHING;
         }
     }
 
@@ -299,6 +312,11 @@ public final class ReceiveWaiters {
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        report.add(Limit.WAITING_RECEIVES, count(), waitersMax);
     }
 
     /** Number of sleeping waiters. */

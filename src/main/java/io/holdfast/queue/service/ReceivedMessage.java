@@ -2,9 +2,10 @@ package io.holdfast.queue.service;
 
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
 
 /** A message that a request on this node has received. */
-public record ReceivedMessage(Shard shard, MessageLease lease, Envelope envelope) {
+public record ReceivedMessage(QueueDefinition queue, Shard shard, MessageLease lease, Envelope envelope) {
 
     public MessageId id() {
         return new MessageId(shard.number(), lease.message());

@@ -14,6 +14,7 @@ import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueCatalogEvent.QueueCatalogTopic;
 import io.holdfast.queue.catalog.QueueDefinition;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,47 +34,55 @@ final class ShardReconciler extends CatalogReconciler {
 
     @Override
     protected List<Runnable> corrections(List<DataGroup> led) {
-        var marks = new TreeMap<Shard, ShardMark>();
-        led.forEach(group -> note(group, marks));
+        var marks = new LinkedHashMap<DataGroup, Map<Shard, ShardMark>>();
+        led.forEach(group -> marks.put(group, marksOf(group)));
         var queues = new TreeMap<QueueName, QueueDefinition>();
         coordinationGroup
                 .read(CATALOG, (catalog, _) -> catalog.list("", null, Integer.MAX_VALUE))
                 .forEach(queue -> queues.put(queue.queue(), queue));
         var corrections = new ArrayList<Runnable>();
         for (var queue : queues.values()) {
-            ShardRouter.of(queue).stream()
-                    .filter(shard -> led.contains(shardRouter.groupOf(shard)) && isBehind(queue, marks.get(shard)))
-                    .forEach(shard -> corrections.add(() -> shardRouter.configure(queue, shard)));
-        }
-        for (var mark : marks.values()) {
-            if (isGone(mark, queues)) {
-                corrections.add(() -> shardRouter.propose(new Drop(mark.shard(), mark.birth())));
+            for (var shard : ShardRouter.of(queue)) {
+                var ofGroup = marks.get(shardRouter.groupOf(queue, shard));
+                if (ofGroup != null && isBehind(queue, ofGroup.get(shard))) {
+                    corrections.add(() -> shardRouter.configure(queue, shard));
+                }
             }
         }
+        marks.forEach((group, ofGroup) -> ofGroup.values().stream()
+                .filter(mark ->
+                        isGone(group, mark.shard(), queues.get(mark.shard().queue())))
+                .forEach(mark ->
+                        corrections.add(() -> ShardRouter.propose(group, new Drop(mark.shard(), mark.birth())))));
         return corrections;
     }
 
-    private static void note(DataGroup group, Map<Shard, ShardMark> marks) {
+    private static Map<Shard, ShardMark> marksOf(DataGroup group) {
+        var marks = new TreeMap<Shard, ShardMark>();
         @Nullable Shard next = ListShards.FIRST;
         while (next != null) {
             var page = group.askLocal(new ListShards(next, QueueLimits.SHARD_PAGE_MAX));
             if (page == null) {
-                return;
+                break;
             }
             page.shards().forEach(mark -> marks.put(mark.shard(), mark));
             next = page.next();
         }
+        return marks;
     }
 
     private boolean isBehind(QueueDefinition queue, @Nullable ShardMark mark) {
         return mark == null
                 || mark.birth() < queue.birth()
                 || mark.version() < queue.version()
-                || (!mark.revised() && shardRouter.hasRevisedRules());
+                || (!mark.revised() && shardRouter.hasRevisedRules())
+                || (!mark.extended() && shardRouter.hasExtendedRules());
     }
 
-    private static boolean isGone(ShardMark mark, Map<QueueName, QueueDefinition> queues) {
-        var queue = queues.get(mark.shard().queue());
-        return queue == null || mark.shard().number() >= queue.settings().shards();
+    /** A queue that was recreated under another topic can be in another group. */
+    private boolean isGone(DataGroup group, Shard shard, @Nullable QueueDefinition queue) {
+        return queue == null
+                || shard.number() >= queue.settings().shards()
+                || !group.equals(shardRouter.groupOf(queue, shard));
     }
 }

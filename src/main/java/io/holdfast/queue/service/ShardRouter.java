@@ -22,6 +22,8 @@ import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.TopicName;
+import io.holdfast.queue.catalog.QueueCatalogResult;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.LocalViews;
 import io.holdfast.web.ParallelCalls;
@@ -29,6 +31,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -93,8 +96,8 @@ public final class ShardRouter {
         return found;
     }
 
-    @Nullable
-    QueueDefinition find(QueueName queue) {
+    /** Reads linearizably. */
+    public @Nullable QueueDefinition find(QueueName queue) {
         return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.find(queue));
     }
 
@@ -112,16 +115,35 @@ public final class ShardRouter {
      *
      * @throws ProblemException if the cluster was formed without data groups
      */
-    public DataGroup groupOf(Shard shard) {
+    public DataGroup groupOf(QueueDefinition queue, Shard shard) {
+        return groupOf(queue.settings().topic(), shard);
+    }
+
+    private DataGroup groupOf(@Nullable TopicName topic, Shard shard) {
+        return groupOf(shard.placementKey(topic), shard.number());
+    }
+
+    /** The data group of all subscriptions of the topic. */
+    DataGroup groupOf(TopicName topic) {
+        return groupOf(topic.value(), 0);
+    }
+
+    private DataGroup groupOf(String placementKey, int shard) {
         if (table == null) {
             throw new ProblemException(QueueProblems.noGroups());
         }
-        return groups.group(table.group(HashSlots.of(shard.queue().value(), shard.number())));
+        return groups.group(table.group(HashSlots.of(placementKey, shard)));
     }
 
     /** Names the leader of a queue with one shard in the response, so that the client can save a hop next time. */
     void announceLeader(QueueDefinition queue, DataGroupMutation mutation) {
-        var leader = queue.settings().shards() == 1 ? groupOf(of(queue, 0)).leader() : null;
+        if (queue.settings().shards() == 1) {
+            announceLeader(groupOf(queue, of(queue, 0)), mutation);
+        }
+    }
+
+    static void announceLeader(DataGroup group, DataGroupMutation mutation) {
+        var leader = group.leader();
         if (leader != null) {
             mutation.queueLeader(leader.node());
         }
@@ -131,7 +153,7 @@ public final class ShardRouter {
         return of(queue.queue(), queue.settings().shards());
     }
 
-    public static List<Shard> of(QueueName queue, int shards) {
+    private static List<Shard> of(QueueName queue, int shards) {
         return IntStream.range(0, shards)
                 .mapToObj(number -> new Shard(queue, number))
                 .toList();
@@ -160,17 +182,17 @@ public final class ShardRouter {
     }
 
     /** Runs a linearizable query on a shard. */
-    public <A extends QueueQueryResult> A ask(QueueQuery<A> inquiry) {
-        return groupOf(inquiry.shard()).ask(inquiry);
+    public <A extends QueueQueryResult> A ask(QueueDefinition queue, QueueQuery<A> inquiry) {
+        return groupOf(queue, inquiry.shard()).ask(inquiry);
     }
 
     /**
      * Number of messages that can be received from the shard, according to the local replica; negative if this node
      * has no replica.
      */
-    long localAvailability(Shard shard) {
+    long localAvailability(QueueDefinition queue, Shard shard) {
         try {
-            var seen = groupOf(shard).askLocal(new QueueQuery.CheckAvailability(shard));
+            var seen = groupOf(queue, shard).askLocal(new QueueQuery.CheckAvailability(shard));
             return seen == null ? -1 : seen.claimable();
         } catch (ClusterException _) {
             return -1;
@@ -178,22 +200,26 @@ public final class ShardRouter {
     }
 
     /**
-     * Submits a command to its shard. If the shard does not exist yet, it is configured first.
+     * Submits a command to its shard. If the shard does not exist yet, it is configured first, in the group
+     * that the current definition of the queue selects.
      *
      * @param part the part of the request; see {@link DataGroupMutation#submit}
      */
-    public DataGroupReply submit(DataGroupMutation mutation, String part, QueueCommand command) {
+    public DataGroupReply submit(QueueDefinition queue, DataGroupMutation mutation, String part, QueueCommand command) {
         var shard = command.shard();
-        var group = groupOf(shard);
-        var dataGroupReply = mutation.submit(group, part, command);
+        var dataGroupReply = mutation.submit(groupOf(queue, shard), part, command);
         if (!isUnknownShard(dataGroupReply)) {
             return dataGroupReply;
         }
-        var queue = current(shard.queue());
-        if (shard.number() < queue.settings().shards()) {
-            configure(queue, shard);
-            // The first result is stored under its idempotency key, so the retry needs another one.
-            dataGroupReply = mutation.submit(group, part + "~", command);
+        var current = current(shard.queue());
+        if (shard.number() < current.settings().shards()) {
+            configure(current, shard);
+            var group = groupOf(current, shard);
+            dataGroupReply = mutation.submit(group, part, command);
+            // Another key is safe only if the rejection is stored, because a retry starts with the first key again.
+            if (isUnknownShard(dataGroupReply) && dataGroupReply.replayed()) {
+                dataGroupReply = mutation.submit(group, part + "~", command);
+            }
         }
         if (isUnknownShard(dataGroupReply)) {
             throw new NoLeaderException(shard + " has just been deleted or created again");
@@ -207,11 +233,32 @@ public final class ShardRouter {
 
     /** Creates a shard or updates its settings. */
     void configure(QueueDefinition queue, Shard shard) {
-        propose(configuration(queue, shard));
+        propose(
+                queue,
+                new QueueCommand.Configure(
+                        shard,
+                        queue.birth(),
+                        queue.version(),
+                        queue.settings(),
+                        hasRevisedRules(),
+                        hasExtendedRules()));
     }
 
-    public QueueCommand.Configure configuration(QueueDefinition queue, Shard shard) {
-        return new QueueCommand.Configure(shard, queue.birth(), queue.version(), queue.settings(), hasRevisedRules());
+    /** Configures all shards; returns the numbers of those that could not be reached. */
+    public List<Integer> configure(QueueDefinition queue) {
+        return unreachable(of(queue), shard -> configure(queue, shard));
+    }
+
+    /** Drops the shards of a deleted queue. One that cannot be reached now is dropped later, by the reconciler of its leader. */
+    public void drop(QueueName queue, QueueCatalogResult.Deleted deleted) {
+        var unused = unreachable(
+                of(queue, deleted.shards()),
+                shard -> propose(groupOf(deleted.topic(), shard), new QueueCommand.Drop(shard, deleted.birth())));
+    }
+
+    /** Whether all nodes support the rules of {@link FeatureBound#RECLAMATION}. */
+    public boolean hasExtendedRules() {
+        return featureLevel.agreed() >= FeatureBound.RECLAMATION;
     }
 
     /** Whether all nodes support the revised rules for shards (feature level 4). */
@@ -225,15 +272,19 @@ public final class ShardRouter {
     }
 
     /** Submits an idempotent command. */
-    DataGroupReply propose(QueueCommand command) {
-        return groupOf(command.shard()).submit(new Request(null, 0, null, command));
+    DataGroupReply propose(QueueDefinition queue, QueueCommand command) {
+        return propose(groupOf(queue, command.shard()), command);
     }
 
-    /** Submits an idempotent command to each shard; returns the numbers of the shards that could not be reached. */
-    public List<Integer> submitIdempotent(List<Shard> shards, Function<Shard, QueueCommand> command) {
+    static DataGroupReply propose(DataGroup group, QueueCommand command) {
+        return group.submit(new Request(null, 0, null, command));
+    }
+
+    /** Runs the action for each shard; returns the numbers of the shards that could not be reached. */
+    private List<Integer> unreachable(List<Shard> shards, Consumer<Shard> action) {
         return each(shards, shard -> {
                     try {
-                        propose(command.apply(shard));
+                        action.accept(shard);
                         return -1;
                     } catch (ClusterException _) {
                         return shard.number();
@@ -247,7 +298,7 @@ public final class ShardRouter {
     /** The query for the statistics of each shard. */
     public List<LocalViews.Source<ShardView>> statsSources(QueueDefinition queue) {
         return of(queue).stream()
-                .map(shard -> new LocalViews.Source<>(groupOf(shard), new OfShard(shard)))
+                .map(shard -> new LocalViews.Source<>(groupOf(queue, shard), new OfShard(shard)))
                 .toList();
     }
 }

@@ -84,6 +84,25 @@ final class BacklogPaging {
         return state.index.find(number);
     }
 
+    /** Like {@link #find}, but reads back only this message. The caller must make it ineligible for paging. */
+    int takeOut(long number) {
+        int row = state.index.find(number);
+        var page = row == MessageSlab.NONE ? pageAt(number) : null;
+        if (page == null || number > page.to()) {
+            return row;
+        }
+        state.storage.scanHeaders(number, number, (_, header) -> {
+            load(number, header);
+            messages--;
+            pages.remove(page.from());
+            if (page.count() > 1) {
+                pages.put(page.from(), new Page(page.from(), page.to(), page.count() - 1, page.since()));
+            }
+            return false;
+        });
+        return state.index.find(number);
+    }
+
     /** The row of the last message up to this number, whose page is read back if necessary. */
     int floor(long number) {
         while (true) {
@@ -201,10 +220,7 @@ final class BacklogPaging {
         int before = state.slab.used();
         state.storage.scanHeaders(page.from(), page.to(), (number, header) -> {
             if (state.index.find(number) == MessageSlab.NONE) {
-                int row = state.slab.take(number);
-                MessageHeader.unpack(header, state.slab, row, state.groups);
-                state.index.insert(row);
-                readyList.add(row);
+                load(number, header);
             }
             return true;
         });
@@ -212,6 +228,13 @@ final class BacklogPaging {
             throw new IllegalStateException("%d messages of %s were paged out, and %d are in storage"
                     .formatted(page.count(), state.shard, state.slab.used() - before));
         }
+    }
+
+    private void load(long number, byte[] header) {
+        int row = state.slab.take(number);
+        MessageHeader.unpack(header, state.slab, row, state.groups);
+        state.index.insert(row);
+        readyList.add(row);
     }
 
     /** Returns up to {@code most} paged-out messages with greater numbers than this, in order. Changes nothing. */

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * The deduplication ids of a shard, oldest first, with a hash table over 128-bit hashes. The ids themselves are not
  * stored: a collision is less likely than a memory error. Ids older than the queue's window are not found any more, and
- * later sends remove them a few at a time, so an idle shard needs no timer for them.
+ * are removed by later sends or by the shard's timer.
  */
 final class Deduplication {
 
@@ -17,6 +17,7 @@ final class Deduplication {
 
     private static final int CHUNK_BITS = 8;
     private static final int CHUNK_SIZE = 1 << CHUNK_BITS;
+    private static final int SLOTS_MIN = 16;
     private static final int WORDS = 5;
     private static final int LEFT = 0;
     private static final int RIGHT = 1;
@@ -33,7 +34,7 @@ final class Deduplication {
     private long first;
     private long end;
     /** Hash table with open addressing: the low bits of a position, with the highest bit set; 0 is a free slot. */
-    private int[] slots = new int[16];
+    private int[] slots = new int[SLOTS_MIN];
 
     Deduplication(ShardStorage storage) {
         this.storage = storage;
@@ -61,6 +62,19 @@ final class Deduplication {
             }
         }
         return found;
+    }
+
+    /** The position of the oldest entry. */
+    long oldest() {
+        return first;
+    }
+
+    long oldestMillis() {
+        return get(first, AT);
+    }
+
+    PendingIds.Id asPendingId(long position) {
+        return PendingIds.Id.of(get(position, LEFT), get(position, RIGHT), fingerprint(position));
     }
 
     long number(long position) {
@@ -113,22 +127,33 @@ final class Deduplication {
             chunks[chunkOf(end, chunks.length)] = new long[CHUNK_SIZE * WORDS];
         }
         if ((size() + 1) * 2 > slots.length) {
-            slots = new int[slots.length * 2];
-            for (long position = first; position < end; position++) {
-                occupy(position);
-            }
+            rehash(slots.length * 2);
+        }
+    }
+
+    private void rehash(int length) {
+        slots = new int[length];
+        for (long position = first; position < end; position++) {
+            occupy(position);
         }
     }
 
     /** Removes a bounded number of the entries recorded up to this time. */
     void forget(long untilMillis) {
         for (int i = 0; i < EXPIRED_PER_SEND_MAX && first < end && get(first, AT) <= untilMillis; i++) {
-            storage.removeDeduplication(get(first, NUMBER));
-            vacate(first);
-            first++;
-            if ((first & (CHUNK_SIZE - 1)) == 0) {
-                chunks[chunkOf(first - 1, chunks.length)] = NOTHING;
-            }
+            removeOldest();
+        }
+    }
+
+    void removeOldest() {
+        storage.removeDeduplication(get(first, NUMBER));
+        vacate(first);
+        first++;
+        if ((first & (CHUNK_SIZE - 1)) == 0) {
+            chunks[chunkOf(first - 1, chunks.length)] = NOTHING;
+        }
+        if (slots.length > SLOTS_MIN && size() * 8 < slots.length) {
+            rehash(slots.length / 2);
         }
     }
 

@@ -12,6 +12,9 @@ final class MessageGroup {
     final ReadyList ready;
     private @Nullable RowHeap delayed;
     int inFlight;
+
+    /** How many receives of one message each the group could serve now if it had no rate. */
+    int places;
     /** Number of its messages, dead ones included. */
     int members;
     /** Whether the group's messages are being dead-lettered; delivery is suspended meanwhile. */

@@ -21,6 +21,14 @@ final class MessageGroups {
     /** Number of groups with messages that are not dead. */
     int alive;
 
+    /** The sum of {@link MessageGroup#places}, and the part of it that is in the rotation. */
+    int places;
+
+    int offered;
+
+    /** Number of groups that have places. */
+    int withPlaces;
+
     MessageGroups(MessageSlab slab) {
         this.slab = slab;
     }
@@ -50,6 +58,25 @@ final class MessageGroups {
     @Nullable
     MessageGroup find(String name) {
         return byName.get(name);
+    }
+
+    /**
+     * Sets the places of a group, and adds it to the rotation or takes it out.
+     *
+     * @return the change of {@link #offered}
+     */
+    int offer(MessageGroup group, int free, boolean takesTurns) {
+        int more = (takesTurns ? free : 0) - (group.waiting ? group.places : 0);
+        offered += more;
+        places += free - group.places;
+        withPlaces += Integer.signum(free) - Integer.signum(group.places);
+        group.places = free;
+        if (takesTurns && !group.waiting) {
+            turns.join(group);
+        } else if (!takesTurns && group.waiting) {
+            turns.leave(group);
+        }
+        return more;
     }
 
     void remove(MessageGroup group) {

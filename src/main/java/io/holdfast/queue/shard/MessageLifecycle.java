@@ -141,7 +141,9 @@ final class MessageLifecycle {
      * consumer that keeps the order has not reached the others.
      */
     void expireLease(QueueStepContext step, int row) {
-        if (!state.revised || state.settings.onFailure() == OnFailure.BURY_GROUP) {
+        if (!state.revised
+                || !state.settings.hasOrderedGroups()
+                || state.settings.onFailure() == OnFailure.BURY_GROUP) {
             failByExpiry(step, row);
         } else if (GroupBatch.hasEarlier(state, row)) {
             returnUnreached(step, row);
@@ -280,7 +282,7 @@ final class MessageLifecycle {
                                 | MessageFlags.LAPSED));
         slab.counts(row, 0, 0);
         slab.lease(row, 0, 0);
-        long own = extrasOf(row).ttlMillis();
+        long own = state.extrasOf(row).ttlMillis();
         long ttl = own == 0 ? state.settings.ttlMillis() : own;
         slab.expires(row, ttl == 0 ? MessageSlab.NEVER : step.millis() + ttl);
         becomeReady(row, step.millis());
@@ -387,7 +389,7 @@ final class MessageLifecycle {
     private void end(int row) {
         var group = state.groups.of(row);
         if (slab.is(row, MessageFlags.EXTRAS)) {
-            state.pendingIds.remove(extrasOf(row).pendingId(), slab.number(row));
+            state.pendingIds.remove(state.extrasOf(row).pendingId().key(), slab.number(row));
             storage.removeExtras(slab.number(row));
         }
         storage.removeMessage(slab.number(row), slab.is(row, MessageFlags.NOTED));
@@ -397,10 +399,6 @@ final class MessageLifecycle {
             group.members--;
             state.refresh(group);
         }
-    }
-
-    private MessageExtras extrasOf(int row) {
-        return slab.is(row, MessageFlags.EXTRAS) ? storage.extras(slab.number(row)) : MessageExtras.NONE;
     }
 
     private FailureNote noteOf(int row) {

@@ -3,16 +3,22 @@ package io.holdfast.queue.shard;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.Machine;
 import io.holdfast.core.QueryableMachine;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
+import io.holdfast.core.ResourceCounter;
 import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.UsageReport;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
+import io.holdfast.queue.MessagingCommand;
+import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Cancel;
 import io.holdfast.queue.QueueCommand.CancelRedrive;
@@ -45,15 +51,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state machine of the queue shards in one data group. Each shard is a {@link ShardState} and
- * independent of the others.
+ * independent of the others, except that {@link TopicFanOut} adds a message to several in one step.
  *
  * <p>A message is ready, in flight, delayed or dead. Its state is stored in its header, which is written at each
  * change. In memory it takes some 90 bytes, whatever the payload, and a message group some 200 more ({@code
  * QueueMemoryTest} measures both). {@link ReceiveCommands} defines the order of delivery, {@link SettleCommands} which
  * receipts are valid, and {@link MessageLifecycle} the state transitions.
  *
- * <p>No state of a message group outlives its last message. Its fencing tokens grow nevertheless, even if the queue is
- * deleted and created again, because leases are numbered by the log sequence of the data group.
+ * <p>Only the rate of a message group outlives its last message. Its fencing tokens grow nevertheless, even if the queue
+ * is recreated in this data group, because leases are numbered by the log sequence of the data group.
  *
  * <p>Invariants (the model tests use the same numbers):
  *
@@ -62,21 +68,23 @@ import org.jspecify.annotations.Nullable;
  * up;
  * <li>INV-2 a message has at most one lease that can settle it, and lease numbers grow from step to step;
  * <li>INV-3 an acked message is never delivered again;
- * <li>INV-4 while messages of a message group are in flight, which is one batch in order, no other message of the
+ * <li>INV-4 while messages of an ordered group are in flight, which is one batch in order, no other message of the
  * group is delivered; nor is one that comes after a delayed message, unless the queue's setting is to skip;
  * <li>INV-5 messages of a group are delivered in the order of their numbers, except those that returned, were redriven
  * or were skipped;
  * <li>INV-6 memory and storage agree: a machine that was restored from a snapshot behaves like the original;
  * <li>INV-7 the work of a step is bounded: no command and no clock tick touches more than some thousands of messages,
- * however many there are.
+ * however many there are;
+ * <li>INV-8 no delivery exceeds the concurrency of an unordered group, or a rate.
  * </ul>
  */
-public final class QueueMachine implements Machine<QueueCommand>, QueryableMachine<QueueCommand> {
+public final class QueueMachine implements Machine<MessagingCommand>, QueryableMachine<MessagingCommand> {
 
     private final KeyValueStore keyValueStore;
     private final BacklogPaging.Size paging;
     private final TreeMap<Shard, ShardState> shards = new TreeMap<>();
     private final ShardTimers shardTimers = new ShardTimers();
+    private final TopicIndex topics = new TopicIndex();
 
     public QueueMachine(KeyValueStore keyValueStore) {
         this(keyValueStore, BacklogPaging.Size.USUAL);
@@ -89,15 +97,29 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     }
 
     @Override
-    public CommandOutcome<QueueResult> apply(Stamp at, QueueCommand command) {
+    public CommandOutcome<QueueResult> apply(Stamp at, MessagingCommand command) {
         var step = QueueStepContext.of(at);
-        var result = apply(step, command);
-        var shard = shards.get(command.shard());
+        var result = switch (command) {
+            case QueueCommand toShard -> {
+                var applied = apply(step, toShard);
+                finish(step, shards.get(toShard.shard()));
+                yield applied;
+            }
+            case PublishCommand publish -> {
+                var subscribers = topics.of(publish.topic());
+                var published = new TopicFanOut(step).publish(publish, subscribers);
+                subscribers.forEach(subscriber -> finish(step, subscriber.shard()));
+                yield published;
+            }
+        };
+        return new CommandOutcome<>(result, step.events());
+    }
+
+    private void finish(QueueStepContext step, @Nullable ShardState shard) {
         if (shard != null) {
             shard.announce(step);
             shardTimers.follow(shard);
         }
-        return new CommandOutcome<>(result, step.events());
     }
 
     private QueueResult apply(QueueStepContext step, QueueCommand command) {
@@ -125,7 +147,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             case Cancel cancel -> cancel(step, shard, cancel.message());
             case Reschedule reschedule -> reschedule(step, shard, reschedule);
             case Purge purge -> new ShardMaintenance(shard, lifecycle).purge(step, purge);
-            case Pause pause -> pause(step, shard, pause);
+            case Pause pause -> new ShardMaintenance(shard, lifecycle).pause(step, pause);
             case Redrive redrive -> redrive(step, shard, redrive);
             case CancelRedrive cancel -> cancelRedrive(step, shard, cancel.task());
             case Configure _, Drop _ ->
@@ -144,17 +166,16 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             shard.version = command.version();
             shard.settings = command.settings();
             shards.put(command.shard(), shard);
+            topics.add(shard);
             step.emit(new QueueEvent.ShardMade(shard.shard, shard.birth));
         } else if (command.birth() == shard.birth && command.version() > shard.version) {
-            boolean orderChanges =
-                    shard.settings.onFailure() != command.settings().onFailure();
+            topics.remove(shard);
             shard.version = command.version();
-            shard.settings = command.settings();
-            if (orderChanges) {
-                shard.groups.all().forEach(shard::refresh);
-            }
+            shard.change(command.settings());
+            topics.add(shard);
         }
         shard.revised |= command.revised();
+        shard.extended |= command.extended();
         return new QueueResult.Configured(shard.birth, shard.version);
     }
 
@@ -169,6 +190,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     private void remove(QueueStepContext step, ShardState shard) {
         shards.remove(shard.shard);
         shardTimers.remove(shard);
+        topics.remove(shard);
         shard.storage.removeAll();
         step.emit(new QueueEvent.ShardDropped(shard.shard, shard.birth, shard.messages()));
     }
@@ -203,12 +225,6 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
         return new QueueResult.Rescheduled();
     }
 
-    private static QueueResult pause(QueueStepContext step, ShardState shard, Pause command) {
-        new ShardMaintenance(shard, new MessageLifecycle(shard))
-                .pause(step, command.sending(), command.receiving(), command.forMillis());
-        return new QueueResult.Paused(shard.sendingPaused, shard.receivingPaused);
-    }
-
     private static QueueResult redrive(QueueStepContext step, ShardState shard, Redrive command) {
         if (shard.redrive == null) {
             new ShardMaintenance(shard, new MessageLifecycle(shard)).begin(step, command);
@@ -238,8 +254,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
         for (var shard : due) {
             new ShardMaintenance(shard, new MessageLifecycle(shard))
                     .pass(step, Math.max(1, QueueLimits.DEADLINES_MAX / due.size()));
-            shard.announce(step);
-            shardTimers.follow(shard);
+            finish(step, shard);
         }
         return step.events();
     }
@@ -260,7 +275,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
         if (shard == null) {
             return switch (asked) {
                 case QueueQuery.OfShard _ -> ShardQueries.nothing();
-                case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0);
+                case QueueQuery.CheckAvailability _ -> new QueueQueryResult.Availability(false, 0, 0);
                 case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
                 case QueueQuery.Groups _ -> new QueueQueryResult.GroupViews(List.of(), "");
                 case QueueQuery.OldestBlocked _ -> new QueueQueryResult.BlockedAge(0, "");
@@ -274,8 +289,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             case QueueQuery.Peek peek -> views.peek(peek);
             case QueueQuery.Groups groups -> views.groups(groups);
             case QueueQuery.OldestBlocked page -> views.oldestBlocked(page.after());
-            case QueueQuery.CheckAvailability _ ->
-                new QueueQueryResult.Availability(true, shard.isOpen() ? shard.claimable() : 0);
+            case QueueQuery.CheckAvailability _ -> new DeliveryOutlook(shard, nowMillis).availability();
             case QueueQuery.ListShards _ -> throw new IllegalStateException("answered before");
         };
     }
@@ -286,14 +300,29 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
             if (marks.size() == roll.limit()) {
                 return new QueueQueryResult.ShardPage(marks, shard.shard);
             }
-            marks.add(new QueueQueryResult.ShardMark(shard.shard, shard.birth, shard.version, shard.revised));
+            marks.add(new QueueQueryResult.ShardMark(
+                    shard.shard,
+                    shard.birth,
+                    shard.version,
+                    shard.revised,
+                    shard.extended,
+                    shard.settings.topic(),
+                    shard.settings.session() != null));
         }
         return new QueueQueryResult.ShardPage(marks, null);
     }
 
-    /** Answers commands to unknown shards, and receives that would return nothing or be rejected. */
+    /** Answers commands to unknown shards and topics, and receives that would return nothing or be rejected. */
     @Override
-    public @Nullable Result answerWithoutLog(QueueCommand command, long nowMillis) {
+    public @Nullable Result answerWithoutLog(MessagingCommand command, long nowMillis) {
+        return switch (command) {
+            case QueueCommand toShard -> predict(toShard, nowMillis);
+            case PublishCommand publish ->
+                topics.of(publish.topic()).isEmpty() ? new QueueResult.NoSubscription() : null;
+        };
+    }
+
+    private @Nullable Result predict(QueueCommand command, long nowMillis) {
         var shard = shards.get(command.shard());
         if (shard == null) {
             boolean makes = command instanceof Configure || command instanceof Drop;
@@ -303,10 +332,13 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     }
 
     @Override
-    public @Nullable RemoteQueryResult attachment(QueueCommand command, Result result) {
+    public @Nullable RemoteQueryResult attachment(MessagingCommand command, Result result) {
+        if (!(command instanceof QueueCommand toShard)) {
+            return null;
+        }
         return switch (result) {
-            case Delivered(var leases) -> payloads(command.shard(), leases);
-            case SettledAndReceived turned -> payloads(command.shard(), turned.leases());
+            case Delivered(var leases) -> payloads(toShard.shard(), leases);
+            case SettledAndReceived turned -> payloads(toShard.shard(), turned.leases());
             default -> null;
         };
     }
@@ -338,6 +370,31 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     }
 
     @Override
+    public void countGrowth(MessagingCommand command, ResourceCounter counter) {
+        if (command instanceof PublishCommand publish) {
+            topics.of(publish.topic())
+                    .forEach(each -> counter.count(
+                            ResourceCounter.Kind.QUEUE, each.shard().shard.queue(), ""));
+        } else {
+            command.countResources(counter);
+        }
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        for (var shard : shards.values()) {
+            var queue = LimitConsumer.queue(shard.shard.queue().value());
+            report.heap(queue, shard.heapBytes());
+            report.add(Limit.QUEUE_MESSAGES, queue, shard.messages(), shard.messagesMax());
+            report.add(Limit.QUEUE_BYTES, queue, shard.bytes, shard.bytesMax());
+            report.add(Limit.MESSAGES_IN_FLIGHT, queue, shard.inFlight.size(), shard.inFlightMax());
+            report.add(Limit.DEDUPLICATION_IDS, queue, shard.deduplication.size(), QueueLimits.DEDUPLICATION_IDS_MAX);
+            report.add(Limit.SETTLED_RECEIPTS, queue, shard.settled.size(), QueueLimits.SETTLED_MAX);
+            report.add(Limit.GROUP_RATES, queue, shard.groupRates.size(), QueueLimits.RATED_GROUPS_MAX);
+        }
+    }
+
+    @Override
     public void save(RowSink rows) {
         ShardSnapshot.save(shards.values(), rows);
     }
@@ -346,6 +403,7 @@ public final class QueueMachine implements Machine<QueueCommand>, QueryableMachi
     public void load(RowSource rows, int version) {
         for (var shard : ShardSnapshot.load(rows, keyValueStore, paging)) {
             shards.put(shard.shard, shard);
+            topics.add(shard);
             shardTimers.follow(shard);
         }
     }

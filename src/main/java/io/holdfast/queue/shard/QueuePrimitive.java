@@ -8,6 +8,8 @@ import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Result;
 import io.holdfast.core.Scope;
 import io.holdfast.core.TypeTag;
+import io.holdfast.queue.MessagingCommand;
+import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult;
@@ -15,12 +17,12 @@ import io.holdfast.queue.QueueResult;
 import java.util.List;
 
 /** Registers the queue shards with the replica and the wire format. */
-public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> {
+public final class QueuePrimitive extends Primitive<MessagingCommand, QueueMachine> {
 
     public static final QueuePrimitive QUEUES = new QueuePrimitive();
 
     private QueuePrimitive() {
-        super(6, "queue", QueueCommand.class);
+        super(6, "queue", MessagingCommand.class);
     }
 
     @Override
@@ -34,7 +36,7 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
     }
 
     @Override
-    public List<TypeTag<QueueCommand>> commands() {
+    public List<TypeTag<MessagingCommand>> commands() {
         return List.of(
                 new TypeTag<>(1, 1, QueueCommand.Configure.class),
                 new TypeTag<>(2, 1, QueueCommand.Drop.class),
@@ -47,7 +49,8 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(9, 1, QueueCommand.Purge.class),
                 new TypeTag<>(10, 1, QueueCommand.Pause.class),
                 new TypeTag<>(11, 1, QueueCommand.Redrive.class),
-                new TypeTag<>(12, 1, QueueCommand.CancelRedrive.class));
+                new TypeTag<>(12, 1, QueueCommand.CancelRedrive.class),
+                new TypeTag<>(13, 1, PublishCommand.class));
     }
 
     @Override
@@ -65,7 +68,10 @@ public final class QueuePrimitive extends Primitive<QueueCommand, QueueMachine> 
                 new TypeTag<>(10, 1, QueueResult.Paused.class),
                 new TypeTag<>(11, 1, QueueResult.Redriving.class),
                 new TypeTag<>(12, 1, QueueResult.RedriveCancelled.class),
-                new TypeTag<>(13, 1, QueueResult.Refused.class));
+                new TypeTag<>(13, 1, QueueResult.Refused.class),
+                new TypeTag<>(14, 1, QueueResult.Published.class),
+                new TypeTag<>(15, 1, QueueResult.NoSubscription.class),
+                new TypeTag<>(16, 1, QueueResult.TooManyCopies.class));
     }
 
     @Override

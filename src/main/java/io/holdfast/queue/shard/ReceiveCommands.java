@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  * A group joins the end of the rotation when it has a message to deliver and none in flight, so a group with a long
  * backlog gets one turn like any other. Expired messages are not delivered, even if they have not been removed yet.
+ *
+ * <p>An unordered group moves to the end of the rotation after each message, as long as it has free places, and takes no
+ * part in the third step. A group whose rate is exhausted is not in the rotation.
  */
 final class ReceiveCommands {
 
@@ -44,15 +47,15 @@ final class ReceiveCommands {
         this.lifecycle = lifecycle;
         this.step = step;
         this.command = command;
-        this.most = Math.min(command.max(), state.inFlightMax() - state.inFlight.size());
+        this.most = Math.min(command.max(), state.room());
     }
 
     /** The result of any receive while the shard cannot deliver a message; null if it can. */
     static @Nullable QueueResult unavailable(ShardState state) {
-        if (state.receivingPaused) {
+        if (state.receivePause.active()) {
             return new Refused(Reason.PAUSED);
         }
-        if (state.claimable() == 0) {
+        if (state.claimable() == 0 || state.rate.isExhausted()) {
             return new Delivered(List.of());
         }
         return state.inFlight.size() >= state.inFlightMax() ? new Refused(Reason.TOO_MANY_IN_FLIGHT) : null;
@@ -99,7 +102,11 @@ final class ReceiveCommands {
                 boolean goesAlone = state.revised && state.slab.failures(group.ready.first()) > 0;
                 more = take(group.ready.first());
                 if (more) {
-                    if (!goesAlone) {
+                    if (group.waiting) {
+                        state.groups.turns.leave(group);
+                        state.groups.turns.join(group);
+                    }
+                    if (!goesAlone && state.settings.hasOrderedGroups()) {
                         groups.add(group);
                     }
                     state.groupsTurn = false;
@@ -115,7 +122,7 @@ final class ReceiveCommands {
     }
 
     private boolean isWanted() {
-        return !full && leases.size() < most;
+        return !full && leases.size() < most && !state.rate.isExhausted();
     }
 
     private boolean take(int row) {
@@ -127,8 +134,21 @@ final class ReceiveCommands {
             full = true;
             return false;
         }
+        charge(row);
         leases.add(lifecycle.deliver(step, row, step.number(leases.size()), command));
         return true;
+    }
+
+    private void charge(int row) {
+        var rate = state.settings.rate();
+        if (rate != null) {
+            state.rate.take(rate, step.millis());
+        }
+        var groupRate = state.settings.groupRate();
+        var group = state.groups.of(row);
+        if (groupRate != null && group != null) {
+            state.groupRates.take(groupRate, group.name, step.millis());
+        }
     }
 
     private int firstOf(ReadyList readyList) {
@@ -142,14 +162,24 @@ final class ReceiveCommands {
 
     private @Nullable MessageGroup nextGroup() {
         var group = state.groups.turns.first();
-        while (group != null && isOver(group.ready.first())) {
+        while (group != null && (isOver(group.ready.first()) || isDeferred(group))) {
             group = state.groups.turns.first();
         }
         return full ? null : group;
     }
 
+    /** Moves the group out of the rotation if its rate cannot be tracked now; returns whether it did. */
+    private boolean isDeferred(MessageGroup group) {
+        if (full || state.groupRates.hasPlaceFor(group.name) || !maySweep()) {
+            return false;
+        }
+        state.groupRates.line.add(group.name);
+        state.refresh(group);
+        return true;
+    }
+
     private int firstOf(MessageGroup group) {
-        int row = isWanted() ? state.firstOf(group) : MessageSlab.NONE;
+        int row = isWanted() && !state.groupRates.holdsBack(group.name) ? state.firstOf(group) : MessageSlab.NONE;
         while (row != MessageSlab.NONE && isOver(row)) {
             row = state.firstOf(group);
         }
@@ -161,14 +191,15 @@ final class ReceiveCommands {
      * QueueLimits#SWEEP_MAX} expired messages.
      */
     private boolean isOver(int row) {
-        if (full || state.slab.expires(row) > step.millis()) {
-            return false;
-        }
-        if (sweepsLeft-- == 0) {
-            full = true;
+        if (full || state.slab.expires(row) > step.millis() || !maySweep()) {
             return false;
         }
         lifecycle.expire(step, row);
         return true;
+    }
+
+    private boolean maySweep() {
+        full = sweepsLeft-- == 0;
+        return !full;
     }
 }

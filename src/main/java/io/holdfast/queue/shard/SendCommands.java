@@ -6,7 +6,6 @@ import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.Sent;
-import io.holdfast.queue.QueueSettings;
 import java.util.ArrayList;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,8 @@ final class SendCommands {
         for (var newMessage : command.messages()) {
             var group = command.ordered() ? newMessage.group() : null;
             var acceptance =
-                    accept(step, step.number(index++), newMessage, group == null ? null : blockedGroups.get(group));
+                    check(step, step.number(index++), newMessage, group == null ? null : blockedGroups.get(group));
+            commit(step, newMessage, acceptance);
             var fate = acceptance.fate();
             if (group != null && (fate == SendOutcome.QUEUE_FULL || fate == SendOutcome.IDS_EXHAUSTED)) {
                 blockedGroups.put(group, fate);
@@ -42,57 +42,82 @@ final class SendCommands {
         return new Sent(fates);
     }
 
-    /** @param blockedBy the rejection of an earlier message that this one must not overtake; null if there is none */
-    private Acceptance accept(
-            QueueStepContext step, long number, NewMessage newMessage, @Nullable SendOutcome blockedBy) {
-        boolean whilePending = state.settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
-        var pendingId = whilePending ? newMessage.deduplicationId() : null;
-        var holder = pendingId == null ? null : state.pendingIds.find(pendingId);
+    /**
+     * Decides whether the shard accepts the message, without adding or counting it.
+     *
+     * @param blockedBy the rejection of an earlier message that this one must not overtake; null if there is none
+     */
+    Acceptance check(QueueStepContext step, long number, NewMessage newMessage, @Nullable SendOutcome blockedBy) {
+        var id = newMessage.deduplicationId();
+        var holder = id == null ? null : holder(step, id, newMessage.fingerprint());
         if (holder != null) {
-            return again(holder.number(), holder.fingerprint() == newMessage.fingerprint());
+            return holder.isSame()
+                    ? new Acceptance(SendOutcome.DUPLICATE, holder.number())
+                    : new Acceptance(SendOutcome.ID_REUSED, 0);
         }
-        long window = whilePending ? 0 : state.settings.deduplicationMillis();
-        var id = window == 0 ? null : newMessage.deduplicationId();
-        var ids = state.deduplication;
-        if (id != null) {
-            ids.forget(step.millis() - window);
-            long before = ids.find(id, step.millis() - window);
-            if (before >= 0) {
-                return again(ids.number(before), ids.fingerprint(before) == newMessage.fingerprint());
-            }
-        }
-        if (state.sendingPaused) {
-            return refused(SendOutcome.PAUSED);
+        if (state.sendPause.active()) {
+            return new Acceptance(SendOutcome.PAUSED, 0);
         }
         if (blockedBy != null) {
-            return refused(blockedBy);
+            return new Acceptance(blockedBy, 0);
         }
         int size = newMessage.payload().bytes().length;
         if (state.messages() >= state.messagesMax() || state.bytes + size > state.bytesMax()) {
-            return refused(SendOutcome.QUEUE_FULL);
+            return new Acceptance(SendOutcome.QUEUE_FULL, 0);
         }
-        if (id != null) {
-            if (ids.size() >= QueueLimits.DEDUPLICATION_IDS_MAX) {
-                return refused(SendOutcome.IDS_EXHAUSTED);
-            }
-            ids.add(id, number, newMessage.fingerprint(), step.millis());
+        if (id != null && window() > 0 && state.deduplication.size() >= QueueLimits.DEDUPLICATION_IDS_MAX) {
+            long untilFree = state.deduplication.oldestMillis() + window() - step.millis();
+            return new Acceptance(SendOutcome.IDS_EXHAUSTED, 0, state.extended ? untilFree : 0);
         }
-        long pendingKey = pendingId == null ? 0 : state.pendingIds.add(pendingId, number, newMessage.fingerprint());
-        lifecycle.add(
-                step, number, newMessage, new MessageExtras(state.revised ? newMessage.ttlMillis() : 0, pendingKey));
         return new Acceptance(SendOutcome.SENT, number);
     }
 
-    private Acceptance again(long number, boolean same) {
-        if (!same) {
-            return refused(SendOutcome.ID_REUSED);
+    /** The earlier message that has this deduplication id; null if the id is free. */
+    private PendingIds.@Nullable Holder holder(QueueStepContext step, String id, long fingerprint) {
+        var ids = state.deduplication;
+        if (window() > 0) {
+            ids.forget(step.millis() - window());
+            long before = ids.find(id, step.millis() - window());
+            if (before >= 0) {
+                return new PendingIds.Holder(ids.number(before), ids.fingerprint(before) == fingerprint);
+            }
+            return state.wasPending ? state.pendingIds.find(PendingIds.Id.of(id, fingerprint)) : null;
         }
-        state.shardCounters.duplicates++;
-        return new Acceptance(SendOutcome.DUPLICATE, number);
+        if (!state.deduplicatesWhilePending()) {
+            return null;
+        }
+        // After a change of the mode, converting a large window takes several steps.
+        long unconverted = state.extended && ids.size() > 0 ? ids.find(id, -1) : -1;
+        if (unconverted >= 0) {
+            state.pendingIds.adopt(unconverted);
+        }
+        return state.pendingIds.find(PendingIds.Id.of(id, fingerprint));
     }
 
-    private Acceptance refused(SendOutcome fate) {
-        state.shardCounters.refused++;
-        return new Acceptance(fate, 0);
+    /** Carries out the decision of {@link #check}. */
+    void commit(QueueStepContext step, NewMessage newMessage, Acceptance acceptance) {
+        switch (acceptance.fate()) {
+            case SENT -> add(step, acceptance.message(), newMessage);
+            case DUPLICATE -> state.shardCounters.duplicates++;
+            default -> state.shardCounters.refused++;
+        }
+    }
+
+    private void add(QueueStepContext step, long number, NewMessage newMessage) {
+        var id = newMessage.deduplicationId();
+        var remembered = PendingIds.Id.NONE;
+        if (id != null && state.deduplicatesWhilePending()) {
+            var pendingId = PendingIds.Id.of(id, newMessage.fingerprint());
+            state.pendingIds.add(pendingId, number);
+            remembered = state.extended ? pendingId : PendingIds.Id.ofKey(pendingId.key());
+        } else if (id != null && window() > 0) {
+            state.deduplication.add(id, number, newMessage.fingerprint(), step.millis());
+        }
+        lifecycle.add(
+                step, number, newMessage, new MessageExtras(state.revised ? newMessage.ttlMillis() : 0, remembered));
+    }
+
+    private long window() {
+        return state.deduplicatesWhilePending() ? 0 : state.settings.deduplicationMillis();
     }
 }

@@ -20,6 +20,7 @@ final class ShardCounters {
     long cancelled;
     long purged;
     long deadExpired;
+    long skipped;
 
     Counts counts() {
         return new Counts(
@@ -37,7 +38,8 @@ final class ShardCounters {
                 redriven,
                 cancelled,
                 purged,
-                deadExpired);
+                deadExpired,
+                skipped);
     }
 
     void load(Counts counts) {
@@ -56,6 +58,7 @@ final class ShardCounters {
         cancelled = counts.cancelled();
         purged = counts.purged();
         deadExpired = counts.deadExpired();
+        skipped = counts.skipped();
     }
 
     /** Number of messages that are still in the shard. */

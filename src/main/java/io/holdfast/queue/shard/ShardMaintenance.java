@@ -1,6 +1,7 @@
 package io.holdfast.queue.shard;
 
 import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueQueryResult;
@@ -23,12 +24,15 @@ final class ShardMaintenance {
      * @param most maximum number of messages to process; the rest stays due
      */
     void pass(QueueStepContext step, int most) {
-        if (state.pauseEnds <= step.millis()) {
-            pause(step, false, false, 0);
+        if (state.pauseEnds() <= step.millis()) {
+            pause(step, state.sendPause.at(step.millis()), state.receivePause.at(step.millis()));
         }
+        passRates(step, most);
+        passIds(step, most);
         int left = most;
         var redrive = state.redrive;
-        if (redrive != null && redrive.nextMillis <= step.millis()) {
+        // A redrive needs all pending ids, so it waits for the conversion of a window.
+        if (redrive != null && redrive.nextMillis <= step.millis() && state.oldestIdDue() > 0) {
             left -= step(step, redrive);
         }
         while (left > 0 && !state.burials.isEmpty()) {
@@ -47,12 +51,40 @@ final class ShardMaintenance {
         }
     }
 
-    void pause(QueueStepContext step, boolean sending, boolean receiving, long forMillis) {
-        state.sendingPaused = sending;
-        state.receivingPaused = receiving;
-        boolean ends = forMillis > 0 && (sending || receiving);
-        state.pauseEnds = ends ? step.millis() + forMillis : MessageSlab.NEVER;
-        step.emit(new QueueEvent.Paused(state.shard, sending, receiving));
+    private void passRates(QueueStepContext step, int most) {
+        state.rate.pass(step.millis());
+        for (int left = most; left > 0 && state.groupRates.nextDue() <= step.millis(); left--) {
+            var opened = state.groupRates.passOne(step.millis());
+            if (opened != null) {
+                state.refresh(state.groups.find(opened));
+            }
+        }
+    }
+
+    private void passIds(QueueStepContext step, int most) {
+        for (int left = most; left > 0 && state.oldestIdDue() <= step.millis(); left--) {
+            if (state.deduplicatesWhilePending()) {
+                state.pendingIds.adopt(state.deduplication.oldest());
+            }
+            state.deduplication.removeOldest();
+        }
+    }
+
+    QueueResult.Paused pause(QueueStepContext step, QueueCommand.Pause command) {
+        long ends = command.forMillis() > 0 ? step.millis() + command.forMillis() : MessageSlab.NEVER;
+        pause(
+                step,
+                command.directions() == Directions.RECEIVING ? state.sendPause : ShardPause.of(command.sending(), ends),
+                command.directions() == Directions.SENDING
+                        ? state.receivePause
+                        : ShardPause.of(command.receiving(), ends));
+        return new QueueResult.Paused(state.sendPause.active(), state.receivePause.active());
+    }
+
+    private void pause(QueueStepContext step, ShardPause sending, ShardPause receiving) {
+        state.sendPause = sending;
+        state.receivePause = receiving;
+        step.emit(new QueueEvent.Paused(state.shard, sending.active(), receiving.active()));
     }
 
     void begin(QueueStepContext step, QueueCommand.Redrive command) {
@@ -80,7 +112,7 @@ final class ShardMaintenance {
             task.next = state.slab.behind(row);
             task.seen++;
             looked++;
-            if (lifecycle.matches(task, row)) {
+            if (lifecycle.matches(task, row) && state.pendingIds.regain(row)) {
                 lifecycle.redrive(step, row);
                 task.redriven++;
                 quota--;

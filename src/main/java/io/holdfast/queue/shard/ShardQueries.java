@@ -20,16 +20,18 @@ final class ShardQueries {
     private final ShardState state;
     private final MessageLifecycle lifecycle;
     private final long now;
+    private final DeliveryOutlook outlook;
 
     ShardQueries(ShardState state, MessageLifecycle lifecycle, long now) {
         this.state = state;
         this.lifecycle = lifecycle;
         this.now = now;
+        this.outlook = new DeliveryOutlook(state, now);
     }
 
     static ShardView nothing() {
         var counts = new ShardCounters().counts();
-        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null);
+        return new ShardView(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, null, counts, null, null);
     }
 
     ShardView shard() {
@@ -49,12 +51,13 @@ final class ShardQueries {
                 state.groups.alive - state.groups.turns.size(),
                 oldestReady(),
                 oldest == MessageSlab.NONE ? 0 : now - state.slab.since(oldest),
-                state.sendingPaused,
-                state.receivingPaused,
-                remaining(state.pauseEnds),
+                state.sendPause.active(),
+                state.receivePause.active(),
+                outlook.remaining(state.pauseEnds()),
                 redrive == null ? null : redrive.view(),
                 counts,
-                state.lastRedrive);
+                state.lastRedrive,
+                outlook.flow());
     }
 
     /**
@@ -93,7 +96,7 @@ final class ShardQueries {
 
     /** False behind a message that its sender has delayed, because that wait is intended. */
     private boolean waitsBehindDelivery(MessageGroup group) {
-        if (group.waiting || group.ready.size() == 0) {
+        if (group.places > 0 || group.ready.size() == 0) {
             return false;
         }
         int delayed = group.firstDelayed();
@@ -161,7 +164,8 @@ final class ShardQueries {
                 DeadLetterReason.NONE.reason,
                 "",
                 slab.size(row),
-                withPayload ? state.storage.payload(paged.number()) : null);
+                withPayload ? state.storage.payload(paged.number()) : null,
+                outlook.ofShard());
     }
 
     private boolean isAsked(QueueQuery.Peek peek, int row) {
@@ -189,17 +193,14 @@ final class ShardQueries {
                 slab.attempts(row),
                 slab.failures(row),
                 now - slab.sent(row),
-                timed ? remaining(slab.deadline(row)) : 0,
-                remaining(slab.expires(row)),
+                timed ? outlook.remaining(slab.deadline(row)) : 0,
+                outlook.remaining(slab.expires(row)),
                 inState == MessageState.IN_FLIGHT ? MessageHeader.consumer(state.storage.header(number)) : "",
                 lifecycle.reasonOf(row),
                 lifecycle.failureOf(row),
                 slab.size(row),
-                withPayload ? state.storage.payload(number) : null);
-    }
-
-    private long remaining(long until) {
-        return until == MessageSlab.NEVER ? 0 : Math.max(0, until - now);
+                withPayload ? state.storage.payload(number) : null,
+                outlook.ofMessage(row));
     }
 
     GroupViews groups(QueueQuery.Groups page) {
@@ -212,8 +213,13 @@ final class ShardQueries {
             }
             last = group.name;
             if (group.alive() > 0) {
-                views.add(
-                        new GroupView(group.name, group.ready.size(), group.inFlight, group.delayed(), !group.waiting));
+                views.add(new GroupView(
+                        group.name,
+                        group.ready.size(),
+                        group.inFlight,
+                        group.delayed(),
+                        !group.waiting,
+                        outlook.ofMessage(group.ready.first())));
             }
         }
         return new GroupViews(views, "");

@@ -3,9 +3,13 @@ package io.holdfast.queue.shard;
 import io.holdfast.core.Redistribution;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
+import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.shard.GroupRates.GroupRate;
 import io.holdfast.queue.shard.ShardSnapshot.Block;
+import io.holdfast.queue.shard.ShardSnapshot.GroupInLine;
 import io.holdfast.queue.shard.ShardSnapshot.Pauses;
+import io.holdfast.queue.shard.ShardSnapshot.Rates;
 import io.holdfast.queue.shard.ShardSnapshot.RedriveRow;
 import io.holdfast.queue.shard.ShardSnapshot.ShardRow;
 import io.holdfast.queue.shard.ShardSnapshot.Shards;
@@ -16,7 +20,7 @@ import java.util.TreeMap;
 /** Moves whole shards: message ids, receipts, counters and the order of delivery stay as they are. */
 final class ShardRedistribution implements Redistribution {
 
-    private record Moved(ShardRow row, List<Block> blocks) {}
+    private record Moved(ShardRow row, List<Record> following) {}
 
     private final NewGroups groups;
     private final List<TreeMap<Shard, Moved>> moved = new ArrayList<>();
@@ -35,20 +39,53 @@ final class ShardRedistribution implements Redistribution {
     public void add(OldGroup old, RowSource rows, int version) {
         for (int left = rows.take(Shards.class).count(); left > 0; left--) {
             var row = rows.take(ShardRow.class);
-            var blocks = new ArrayList<Block>();
-            for (int i = 0; i <= row.groupBlocks(); i++) {
-                blocks.add(rows.take(Block.class));
-            }
+            var following = following(row, rows, old.laterMillis());
             var shard = row.shard();
-            int group = groups.groupOf(shard.queue().value(), shard.number());
+            int group = groups.groupOf(shard.placementKey(row.settings().topic()), shard.number());
+            // A queue that was recreated under another topic may have left a shard in its previous group.
+            var namesake = moved.get(group).get(shard);
+            if (namesake != null) {
+                if (namesake.row().birth() > row.birth()) {
+                    continue;
+                }
+                new ShardStorage(groups.store(group), namesake.row().id()).removeAll();
+            }
             long id = ++lastId;
             new ShardStorage(old.store(), row.id())
                     .copyTo(new ShardStorage(groups.store(group), id), old.laterMillis());
-            moved.get(group).put(shard, new Moved(moved(row, id, old.laterMillis()), blocks));
+            moved.get(group).put(shard, new Moved(moved(row, id, old.laterMillis()), following));
         }
     }
 
+    /** Reads the rows that follow that of a shard, and shifts their times. */
+    private static List<Record> following(ShardRow row, RowSource rows, long laterMillis) {
+        var following = new ArrayList<Record>();
+        var rates = row.rates();
+        if (rates != null) {
+            for (int i = 0; i < rates.groups(); i++) {
+                var rate = rows.take(GroupRate.class);
+                following.add(new GroupRate(
+                        rate.group(),
+                        laterSchedule(rate.schedule(), laterMillis),
+                        rate.exhausted(),
+                        rate.due() + laterMillis));
+            }
+            for (int i = 0; i < rates.inLine(); i++) {
+                following.add(rows.take(GroupInLine.class));
+            }
+        }
+        for (int i = 0; i <= row.groupBlocks(); i++) {
+            following.add(rows.take(Block.class));
+        }
+        return following;
+    }
+
+    private static long laterSchedule(long schedule, long laterMillis) {
+        return schedule + laterMillis * DeliveryRate.MICROS_PER_MILLI;
+    }
+
     private static ShardRow moved(ShardRow row, long id, long laterMillis) {
+        var rates = row.rates();
         var pauses = row.pauses();
         var redrive = row.redrive();
         return new ShardRow(
@@ -57,7 +94,7 @@ final class ShardRedistribution implements Redistribution {
                 row.birth(),
                 row.version(),
                 row.settings(),
-                new Pauses(pauses.sending(), pauses.receiving(), MessageHeader.later(pauses.ends(), laterMillis)),
+                Pauses.of(pauses.send(laterMillis), pauses.receive(laterMillis)),
                 row.deaths(),
                 row.groupsTurn(),
                 redrive == null
@@ -76,7 +113,16 @@ final class ShardRedistribution implements Redistribution {
                 row.lastNumber(),
                 row.groupBlocks(),
                 row.revised(),
-                row.lastRedrive());
+                row.lastRedrive(),
+                row.extended(),
+                row.wasPending(),
+                rates == null
+                        ? null
+                        : new Rates(
+                                laterSchedule(rates.schedule(), laterMillis),
+                                MessageHeader.later(rates.opens(), laterMillis),
+                                rates.groups(),
+                                rates.inLine()));
     }
 
     @Override
@@ -85,7 +131,7 @@ final class ShardRedistribution implements Redistribution {
         rows.put(new Shards(shards.size()));
         for (var shard : shards) {
             rows.put(shard.row());
-            shard.blocks().forEach(rows::put);
+            shard.following().forEach(rows::put);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.EndedRedrive;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.shard.GroupRates.GroupRate;
 import io.holdfast.queue.shard.ShardState.Burial;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,10 +45,49 @@ final class ShardSnapshot {
             long lastNumber,
             int groupBlocks,
             @Since(FeatureBound.REVISED_RULES) boolean revised,
-            @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive) {}
+            @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive,
+            @Since(FeatureBound.RECLAMATION) boolean extended,
+            @Since(FeatureBound.RECLAMATION) boolean wasPending,
+            @Since(FeatureBound.TOPICS) @Nullable Rates rates) {}
 
-    /** @param ends {@link MessageSlab#NEVER} for a pause without an end */
-    record Pauses(boolean sending, boolean receiving, long ends) {}
+    /**
+     * The state of a shard's rates; see {@link ShardRate} and {@link GroupRates}.
+     *
+     * @param groups the number of {@link GroupRate} rows that follow the shard's row
+     * @param inLine the number of {@link GroupInLine} rows that follow those
+     */
+    record Rates(long schedule, long opens, int groups, int inLine) {}
+
+    record GroupInLine(String group) {}
+
+    /**
+     * @param ends {@link MessageSlab#NEVER} for a pause without an end
+     * @param receivingEnds 0 unless the pause of receiving has another end
+     */
+    record Pauses(
+            boolean sending,
+            boolean receiving,
+            long ends,
+            @Since(FeatureBound.RECLAMATION) long receivingEnds) {
+
+        static Pauses of(ShardPause send, ShardPause receive) {
+            long ends = send.active() ? send.ends() : receive.ends();
+            return new Pauses(
+                    send.active(),
+                    receive.active(),
+                    ends,
+                    receive.active() && receive.ends() != ends ? receive.ends() : 0);
+        }
+
+        ShardPause send(long laterMillis) {
+            return ShardPause.of(sending, MessageHeader.later(ends, laterMillis));
+        }
+
+        ShardPause receive(long laterMillis) {
+            return ShardPause.of(
+                    receiving, MessageHeader.later(receivingEnds == 0 ? ends : receivingEnds, laterMillis));
+        }
+    }
 
     /** @param next the number of the dead letter to check next; 0 if there is none */
     record RedriveRow(
@@ -70,6 +110,8 @@ final class ShardSnapshot {
         for (var shard : shards) {
             var groups = packTurns(shard);
             sink.put(rowOf(shard, groups.size()));
+            shard.groupRates.rows().forEach(sink::put);
+            shard.groupRates.line.forEach(group -> sink.put(new GroupInLine(group)));
             groups.forEach(sink::put);
             sink.put(new Block(shard.settled.pack()));
         }
@@ -84,7 +126,7 @@ final class ShardSnapshot {
                 shard.birth,
                 shard.version,
                 shard.settings,
-                new Pauses(shard.sendingPaused, shard.receivingPaused, shard.pauseEnds),
+                Pauses.of(shard.sendPause, shard.receivePause),
                 shard.deaths,
                 shard.groupsTurn,
                 redriveOf(shard),
@@ -94,7 +136,16 @@ final class ShardSnapshot {
                 shard.index.last(),
                 groupBlocks,
                 shard.revised,
-                shard.lastRedrive);
+                shard.lastRedrive,
+                shard.extended,
+                shard.wasPending,
+                shard.settings.rate() == null && shard.settings.groupRate() == null
+                        ? null
+                        : new Rates(
+                                shard.rate.schedule,
+                                shard.rate.opens,
+                                shard.groupRates.size(),
+                                shard.groupRates.line.size()));
     }
 
     private static @Nullable RedriveRow redriveOf(ShardState shard) {
@@ -146,9 +197,13 @@ final class ShardSnapshot {
         shard.settings = row.settings();
         shard.revised = row.revised();
         shard.lastRedrive = row.lastRedrive();
-        shard.sendingPaused = row.pauses().sending();
-        shard.receivingPaused = row.pauses().receiving();
-        shard.pauseEnds = row.pauses().ends();
+        shard.extended = row.extended();
+        shard.wasPending = row.wasPending();
+        shard.sendPause = row.pauses().send(0);
+        shard.receivePause = row.pauses().receive(0);
+        if (row.rates() != null) {
+            loadRates(shard, row.rates(), source);
+        }
         shard.deaths = row.deaths();
         shard.groupsTurn = row.groupsTurn();
         shard.shardCounters.load(row.counts());
@@ -167,6 +222,17 @@ final class ShardSnapshot {
         shard.settle();
         expect(row, shard);
         return shard;
+    }
+
+    private static void loadRates(ShardState shard, Rates rates, RowSource source) {
+        shard.rate.schedule = rates.schedule();
+        shard.rate.opens = rates.opens();
+        for (int i = 0; i < rates.groups(); i++) {
+            shard.groupRates.put(source.take(GroupRate.class));
+        }
+        for (int i = 0; i < rates.inLine(); i++) {
+            shard.groupRates.line.add(source.take(GroupInLine.class).group());
+        }
     }
 
     private static void joinTurns(ShardState shard, byte[] turns) {

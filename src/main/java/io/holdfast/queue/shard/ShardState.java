@@ -11,11 +11,12 @@ import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Shard;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a shard: its messages, in collections by message state, and its settings, counters and tasks. To change
- * the state of a message, call {@link #displace}, change its row, and call {@link #place}.
+ * the state of a message, call {@link #unlink}, change its row, and call {@link #link}.
  *
  * <p>A ready row is in the {@link ReadyList} of its group, or of its priority if it has no group; a delayed row with a
  * group in the heap of that group; a row in flight in a list by lease; a dead row in a list by dead-letter number. All
@@ -50,6 +51,14 @@ final class ShardState {
 
     /** Whether the shard follows the rules of feature level 4. Otherwise it must behave like earlier releases. */
     boolean revised;
+
+    /** Likewise for level 6: deduplication ids expire by time, stay reserved on every path, and views have more detail. */
+    boolean extended;
+
+    /** Whether messages may hold {@link PendingIds} from an earlier deduplication mode. */
+    boolean wasPending;
+
+    int patternHeapBytes;
 
     final MessageSlab slab = new MessageSlab();
     final MessageIndex index = new MessageIndex(slab);
@@ -86,9 +95,10 @@ final class ShardState {
     /** Whether the next message comes from a group, if both groups and messages without one are ready. */
     boolean groupsTurn;
 
-    boolean sendingPaused;
-    boolean receivingPaused;
-    long pauseEnds = MessageSlab.NEVER;
+    ShardPause sendPause = ShardPause.NONE;
+    ShardPause receivePause = ShardPause.NONE;
+    ShardRate rate = new ShardRate();
+    GroupRates groupRates = new GroupRates();
 
     /** Messages and groups that became available in this step, and messages that expired in it. */
     private int fresh;
@@ -114,6 +124,27 @@ final class ShardState {
             readyLists[i] = new ReadyList(slab);
         }
         this.paging = new BacklogPaging(this, size);
+    }
+
+    /** Replaces the settings. A changed rate starts with a full burst. */
+    void change(QueueSettings next) {
+        var old = settings;
+        wasPending |= extended && deduplicatesWhilePending();
+        settings = next;
+        if (!Objects.equals(old.rate(), next.rate())) {
+            rate = new ShardRate();
+        }
+        boolean newGroupRate = !Objects.equals(old.groupRate(), next.groupRate());
+        if (newGroupRate) {
+            groupRates = new GroupRates();
+        }
+        if (newGroupRate || old.onFailure() != next.onFailure() || old.groupConcurrency() != next.groupConcurrency()) {
+            groups.all().forEach(this::refresh);
+        }
+    }
+
+    boolean deduplicatesWhilePending() {
+        return settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
     }
 
     int messages() {
@@ -147,6 +178,8 @@ final class ShardState {
                 + (long) slab.used() * INDEX_HEAP_BYTES
                 + paging.heapBytes()
                 + groups.heapBytes()
+                + groupRates.heapBytes()
+                + patternHeapBytes
                 + deduplication.heapBytes()
                 + settled.heapBytes();
     }
@@ -235,16 +268,15 @@ final class ShardState {
             group.counted = alive;
             groups.alive += alive ? 1 : -1;
         }
-        boolean waits = firstOf(group) != MessageSlab.NONE && group.inFlight == 0 && !group.beingBuried;
-        if (waits && !group.waiting) {
-            groups.turns.join(group);
-            fresh++;
-        } else if (!waits && group.waiting) {
-            groups.turns.leave(group);
-        }
+        int free = Math.max(1, settings.groupConcurrency()) - group.inFlight;
+        int places = free > 0 && !group.beingBuried && firstOf(group) != MessageSlab.NONE
+                ? Math.min(free, group.ready.size())
+                : 0;
+        fresh += Math.max(0, groups.offer(group, places, places > 0 && !groupRates.holdsBack(group.name)));
         if (group.members == 0) {
             groups.remove(group);
             burials.remove(group.name);
+            groupRates.line.remove(group.name);
         }
     }
 
@@ -254,12 +286,14 @@ final class ShardState {
      */
     int firstOf(MessageGroup group) {
         int row = group.ready.first();
+        return row != MessageSlab.NONE && isBehindDelay(group, row) ? MessageSlab.NONE : row;
+    }
+
+    boolean isBehindDelay(MessageGroup group, int row) {
         int delayedRow = group.firstDelayed();
-        boolean heldUp = row != MessageSlab.NONE
-                && delayedRow != MessageSlab.NONE
+        return delayedRow != MessageSlab.NONE
                 && settings.onFailure() != OnFailure.SKIP
                 && slab.number(delayedRow) < slab.number(row);
-        return heldUp ? MessageSlab.NONE : row;
     }
 
     /** Frees the row, and compacts the others if many are free. */
@@ -301,15 +335,20 @@ final class ShardState {
 
     /**
      * How many receives of one message each can succeed: one for each ready message without a group, and for each
-     * group in the rotation.
+     * place of a group in the rotation.
      */
     int claimable() {
-        return ungrouped + groups.turns.size();
+        return ungrouped + groups.offered;
     }
 
-    /** Whether receiving is allowed: it is not paused, and the limit of messages in flight is not reached. */
+    /** How many more messages may be in flight; 0 while receiving is paused. */
+    int room() {
+        return receivePause.active() ? 0 : Math.max(0, inFlightMax() - inFlight.size());
+    }
+
+    /** Whether receiving is allowed. */
     boolean isOpen() {
-        return !receivingPaused && inFlight.size() < inFlightMax();
+        return room() > 0 && !rate.isExhausted();
     }
 
     /** Ends a step: emits events for what became available and what expired. */
@@ -338,12 +377,27 @@ final class ShardState {
     /** The next deadline of the shard. */
     long nextDue() {
         int first = deadlines.first();
-        long next = Math.min(pauseEnds, first == MessageSlab.NONE ? MessageSlab.NEVER : slab.due(first));
-        next = Math.min(next, oldestDeadLetterDue());
+        long next = Math.min(pauseEnds(), first == MessageSlab.NONE ? MessageSlab.NEVER : slab.due(first));
+        next = Math.min(next, Math.min(oldestDeadLetterDue(), oldestIdDue()));
+        next = Math.min(next, Math.min(rate.opens, groupRates.nextDue()));
         if (redrive != null) {
             next = Math.min(next, redrive.nextMillis);
         }
         return burials.isEmpty() ? next : 0;
+    }
+
+    long pauseEnds() {
+        return Math.min(sendPause.ends(), receivePause.ends());
+    }
+
+    /** When the oldest id leaves the deduplication window; at once if the queue no longer has a window. */
+    long oldestIdDue() {
+        if (!extended || deduplication.size() == 0) {
+            return MessageSlab.NEVER;
+        }
+        return deduplicatesWhilePending()
+                ? 0
+                : ShardTimers.nextSecond(deduplication.oldestMillis() + settings.deduplicationMillis());
     }
 
     /**
@@ -361,5 +415,9 @@ final class ShardState {
     boolean isInFlight(MessageLease lease) {
         int row = index.find(lease.message());
         return row != MessageSlab.NONE && slab.state(row) == MessageState.IN_FLIGHT && slab.lease(row) == lease.lease();
+    }
+
+    MessageExtras extrasOf(int row) {
+        return slab.is(row, MessageFlags.EXTRAS) ? storage.extras(slab.number(row)) : MessageExtras.NONE;
     }
 }

@@ -6,7 +6,14 @@ import java.util.List;
 /** A heap of the shards by their next deadline. Shards without a deadline are not in it. */
 final class ShardTimers {
 
+    private static final long SECOND = 1_000;
+
     private final List<ShardState> heap = new ArrayList<>();
+
+    /** The first whole second after this time. Cleanup is due then, so that it needs at most one log entry a second. */
+    static long nextSecond(long millis) {
+        return (millis / SECOND + 1) * SECOND;
+    }
 
     /** The first deadline of all shards; {@link MessageSlab#NEVER} if there is none. */
     long first() {

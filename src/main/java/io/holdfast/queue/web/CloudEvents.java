@@ -3,6 +3,7 @@ package io.holdfast.queue.web;
 import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.OutgoingMessage;
 import io.holdfast.web.HeaderText;
+import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
@@ -12,8 +13,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -147,5 +152,17 @@ final class CloudEvents {
 
     private static String shortened(String id) {
         return id.length() <= ID_LENGTH_MAX ? id : DataGroupMutation.digest(id);
+    }
+
+    /**
+     * Answers a batch. Senders of CloudEvents check only the status, so it is that of the first rejected event. When the
+     * batch is repeated, the accepted events are duplicates.
+     */
+    static ResponseEntity<Object> batchResponse(
+            Stream<@Nullable Problem> problems, Object view, List<?> items, DataGroupMutation mutation) {
+        return problems.filter(Objects::nonNull)
+                .findFirst()
+                .map(problem -> mutation.refuse(problem.with("messages", items)))
+                .orElseGet(() -> ResponseEntity.ok(view));
     }
 }

@@ -1,15 +1,21 @@
 package io.holdfast.queue.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.core.Bounds;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.Subscription;
+import io.holdfast.queue.TopicName;
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a queue; those that are left out get their defaults. */
 @Schema(name = "DefineQueueRequest")
+@JsonInclude(JsonInclude.Include.ALWAYS) // a plan compares absent settings too
 record DefineQueueRequest(
         @Schema(
                 description = "Number of shards: 1 to 64, by default 1, which is strictly ordered; or auto for as"
@@ -71,7 +77,37 @@ record DefineQueueRequest(
                         "How long a deduplication id is retained. `window` (default): for the `deduplication` period."
                                 + " `pending`: until its message is acknowledged, cancelled, purged, expired or dead-lettered")
         @Nullable
-        String deduplicationMode) {
+        String deduplicationMode,
+
+        @Schema(description = "The topic whose messages the queue gets. Requires one shard, and cannot change")
+        @Nullable
+        String topic,
+
+        @Schema(description = "1 to 16 patterns for the subject, in which * is one word and # any number; by default #")
+        @Nullable
+        List<String> match,
+
+        @Schema(
+                description =
+                        "What a full or paused subscription does with a publication: reject, the default, or skip, the default with a session")
+        @Nullable
+        String whenFull,
+
+        @Schema(description = "Makes the queue temporary: it is deleted when this session ends. It cannot change")
+        @Nullable
+        String session,
+
+        @Schema(
+                description =
+                        "Maximum number of messages in flight per group. Makes groups unordered, and cannot be added or removed later")
+        @Nullable
+        Integer groupConcurrency,
+
+        @Schema(description = "Limits the deliveries of the queue. Requires one shard") @Nullable
+        RateRequest rate,
+
+        @Schema(description = "Limits the deliveries of each group") @Nullable
+        RateRequest groupRate) {
 
     private static final String AUTO = "auto";
 
@@ -94,12 +130,49 @@ record DefineQueueRequest(
                 messagesMax == null ? other.messagesMax() : messagesMax,
                 bytesMax == null ? other.bytesMax() : bytesMax,
                 or(inFlightMax, other.inFlightMax()),
-                RequestInput.choice("onFailure", onFailure, other.onFailure()),
+                RequestInput.choice(
+                        "onFailure",
+                        onFailure,
+                        groupConcurrency == null ? other.onFailure() : QueueSettings.OnFailure.SKIP),
                 Durations.millis("keepDead", keepDead, other.deadMillis()),
-                mode));
+                mode,
+                subscription(),
+                session == null ? null : RequestInput.session(session),
+                concurrency(),
+                rate == null ? null : rate.parse("rate"),
+                groupRate == null ? null : groupRate.parse("groupRate")));
         checkDivisible("inFlightMax", settings.inFlightMax(), parts);
         checkDivisible("messagesMax", settings.messagesMax(), parts);
         return settings;
+    }
+
+    private @Nullable Subscription subscription() {
+        if (topic == null) {
+            if (match != null || whenFull != null) {
+                throw ProblemException.badRequest(
+                        "\"match\" and \"whenFull\" apply to a subscription; add \"topic\", or omit them");
+            }
+            return null;
+        }
+        return new Subscription(
+                RequestInput.name(TopicName::new, topic),
+                match == null
+                        ? Subscription.MATCH_ALL
+                        : RequestInput.elements("match", match).stream()
+                                .map(RequestInput::normal)
+                                .toList(),
+                RequestInput.choice(
+                        "whenFull",
+                        whenFull,
+                        session == null ? Subscription.WhenFull.REJECT : Subscription.WhenFull.SKIP));
+    }
+
+    private int concurrency() {
+        if (groupConcurrency == null) {
+            return 0;
+        }
+        Bounds.check("groupConcurrency", groupConcurrency, 1, QueueLimits.IN_FLIGHT_MAX);
+        return groupConcurrency;
     }
 
     private long window(QueueSettings.DeduplicationMode mode) {

@@ -5,18 +5,14 @@ import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.queue.web.MessageResponses.BatchView;
 import io.holdfast.queue.web.MessageResponses.SentView;
 import io.holdfast.web.Api;
-import io.holdfast.web.ProblemException;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.List;
-import java.util.Objects;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -53,46 +49,18 @@ class MessageController {
             (`ce-...` headers), in structured mode (`application/cloudevents+json`) and as a batch. By default, the \
             source and id of an event are its deduplication id, and its partition key is its group. The response is \
             sent when a majority has the message on disk. Any node accepts it.""")
-    @Parameter(
-            name = SendOptions.GROUP,
-            in = ParameterIn.HEADER,
-            description = "Messages of one group are received in the order they were sent")
-    @Parameter(
-            name = SendOptions.DEDUPLICATION_ID,
-            in = ParameterIn.HEADER,
-            description =
-                    "A second message with this id within the queue's deduplication window is dropped as a duplicate")
-    @Parameter(
-            name = SendOptions.PRIORITY,
-            in = ParameterIn.HEADER,
-            description = "0 to 9, highest first; not allowed for a message in a group")
-    @Parameter(
-            name = SendOptions.DELAY,
-            in = ParameterIn.HEADER,
-            description = "Delay before the message can be received, such as 30s")
-    @Parameter(
-            name = SendOptions.DELIVER_AT,
-            in = ParameterIn.HEADER,
-            description = "Alternative to a delay: the time from which the message can be received, such as"
-                    + " 2030-01-31T08:00:00Z")
-    @Parameter(
-            name = SendOptions.TTL,
-            in = ParameterIn.HEADER,
-            description = "Time to live, starting when the message becomes available, such as 1d")
-    @Parameter(name = SendOptions.ATTRIBUTE, in = ParameterIn.HEADER, hidden = true)
+    @SendHeaders
     @RequestBody(
             description = "The message body, in any format",
             content = @Content(mediaType = "application/json", schema = @Schema(implementation = MessageBody.class)))
     ResponseEntity<Object> send(
             @PathVariable String queue, @Parameter(hidden = true) SendOptions.Query query, DataGroupMutation mutation) {
         var found = shardRouter.queue(queue);
-        if (ContentTypes.is(String.valueOf(mutation.request().getContentType()), CloudEvents.BATCH)) {
-            if (!SendOptions.of(mutation, query).equals(SendOptions.NONE)
-                    || !SendOptions.attributes(mutation, query).isEmpty()) {
-                throw ProblemException.badRequest(
-                        "a batch of CloudEvents takes no options or attributes in headers or in the query; send the events one by one");
-            }
-            return events(messageSender.sendAll(found, messageParser.many(mutation), mutation), mutation);
+        if (MessageParser.isEventBatch(mutation, query)) {
+            var results = messageSender.sendAll(found, messageParser.many(mutation), mutation);
+            var all = BatchView.of(results);
+            return CloudEvents.batchResponse(
+                    results.stream().map(MessageSender.SendResult::problem), all, all.messages(), mutation);
         }
         var sendResult = messageSender.send(found, messageParser.one(mutation, query), mutation);
         var problem = sendResult.problem();
@@ -102,20 +70,6 @@ class MessageController {
         var location = ResourcePath.of("queues", queue, "messages", String.valueOf(sendResult.id()));
         var answer = sendResult.duplicate() ? ResponseEntity.ok() : ResponseEntity.status(201);
         return answer.location(location).body(new SentView(String.valueOf(sendResult.id()), sendResult.duplicate()));
-    }
-
-    /**
-     * Answers a batch of CloudEvents. Senders of CloudEvents check only the status, so it is that of the first rejected
-     * event. When the batch is repeated, the accepted events are duplicates.
-     */
-    private static ResponseEntity<Object> events(List<MessageSender.SendResult> results, DataGroupMutation mutation) {
-        var all = BatchView.of(results);
-        return results.stream()
-                .map(MessageSender.SendResult::problem)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(problem -> mutation.refuse(problem.with("messages", all.messages())))
-                .orElseGet(() -> ResponseEntity.ok(all));
     }
 
     @PostMapping("/batch")

@@ -41,6 +41,19 @@ final class MessageParser {
         this.json = json;
     }
 
+    /** Whether a request to the path of single messages is a batch of CloudEvents, which must have no options. */
+    static boolean isEventBatch(DataGroupMutation mutation, SendOptions.Query query) {
+        if (!ContentTypes.is(String.valueOf(mutation.request().getContentType()), CloudEvents.BATCH)) {
+            return false;
+        }
+        if (!SendOptions.of(mutation, query).equals(SendOptions.NONE)
+                || !SendOptions.attributes(mutation, query).isEmpty()) {
+            throw ProblemException.badRequest(
+                    "a batch of CloudEvents takes no options or attributes in headers or in the query; send the events one by one");
+        }
+        return true;
+    }
+
     /** Parses a request that is one message. */
     OutgoingMessage one(DataGroupMutation mutation, SendOptions.Query query) {
         var request = mutation.request();

@@ -59,7 +59,11 @@ record MessageRequest(
         String deliverAt,
 
         @Schema(description = "Time to live, starting when the message becomes available", example = "1d") @Nullable
-        String ttl) {
+        String ttl,
+
+        @Schema(description = "The routing key in a topic; stored as the attribute `subject`", example = "eu.de.paid")
+        @Nullable
+        String subject) {
 
     private record Content(String type, byte[] bytes) {}
 
@@ -74,7 +78,8 @@ record MessageRequest(
                 group, deduplicationId, priority == null ? 0 : priority, SendOptions.delay(delay, deliverAt), ttl);
         var envelope = RequestInput.valid(
                 () -> Envelope.of(contentType == null ? content.type() : contentType, named, content.bytes()));
-        return sendOptions.outgoingMessage(envelope);
+        var message = sendOptions.outgoingMessage(envelope);
+        return subject == null ? message : message.withSubject(subject);
     }
 
     private Content content(JsonMapper mapper) {

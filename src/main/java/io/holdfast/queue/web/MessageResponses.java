@@ -132,11 +132,15 @@ final class MessageResponses {
 
     /** The result for one receipt. */
     @Schema(name = "SettledReceipt")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record OutcomeView(
             String receipt,
 
             @Schema(description = "done, already, stale, invalid, unavailable or unknown")
-            String outcome) {}
+            String outcome,
+
+            @Schema(description = "Why the item is invalid") @Nullable
+            String detail) {}
 
     /** The results of a settlement, and the next messages. */
     @Schema(name = "Settled")
@@ -162,7 +166,8 @@ final class MessageResponses {
             for (var one : named) {
                 outcomes.add(new OutcomeView(
                         one.receipt(),
-                        RequestInput.word(one.decision() == null ? MessageSettler.Outcome.INVALID : decided.next())));
+                        RequestInput.word(one.decision() == null ? MessageSettler.Outcome.INVALID : decided.next()),
+                        one.flaw()));
             }
             @Nullable Problem problem = settled.problem();
             return new SettledView(
@@ -208,7 +213,13 @@ final class MessageResponses {
 
             @Schema(implementation = Object.class) @Nullable Object body,
 
-            @Nullable String bodyEncoding) {}
+            @Nullable String bodyEncoding,
+
+            @Schema(description = WaitFields.REASON) @Nullable
+            String waitReason,
+
+            @Schema(description = WaitFields.MILLIS) @Nullable
+            Long waitMillis) {}
 
     /** The result of cancelling or rescheduling a message. */
     @Schema(name = "DecidedMessage")
@@ -288,7 +299,9 @@ final class MessageResponses {
                 envelope == null ? null : envelope.contentType(),
                 envelope == null ? null : envelope.attributes(),
                 body == null ? null : body.value(),
-                body == null ? null : body.encoding());
+                body == null ? null : body.encoding(),
+                WaitFields.reason(message.waiting()),
+                WaitFields.millis(message.waiting()));
     }
 
     private static @Nullable String orNull(String text) {

@@ -10,6 +10,7 @@ import io.holdfast.queue.QueueQuery.Peek;
 import io.holdfast.queue.QueueResult.Reason;
 import io.holdfast.queue.QueueResult.Refused;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.MessageId;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ShardKey;
@@ -117,10 +118,10 @@ class PeekController {
         var of = group == null
                 ? ShardRouter.of(found)
                 : List.of(ShardRouter.of(found, ShardKey.ofGroup(RequestInput.normal(group))));
-        return page(of, after, look);
+        return page(found, of, after, look);
     }
 
-    private MessagePageView page(List<Shard> of, @Nullable MessageId after, PeekFilter look) {
+    private MessagePageView page(QueueDefinition queue, List<Shard> of, @Nullable MessageId after, PeekFilter look) {
         var views = new ArrayList<MessageView>();
         for (var shard : of) {
             if (after != null && shard.number() < after.shard()) {
@@ -131,7 +132,8 @@ class PeekController {
             }
             long from = after != null && shard.number() == after.shard() ? after.number() : 0;
             int left = look.limit() - views.size();
-            var messages = shardRouter.ask(new Peek(shard, look.state(), look.group(), from, left, look.bodies()));
+            var messages =
+                    shardRouter.ask(queue, new Peek(shard, look.state(), look.group(), from, left, look.bodies()));
             messages.messages().forEach(message -> views.add(answers.message(shard.number(), message)));
             if (messages.next() != 0) {
                 return new MessagePageView(views, Page.cursorAfter(new MessageId(shard.number(), messages.next())));
@@ -161,8 +163,9 @@ class PeekController {
             @PathVariable String queue,
             @Parameter(description = "The message", example = QueueExamples.MESSAGE) @PathVariable String id) {
         var message = MessageId.parse(id);
+        var definition = shardRouter.existing(queue);
         var found = shardRouter
-                .ask(new OfMessage(shard(queue, message), message.number()))
+                .ask(definition, new OfMessage(shard(definition, message), message.number()))
                 .messages();
         if (found.isEmpty()) {
             throw new ProblemException(QueueProblems.unknownMessage(message));
@@ -179,7 +182,9 @@ class PeekController {
             @Parameter(description = "The message", example = QueueExamples.LATER) @PathVariable String id,
             DataGroupMutation mutation) {
         var message = MessageId.parse(id);
-        return decide(message, new Cancel(shard(queue, message), message.number()), "CANCELLED", mutation);
+        var definition = shardRouter.existing(queue);
+        return decide(
+                definition, message, new Cancel(shard(definition, message), message.number()), "CANCELLED", mutation);
     }
 
     @PatchMapping(path = "/{id}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -192,7 +197,8 @@ class PeekController {
             @RequestBody RescheduleRequest body,
             DataGroupMutation mutation) {
         var message = MessageId.parse(id);
-        var shard = shard(queue, message);
+        var definition = shardRouter.existing(queue);
+        var shard = shard(definition, message);
         boolean timed = body.delay() != null || body.deliverAt() != null;
         if (!timed && body.priority() == null) {
             throw ProblemException.badRequest("a reschedule needs \"delay\", \"deliverAt\" or \"priority\"");
@@ -204,13 +210,13 @@ class PeekController {
                     "\"priority\" must be between 0 and " + QueueLimits.PRIORITY_MAX + ", not " + priority);
         }
         var command = RequestInput.valid(() -> new Reschedule(shard, message.number(), delay, priority));
-        return decide(message, command, "RESCHEDULED", mutation);
+        return decide(definition, message, command, "RESCHEDULED", mutation);
     }
 
     private ResponseEntity<Object> decide(
-            MessageId message, QueueCommand command, String done, DataGroupMutation mutation) {
+            QueueDefinition queue, MessageId message, QueueCommand command, String done, DataGroupMutation mutation) {
         mutation.check();
-        var dataGroupReply = shardRouter.submit(mutation, "", command);
+        var dataGroupReply = shardRouter.submit(queue, mutation, "", command);
         if (dataGroupReply.replayed()) {
             mutation.replayed();
         }
@@ -223,8 +229,7 @@ class PeekController {
         return ResponseEntity.ok(new StateView(message.toString(), done));
     }
 
-    private Shard shard(String queue, MessageId message) {
-        var found = shardRouter.existing(queue);
+    private static Shard shard(QueueDefinition found, MessageId message) {
         if (message.shard() >= found.settings().shards()) {
             throw new ProblemException(QueueProblems.unknownMessage(message));
         }

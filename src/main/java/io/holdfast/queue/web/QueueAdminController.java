@@ -2,8 +2,10 @@ package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.queue.MessageState;
-import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
+import io.holdfast.queue.QueueQuery.OfShard;
+import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.Shard;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.MessageId;
@@ -15,6 +17,7 @@ import io.holdfast.web.Api;
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -81,10 +84,16 @@ class QueueAdminController {
     /** What to pause, and for how long. */
     @Schema(name = "PauseRequest")
     record PauseRequest(
-            @Schema(description = "Whether to pause sending; by default true unless only receive is given") @Nullable
+            @Schema(
+                    description =
+                            "Whether to pause sending; false resumes it. By default true, or unchanged if only receive is given")
+            @Nullable
             Boolean send,
 
-            @Schema(description = "Whether to pause receiving; by default true unless only send is given") @Nullable
+            @Schema(
+                    description =
+                            "Whether to pause receiving; false resumes it. By default true, or unchanged if only send is given")
+            @Nullable
             Boolean receive,
 
             @Schema(description = "Duration of the pause; by default, until the queue is resumed")
@@ -94,13 +103,21 @@ class QueueAdminController {
 
         static final PauseRequest DEFAULT = new PauseRequest(null, null, null);
 
-        Pause parse(Shard shard) {
+        Directions directions() {
+            if ((send == null) == (receive == null)) {
+                return Directions.BOTH;
+            }
+            return send == null ? Directions.RECEIVING : Directions.SENDING;
+        }
+
+        Pause parse(Shard shard, Directions directions) {
             boolean all = send == null && receive == null;
             return RequestInput.valid(() -> new Pause(
                     shard,
                     all || Boolean.TRUE.equals(send),
                     all || Boolean.TRUE.equals(receive),
-                    Durations.millis("for", time, 0)));
+                    Durations.millis("for", time, 0),
+                    directions));
         }
     }
 
@@ -136,7 +153,7 @@ class QueueAdminController {
     @PostMapping("/pause")
     @Operation(operationId = "pauseQueue", summary = "Pause a queue", description = """
             Stops sending, receiving or both: such requests get 409 `queue-paused`. Messages in flight can still be \
-            settled.""")
+            settled. A direction that the request omits keeps its state.""")
     ResponseEntity<Object> pause(
             @PathVariable String queue,
             @RequestBody(required = false) @Nullable PauseRequest body,
@@ -154,15 +171,29 @@ class QueueAdminController {
 
     private ResponseEntity<Object> paused(QueueDefinition queue, PauseRequest asked, DataGroupMutation mutation) {
         mutation.check();
-        var all = ShardRouter.of(queue);
-        var first = asked.parse(all.getFirst());
-        var dataGroupReplies = shardRouter.each(all, shard -> {
-            QueueCommand command = asked.parse(shard);
-            return shardRouter.submit(mutation, "p" + shard.number(), command);
-        });
+        var directions = directions(queue, asked);
+        var commands = ShardRouter.of(queue).stream()
+                .map(shard -> asked.parse(shard, directions))
+                .toList();
+        var dataGroupReplies = shardRouter.each(
+                commands,
+                command -> shardRouter.submit(
+                        queue, mutation, "p" + command.shard().number(), command));
+        var first = Results.expect(dataGroupReplies.getFirst().result(), QueueResult.Paused.class);
         if (dataGroupReplies.stream().allMatch(dataGroupReply -> dataGroupReply.replayed())) {
             mutation.replayed();
         }
         return ResponseEntity.ok(new PauseView(queue.queue().value(), first.sending(), first.receiving()));
+    }
+
+    /** During an upgrade, the older command that sets both directions is used if it has the same effect. */
+    private Directions directions(QueueDefinition queue, PauseRequest asked) {
+        var directions = asked.directions();
+        if (directions == Directions.BOTH || shardRouter.hasExtendedRules()) {
+            return directions;
+        }
+        var view = shardRouter.ask(queue, new OfShard(ShardRouter.of(queue, 0)));
+        boolean isOtherPaused = directions == Directions.SENDING ? view.receivingPaused() : view.sendingPaused();
+        return isOtherPaused ? directions : Directions.BOTH;
     }
 }

@@ -3,10 +3,11 @@ package io.holdfast.queue.web;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.AccessRole;
 import io.holdfast.core.Command;
-import io.holdfast.queue.QueueCommand.Drop;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueCatalogResult;
@@ -20,6 +21,7 @@ import io.holdfast.queue.web.QueueResponses.DeletedView;
 import io.holdfast.queue.web.QueueResponses.QueuePageView;
 import io.holdfast.queue.web.QueueResponses.QueueView;
 import io.holdfast.web.Api;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
@@ -57,11 +59,17 @@ class QueueController {
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
     private final QueueSummaries summaries;
+    private final CatalogQuotas quotas;
 
-    QueueController(CoordinationGroup coordinationGroup, ShardRouter shardRouter, QueueSummaries summaries) {
+    QueueController(
+            CoordinationGroup coordinationGroup,
+            ShardRouter shardRouter,
+            QueueSummaries summaries,
+            CatalogQuotas quotas) {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
         this.summaries = summaries;
+        this.quotas = quotas;
     }
 
     @PutMapping(path = "/{queue}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -87,28 +95,38 @@ class QueueController {
         var name = name(queue);
         mutation.addToFingerprint(ifMatch + "/" + ifNoneMatch);
         long ifVersion = ifVersion(name, ifMatch, ifNoneMatch);
-        var settings = body.parse(shardRouter.groupCount(), shardsOf(name));
-        return switch (mutation.submit(new Define(name, settings, ifVersion), QueueCatalogResult.class)) {
+        var known = shardRouter.known(name);
+        var settings = body.parse(
+                shardRouter.groupCount(), (known == null ? QueueSettings.DEFAULT : known.settings()).shards());
+        var topic = settings.topic();
+        if (topic != null) {
+            mutation.caller().require(AccessRole.WRITER, "subscription", topic.value());
+        }
+        var command = new Define(name, settings, ifVersion, quotas.forQueues());
+        return switch (mutation.submit(command, QueueCatalogResult.class)) {
             case Defined defined ->
-                defined(new QueueDefinition(name, settings, defined.birth(), defined.version()), defined);
+                defined(new QueueDefinition(name, settings, defined.birth(), defined.version(), null), defined);
             case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };
     }
 
     private ResponseEntity<Object> defined(QueueDefinition queue, Defined defined) {
-        var pending =
-                shardRouter.submitIdempotent(ShardRouter.of(queue), shard -> shardRouter.configuration(queue, shard));
+        var pending = shardRouter.configure(queue);
+        var known = shardRouter.known(queue.queue());
+        if (known == null || known.birth() != queue.birth()) {
+            // The queue was deleted meanwhile, or before this retry. Its shards must not get messages.
+            shardRouter.drop(
+                    queue.queue(),
+                    new Deleted(
+                            queue.birth(),
+                            queue.settings().shards(),
+                            queue.settings().topic()));
+        }
         var answer = defined.created()
                 ? ResponseEntity.created(ResourcePath.of("queues", queue.queue()))
                 : ResponseEntity.ok();
         return answer.eTag(etag(queue)).body(QueueView.of(queue, pending));
-    }
-
-    /** The number of shards if the request has none: that of the existing queue, or the default. */
-    private int shardsOf(QueueName queue) {
-        var known = shardRouter.known(queue);
-        return known == null ? QueueSettings.DEFAULT.shards() : known.settings().shards();
     }
 
     /** The required version. For {@code If-Match: *} on a missing queue, returns a version that never matches. */
@@ -134,11 +152,13 @@ class QueueController {
             CoordinationMutation mutation) {
         var name = name(queue);
         mutation.addToFingerprint(String.valueOf(ifMatch));
-        var command = new Delete(name, ifVersion(name, ifMatch, null));
+        var command = new Delete(
+                name,
+                CatalogQuotas.versionToDelete(
+                        "queue", name.value(), ifVersion(name, ifMatch, null), () -> shardRouter.find(name)));
         return switch (mutation.submit(command, QueueCatalogResult.class)) {
-            case Deleted(long birth, int count) -> {
-                // A shard that cannot be reached now is dropped later, by the reconciler of its leader.
-                var unused = shardRouter.submitIdempotent(ShardRouter.of(name, count), shard -> new Drop(shard, birth));
+            case Deleted deleted -> {
+                shardRouter.drop(name, deleted);
                 yield ResponseEntity.ok(new DeletedView(queue, "DELETED"));
             }
             case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
@@ -162,11 +182,22 @@ class QueueController {
             @ParameterObject ListQuery query,
             @Parameter(description = "Whether to include statistics; limits the page to 50 rows")
                     @RequestParam(defaultValue = "false")
-                    boolean stats) {
+                    boolean stats,
+            @Parameter(description = "Only the subscriptions of this topic") @RequestParam(required = false) @Nullable
+                    String topic) {
         var prefix = query.start();
         var after = query.after(QueueName::new);
         int rows = stats ? query.rowsWithStats() : query.rows();
-        var page = coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list(prefix, after, rows));
+        var subscribed = topic == null ? null : RequestInput.name(TopicName::new, topic);
+        var page = coordinationGroup.read(
+                CATALOG,
+                (catalog, _) -> subscribed == null
+                        ? catalog.list(prefix, after, rows)
+                        : catalog.subscriptions(subscribed).stream()
+                                .filter(queue -> queue.queue().value().startsWith(prefix)
+                                        && (after == null || queue.queue().compareTo(after) > 0))
+                                .limit(rows)
+                                .toList());
         return new QueuePageView(
                 page.stream()
                         .map(queue -> QueueView.of(queue, null, stats ? summaries.of(queue) : null))

@@ -7,7 +7,6 @@ import io.holdfast.core.Bounds;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
-import io.holdfast.queue.catalog.QueueCatalogResult.Reason;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ShardRouter;
 import io.holdfast.web.DefinitionKind;
@@ -52,7 +51,9 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
     @Override
     public List<Stored<DefineQueueRequest>> list(String prefix, @Nullable String after, int limit) {
         var last = after == null ? null : new QueueName(after);
-        return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list(prefix, last, limit)).stream()
+        return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list(prefix, last, countMax())).stream()
+                .filter(queue -> queue.settings().session() == null)
+                .limit(limit)
                 .map(queue -> new Stored<>(
                         queue.queue().toString(), request(queue.settings()), Long.toString(queue.version())))
                 .toList();
@@ -61,16 +62,22 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
     @Override
     public DefineQueueRequest resolve(String name, DefineQueueRequest requested, @Nullable DefineQueueRequest current) {
         var queue = RequestInput.name(QueueName::new, name);
-        int shards =
-                current != null && current.shards() instanceof Integer count ? count : QueueSettings.DEFAULT.shards();
-        var settings = requested.parse(shardRouter.groupCount(), shards);
-        if (current != null && settings.shards() != shards) {
-            throw new ProblemException(QueueProblems.refused(queue, Reason.SHARDS_FIXED));
+        if (requested.session() != null) {
+            throw ProblemException.badRequest("a definitions file cannot have temporary queues; omit \"session\"");
+        }
+        // Temporary queues are not listed, so they have no current settings.
+        var known = shardRouter.known(queue);
+        var settings = requested.parse(
+                shardRouter.groupCount(), (known == null ? QueueSettings.DEFAULT : known.settings()).shards());
+        var fixed = known == null ? null : QueueCatalogMachine.changedFixedSetting(known.settings(), settings);
+        if (fixed != null) {
+            throw new ProblemException(QueueProblems.refused(queue, fixed));
         }
         return request(settings);
     }
 
     private static DefineQueueRequest request(QueueSettings settings) {
+        var subscription = settings.subscription();
         return new DefineQueueRequest(
                 settings.shards(),
                 Bounds.duration(settings.visibilityMillis()),
@@ -86,6 +93,13 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
                 settings.inFlightMax(),
                 RequestInput.word(settings.onFailure()),
                 Bounds.duration(settings.deadMillis()),
-                RequestInput.word(settings.deduplicationMode()));
+                RequestInput.word(settings.deduplicationMode()),
+                subscription == null ? null : subscription.topic().value(),
+                subscription == null ? null : subscription.match(),
+                subscription == null ? null : RequestInput.word(subscription.whenFull()),
+                null,
+                settings.hasOrderedGroups() ? null : settings.groupConcurrency(),
+                RateRequest.of(settings.rate()),
+                RateRequest.of(settings.groupRate()));
     }
 }

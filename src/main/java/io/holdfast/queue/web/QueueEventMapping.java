@@ -52,7 +52,7 @@ final class QueueEventMapping implements EventMapping {
         return switch (event) {
             case QueueCatalogEvent.Defined(var queue, long version, boolean created) ->
                 of(created ? "queue.created" : "queue.changed", queue).with("version", Long.toString(version));
-            case QueueCatalogEvent.Deleted(var queue, long birth) ->
+            case QueueCatalogEvent.Deleted(var queue, long birth, var _) ->
                 of("queue.deleted", queue).with("birth", Long.toString(birth));
         };
     }

@@ -1,11 +1,13 @@
 package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.web.QueueSummaries.SummaryView;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON responses about queues and their settings. */
@@ -44,6 +46,21 @@ final class QueueResponses {
 
             @Schema(description = "0 for no limit") long keepDeadMillis,
 
+            @Schema(description = "The topic of a subscription") @Nullable
+            String topic,
+
+            @Nullable List<String> match,
+            @Nullable String whenFull,
+
+            @Schema(description = "The session of a temporary queue") @Nullable
+            String session,
+
+            @Schema(description = "Absent if groups are ordered") @Nullable
+            Integer groupConcurrency,
+
+            @Nullable RateView rate,
+            @Nullable RateView groupRate,
+
             @Schema(
                     description = "Shards that could not be reached; they get the settings later, and a new shard"
                             + " accepts no messages until then")
@@ -59,6 +76,7 @@ final class QueueResponses {
 
         static QueueView of(QueueDefinition queue, @Nullable List<Integer> pending, @Nullable SummaryView stats) {
             var settings = queue.settings();
+            var subscription = settings.subscription();
             return new QueueView(
                     queue.queue().value(),
                     Long.toString(queue.version()),
@@ -78,8 +96,24 @@ final class QueueResponses {
                     settings.inFlightMax(),
                     RequestInput.word(settings.onFailure()),
                     settings.deadMillis(),
+                    subscription == null ? null : subscription.topic().value(),
+                    subscription == null ? null : subscription.match(),
+                    subscription == null ? null : RequestInput.word(subscription.whenFull()),
+                    Objects.toString(settings.session(), null),
+                    settings.hasOrderedGroups() ? null : settings.groupConcurrency(),
+                    RateView.of(settings.rate()),
+                    RateView.of(settings.groupRate()),
                     pending,
                     stats);
+        }
+    }
+
+    /** A limit on deliveries. */
+    @Schema(name = "Rate")
+    record RateView(int count, long perMillis, int burst) {
+
+        static @Nullable RateView of(@Nullable DeliveryRate rate) {
+            return rate == null ? null : new RateView(rate.count(), rate.perMillis(), rate.burst());
         }
     }
 

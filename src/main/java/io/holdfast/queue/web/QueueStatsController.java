@@ -58,7 +58,7 @@ class QueueStatsController {
             it grows when consumers fall behind.""")
     StatsView stats(@PathVariable String queue) {
         var found = shardRouter.existing(queue);
-        var replies = shardRouter.each(ShardRouter.of(found), this::ask);
+        var replies = shardRouter.each(ShardRouter.of(found), shard -> ask(found, shard));
         var seen = new ArrayList<ShardStatus>();
         var unavailable = new ArrayList<Integer>();
         for (var reply : replies) {
@@ -74,10 +74,10 @@ class QueueStatsController {
         return StatsView.of(queue, seen, waiters.waiting().getOrDefault(found.queue(), 0), List.copyOf(unavailable));
     }
 
-    private ShardReply ask(Shard shard) {
+    private ShardReply ask(QueueDefinition queue, Shard shard) {
         try {
-            var group = shardRouter.groupOf(shard);
-            var view = shardRouter.ask(new OfShard(shard));
+            var group = shardRouter.groupOf(queue, shard);
+            var view = group.ask(new OfShard(shard));
             var leader = group.leader();
             var name = leader == null ? null : leader.node();
             return new ShardReply(shard, new ShardStatus(shard.number(), group.name(), name, view), null);
@@ -88,8 +88,8 @@ class QueueStatsController {
 
     @GetMapping("/groups")
     @Operation(operationId = "listQueueGroups", summary = "List the message groups of a queue", description = """
-            Groups that have messages, ordered by name and paginated. A group is blocked while one of its messages \
-            is in flight or waits for its next attempt.""")
+            Groups that have messages, ordered by name and paginated. If a group is blocked, `waitReason` has the \
+            cause. A page can be short, even empty, without being the last.""")
     GroupPageView groups(
             @PathVariable String queue,
             @Parameter(description = "Maximum number of rows per page: 1 to 100, by default 100")
@@ -118,21 +118,33 @@ class QueueStatsController {
         var inquiries = ShardRouter.of(queue).stream()
                 .map(shard -> RequestInput.valid(() -> new Groups(shard, after, limit)))
                 .toList();
-        var pages = shardRouter.each(inquiries, shardRouter::ask);
+        var pages = shardRouter.each(inquiries, inquiry -> shardRouter.ask(queue, inquiry));
         var all = new ArrayList<GroupView>();
         for (int shard = 0; shard < pages.size(); shard++) {
             for (var group : pages.get(shard).groups()) {
                 all.add(view(shard, group));
             }
         }
+        // A shard also stops after scanning many groups that have only dead letters.
+        var scannedTo =
+                pages.stream().filter(GroupViews::more).map(GroupViews::next).min(Comparator.naturalOrder());
+        scannedTo.ifPresent(last -> all.removeIf(group -> group.group().compareTo(last) > 0));
         all.sort(Comparator.comparing(GroupView::group));
         var shown = List.copyOf(all.subList(0, Math.min(limit, all.size())));
-        boolean goesOn = shown.size() < all.size() || pages.stream().anyMatch(GroupViews::more);
         return new GroupPageView(
-                shown, goesOn ? Page.cursorAfter(shown.getLast().group()) : null);
+                shown,
+                Page.cursorAfter(shown.size() < all.size() ? shown.getLast().group() : scannedTo.orElse(null)));
     }
 
     private static GroupView view(int shard, QueueQueryResult.GroupView group) {
-        return new GroupView(group.group(), group.ready(), group.inFlight(), group.delayed(), group.blocked(), shard);
+        return new GroupView(
+                group.group(),
+                group.ready(),
+                group.inFlight(),
+                group.delayed(),
+                group.blocked(),
+                shard,
+                WaitFields.reason(group.waiting()),
+                WaitFields.millis(group.waiting()));
     }
 }

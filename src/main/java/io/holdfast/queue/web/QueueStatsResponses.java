@@ -2,12 +2,14 @@ package io.holdfast.queue.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.queue.QueueQueryResult.Counts;
+import io.holdfast.queue.QueueQueryResult.Flow;
 import io.holdfast.queue.QueueQueryResult.RedriveView;
 import io.holdfast.queue.QueueQueryResult.ShardView;
 import io.holdfast.queue.service.MessageId;
 import io.holdfast.queue.service.QueuePurge;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,10 @@ final class QueueStatsResponses {
             long purged,
 
             @Schema(description = "Dead letters that were deleted after `keepDead`")
-            long deadExpired) {
+            long deadExpired,
+
+            @Schema(description = "Publications that the subscription missed because it was full or paused")
+            long skipped) {
 
         static CountsView of(List<Counts> all) {
             return new CountsView(
@@ -63,7 +68,8 @@ final class QueueStatsResponses {
                     sum(all, Counts::redriven),
                     sum(all, Counts::cancelled),
                     sum(all, Counts::purged),
-                    sum(all, Counts::deadExpired));
+                    sum(all, Counts::deadExpired),
+                    sum(all, Counts::skipped));
         }
 
         private static long sum(List<Counts> all, ToLongFunction<Counts> count) {
@@ -108,6 +114,7 @@ final class QueueStatsResponses {
 
     /** The statistics of a queue. */
     @Schema(name = "QueueStats")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record StatsView(
             String queue,
 
@@ -134,6 +141,21 @@ final class QueueStatsResponses {
             @Schema(description = "Message groups from which no message can be received now")
             long blockedGroups,
 
+            @Schema(description = "Message groups that wait only for their rate")
+            long throttledGroups,
+
+            @Schema(
+                    description =
+                            "Messages that are in flight, or could be without rates; absent while a shard is unavailable")
+            @Nullable
+            Long runnable,
+
+            @Schema(description = "Ids in the deduplication window")
+            long deduplicationIds,
+
+            @Schema(description = "Why no shard delivers: paused, in-flight-limit or rate") @Nullable
+            String waitReason,
+
             boolean sendingPaused,
             boolean receivingPaused,
 
@@ -151,6 +173,10 @@ final class QueueStatsResponses {
 
         static StatsView of(String queue, List<ShardStatus> seen, long waiters, List<Integer> unavailable) {
             var all = seen.stream().map(ShardStatus::view).toList();
+            var flows =
+                    all.stream().map(ShardView::flow).filter(Objects::nonNull).toList();
+            boolean isComplete = unavailable.isEmpty() && flows.size() == all.size();
+            boolean isClosed = isComplete && flows.stream().allMatch(flow -> flow.waiting() != null);
             return new StatsView(
                     queue,
                     sum(all, ShardView::ready),
@@ -162,6 +188,10 @@ final class QueueStatsResponses {
                     most(all, ShardView::oldestInFlightMillis),
                     sum(all, ShardView::groups),
                     sum(all, ShardView::blockedGroups),
+                    flows.stream().mapToLong(Flow::throttledGroups).sum(),
+                    isComplete ? flows.stream().mapToLong(Flow::runnable).sum() : null,
+                    flows.stream().mapToLong(Flow::deduplicationIds).sum(),
+                    isClosed ? WaitFields.reason(flows.getFirst().waiting()) : null,
                     any(all, ShardView::sendingPaused),
                     any(all, ShardView::receivingPaused),
                     most(all, ShardView::pauseEndsMillis),
@@ -186,6 +216,7 @@ final class QueueStatsResponses {
 
     /** A message group. */
     @Schema(name = "QueueGroup")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record GroupView(
             String group,
             long ready,
@@ -195,7 +226,13 @@ final class QueueStatsResponses {
             @Schema(description = "Whether delivery from the group is currently blocked")
             boolean blocked,
 
-            int shard) {}
+            int shard,
+
+            @Schema(description = WaitFields.REASON) @Nullable
+            String waitReason,
+
+            @Schema(description = WaitFields.MILLIS) @Nullable
+            Long waitMillis) {}
 
     /** A page of message groups. */
     @Schema(name = "QueueGroupPage")

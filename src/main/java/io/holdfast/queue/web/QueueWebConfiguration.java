@@ -22,6 +22,8 @@ import io.holdfast.queue.web.QueueStatsResponses.PurgedView;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStartedView;
 import io.holdfast.queue.web.QueueStatsResponses.RedriveStatusView;
 import io.holdfast.queue.web.QueueStatsResponses.StatsView;
+import io.holdfast.queue.web.TopicResponses.PublicationView;
+import io.holdfast.queue.web.TopicResponses.PublishBatchView;
 import io.holdfast.web.Api;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
@@ -35,6 +37,9 @@ class QueueWebConfiguration {
 
     /** Size limit of a batch request, with room for JSON and base64 around the payloads. */
     private static final int BATCH_BYTES_MAX = 3 << 20;
+
+    /** Leaves 10 KB for each reason, which is truncated after it was read. */
+    private static final int SETTLE_BYTES_MAX = 1 << 20;
 
     @Bean
     QueueCatalogPrimitive queueCatalogPrimitive() {
@@ -51,6 +56,19 @@ class QueueWebConfiguration {
     AnyNodeCollection queuePaths() {
         return new AnyNodeCollection(
                 Api.V1 + "/queues",
+                Map.of(
+                        "messages",
+                        QueueLimits.PAYLOAD_BYTES_MAX,
+                        "messages/batch",
+                        BATCH_BYTES_MAX,
+                        "settle",
+                        SETTLE_BYTES_MAX));
+    }
+
+    @Bean
+    AnyNodeCollection topicPaths() {
+        return new AnyNodeCollection(
+                Api.V1 + "/topics",
                 Map.of("messages", QueueLimits.PAYLOAD_BYTES_MAX, "messages/batch", BATCH_BYTES_MAX));
     }
 
@@ -67,6 +85,8 @@ class QueueWebConfiguration {
                 OperationDocs.of("acknowledgeMessage").common().anywhere(),
                 OperationDocs.of("sendMessages", BatchView.class).anywhere(),
                 OperationDocs.of("settleMessages", SettledView.class).anywhere(),
+                OperationDocs.of("publishMessage", PublicationView.class).anywhere(),
+                OperationDocs.of("publishMessages", PublishBatchView.class).anywhere(),
                 OperationDocs.of("getQueue", QueueView.class),
                 OperationDocs.of("listQueues", QueuePageView.class),
                 OperationDocs.of("deleteQueue", DeletedView.class).removes(),

@@ -118,7 +118,7 @@ class ReceiveController {
             `releases` returns it without a failure; `extends` hides it for longer; `dead` makes it a dead letter at \
             once. The outcome for each receipt is `done`, `already` if it was already settled in the same way, or \
             `stale` if the message was delivered again or no longer exists; `invalid` if it is not a receipt of this \
-            queue. With `receive` the next messages come in the same round trip, and `Prefer` applies as to a \
+            queue, or has an invalid value. With `receive` the next messages come in the same round trip, and `Prefer` applies as to a \
             receive. Up to 100 receipts.""")
     @Nullable
     ResponseEntity<Object> settle(

@@ -92,7 +92,8 @@ class RedriveController {
         }
         for (var dataGroupReply : shardRouter.each(
                 commands,
-                command -> shardRouter.submit(mutation, "v" + command.shard().number(), command))) {
+                command -> shardRouter.submit(
+                        found, mutation, "v" + command.shard().number(), command))) {
             if (dataGroupReply.result() instanceof Refused(var reason)) {
                 return mutation.refuse(QueueProblems.refused(found.queue(), reason));
             }
@@ -118,7 +119,7 @@ class RedriveController {
     /** The running tasks and their progress in each shard; at most one, unless two started at the same time. */
     private Map<String, List<RedriveView>> tasks(QueueDefinition queue) {
         var tasks = new TreeMap<String, List<RedriveView>>();
-        for (var view : shardRouter.each(ShardRouter.of(queue), shard -> shardRouter.ask(new OfShard(shard)))) {
+        for (var view : shardRouter.each(ShardRouter.of(queue), shard -> shardRouter.ask(queue, new OfShard(shard)))) {
             var redrive = view.redrive();
             if (redrive != null) {
                 tasks.computeIfAbsent(redrive.task(), _ -> new ArrayList<>()).add(redrive);
@@ -153,7 +154,7 @@ class RedriveController {
         var parts = new ArrayList<RedriveView>();
         boolean running = false;
         boolean cancelled = false;
-        for (var view : shardRouter.each(ShardRouter.of(queue), shard -> shardRouter.ask(new OfShard(shard)))) {
+        for (var view : shardRouter.each(ShardRouter.of(queue), shard -> shardRouter.ask(queue, new OfShard(shard)))) {
             var current = view.redrive();
             var ended = view.lastRedrive();
             if (current != null && current.task().equals(task)) {
@@ -183,7 +184,8 @@ class RedriveController {
         for (var task : tasks.keySet()) {
             var unused = shardRouter.each(
                     ShardRouter.of(found),
-                    shard -> shardRouter.submit(mutation, "c" + shard.number() + task, new CancelRedrive(shard, task)));
+                    shard -> shardRouter.submit(
+                            found, mutation, "c" + shard.number() + task, new CancelRedrive(shard, task)));
         }
         var first = tasks.entrySet().iterator().next();
         return ResponseEntity.ok(RedriveStatusView.of(first.getKey(), first.getValue(), "CANCELLED"));

@@ -9,6 +9,7 @@ import io.holdfast.queue.service.MessageSettler.Decision;
 import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ record SettleRequest(
         List<DeadRequest> dead,
 
         @Schema(description = "Options to receive the next messages in the same round trip") @Nullable
-        ReceiveRequest receive) {
+        ReceiveRequest receive)
+        implements JsonInput.Itemized {
 
     /** A message that failed. */
     @Schema(name = "FailRequest")
@@ -46,7 +48,10 @@ record SettleRequest(
             @Nullable
             String delay,
 
-            @Schema(description = "The reason, shown with the message", example = "no route to host") @Nullable
+            @Schema(
+                    description = "The reason, shown with the message; truncated to 256 characters",
+                    example = "no route to host")
+            @Nullable
             String reason) {
 
         static final FailRequest DEFAULT = new FailRequest(null, null, null);
@@ -108,7 +113,7 @@ record SettleRequest(
             @Schema(description = "The receipt; omitted if it is in the path") @Nullable
             String receipt,
 
-            @Schema(description = "The reason", example = "not an order") @Nullable
+            @Schema(description = "The reason; truncated to 256 characters", example = "not an order") @Nullable
             String reason) {
 
         static final DeadRequest DEFAULT = new DeadRequest(null, null);
@@ -125,14 +130,24 @@ record SettleRequest(
     /**
      * A decision with the text of its receipt.
      *
-     * @param decision null if the text is not a receipt of the queue
+     * @param decision null if the item is invalid
+     * @param flaw why the item is invalid
      */
-    record Named(String receipt, @Nullable Decision decision) {
+    record Named(
+            String receipt,
+            @Nullable Decision decision,
+            @Nullable String flaw) {
 
         private static Named of(@Nullable String given, int shards, Function<MessageReceipt, Decision> decision) {
-            var text = RequestInput.required("receipt", given);
-            var receipt = MessageReceipt.read(text);
-            return new Named(text, receipt == null || receipt.shard() >= shards ? null : decision.apply(receipt));
+            var text = given == null ? "" : given;
+            try {
+                var receipt = MessageReceipt.parse(RequestInput.required("receipt", given));
+                return receipt.shard() < shards
+                        ? new Named(text, decision.apply(receipt), null)
+                        : new Named(text, null, "the receipt belongs to another queue");
+            } catch (ProblemException e) {
+                return new Named(text, null, e.problem().detail());
+            }
         }
     }
 

@@ -30,6 +30,13 @@ final class ProposalQueue {
     static final int OWN_BYTES_MAX = 1_024;
     static final int ENTRY_REQUESTS_MAX = 256;
     static final int ENTRY_BYTES_MAX = 256 * 1_024;
+
+    /** Bounds the time to apply an entry whose commands multiply their content. */
+    static final int ENTRY_COPIED_BYTES_MAX = 4 << 20;
+
+    /** Bounds the disk space that admitted requests of that kind are yet to use. */
+    static final int COPIED_BYTES_MAX = 128 << 20;
+
     static final int IN_FLIGHT_MAX = 4;
     static final int LONG_LINK_IN_FLIGHT_MAX = 16;
     static final int PIPELINE_REQUESTS_MIN = 128;
@@ -47,6 +54,7 @@ final class ProposalQueue {
     private final BatchLinger linger;
     private volatile long pipelineNanos;
     private long bytes;
+    private long copiedBytes;
     private boolean lingering;
     private boolean closed;
     /** Entries complete in the order in which they were started. */
@@ -91,7 +99,7 @@ final class ProposalQueue {
             }
             for (var proposal : proposals) {
                 waiting.addLast(proposal);
-                bytes += proposal.bytes().length;
+                count(proposal, 1);
             }
             signalIfDue();
             return true;
@@ -100,12 +108,24 @@ final class ProposalQueue {
         }
     }
 
+    private void count(ProposalBatch.Proposal proposal, long sign) {
+        bytes += sign * proposal.bytes().length;
+        copiedBytes += sign * copiedBytes(proposal);
+    }
+
+    private static long copiedBytes(ProposalBatch.Proposal proposal) {
+        return proposal.request().command().copiedBytes();
+    }
+
     private boolean hasRoom(ProposalBatch.Proposal proposal) {
         int length = proposal.bytes().length;
         boolean isOwn = proposal.request().key() == null && length <= OWN_BYTES_MAX;
         return isOwn
                 ? waiting.size() < REQUESTS_MAX + OWN_MAX
-                : waiting.size() < REQUESTS_MAX && bytes + length <= BYTES_MAX && !isBehind(proposal.arrivedNanos());
+                : waiting.size() < REQUESTS_MAX
+                        && bytes + length <= BYTES_MAX
+                        && copiedBytes + copiedBytes(proposal) <= COPIED_BYTES_MAX
+                        && !isBehind(proposal.arrivedNanos());
     }
 
     /**
@@ -226,7 +246,7 @@ final class ProposalQueue {
             if (!waiting.remove(proposal)) {
                 return false;
             }
-            bytes -= proposal.bytes().length;
+            count(proposal, -1);
             return true;
         } finally {
             lock.unlock();
@@ -275,9 +295,11 @@ final class ProposalQueue {
     private List<ProposalBatch.Proposal> takeEntry() {
         var entry = new ArrayList<ProposalBatch.Proposal>(Math.min(waiting.size(), ENTRY_REQUESTS_MAX));
         long size = 0;
+        long copied = 0;
         while (!waiting.isEmpty() && entry.size() < ENTRY_REQUESTS_MAX) {
             size += waiting.getFirst().bytes().length;
-            if (size > ENTRY_BYTES_MAX && !entry.isEmpty()) {
+            copied += copiedBytes(waiting.getFirst());
+            if ((size > ENTRY_BYTES_MAX || copied > ENTRY_COPIED_BYTES_MAX) && !entry.isEmpty()) {
                 break;
             }
             entry.add(take());
@@ -287,7 +309,7 @@ final class ProposalQueue {
 
     private ProposalBatch.Proposal take() {
         var first = waiting.removeFirst();
-        bytes -= first.bytes().length;
+        count(first, -1);
         return first;
     }
 }

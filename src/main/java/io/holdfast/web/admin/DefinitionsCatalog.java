@@ -118,14 +118,22 @@ final class DefinitionsCatalog {
         var settings = differing(resolved, kind.defaults());
         var differences = new ArrayList<Difference>();
         if (stored == null) {
-            settings.forEach((setting, value) -> differences.add(new Difference(setting, null, value.toString())));
+            settings.forEach((setting, value) -> differences.add(new Difference(setting, null, text(value))));
             return new Change(Action.CREATE, kind.kind(), name, null, settings, differences);
         }
         var before = mapper.convertValue(stored.settings(), FIELDS);
         differing(resolved, stored.settings())
-                .forEach((setting, value) -> differences.add(
-                        new Difference(setting, String.valueOf(before.get(setting)), value.toString())));
+                .forEach((setting, value) ->
+                        differences.add(new Difference(setting, text(before.get(setting)), text(value))));
         return new Change(Action.UPDATE, kind.kind(), name, stored.version(), settings, differences);
+    }
+
+    private String text(@Nullable Object setting) {
+        return switch (setting) {
+            case null -> "none";
+            case Map<?, ?> _, List<?> _ -> mapper.writeValueAsString(setting);
+            default -> setting.toString();
+        };
     }
 
     private <S> S resolve(DefinitionKind<S> kind, String name, Object requested, @Nullable S current) {

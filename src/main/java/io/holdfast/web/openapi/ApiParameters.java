@@ -26,6 +26,7 @@ final class ApiParameters {
 
     private static final List<NameVariable> NAME_VARIABLES = List.of(
             new NameVariable("queues", "queue", "The queue", "jobs"),
+            new NameVariable("topics", "topic", "The topic", "orders"),
             new NameVariable("caches", "cache", "The cache", "users"),
             new NameVariable("semaphores", "name", "The semaphore", "db"),
             new NameVariable("locks", "name", "The lock", "demo"),

@@ -25,7 +25,7 @@ public record AnyNodeCollection(String collection, Map<String, Integer> bodyMax)
         var rest = path.substring(path.indexOf('/', collection.length() + 1) + 1);
         var exact = bodyMax.get(rest);
         if (exact != null) {
-            return exact;
+            return Math.max(exact, usual);
         }
         return bodyMax.getOrDefault(rest.substring(0, rest.indexOf('/') + 1), usual);
     }

@@ -26,6 +26,10 @@ public final class BufferedRequestReader {
     private static final Pattern CONDITION = Pattern.compile("\\s*lock=(.*);\\s*token=([^;]*?)\\s*");
 
     private static final int PIECE_BYTES = 16 * 1_024;
+    private static final String LOCK_BATCH_PATH = Api.V1 + "/locks/batch";
+
+    /** Fits a full batch whose names and texts have the maximum length and are escaped. */
+    private static final int LOCK_BATCH_BYTES_MAX = 2 << 20;
 
     private final int bodyMax;
     private final RandomIds randomIds;
@@ -60,7 +64,11 @@ public final class BufferedRequestReader {
                         true);
             }
         }
-        int limit = path.equals(DefinitionKind.PLAN_PATH) ? DefinitionKind.FILE_BYTES_MAX : bodyMax;
+        int limit = switch (path) {
+            case DefinitionKind.PLAN_PATH -> DefinitionKind.FILE_BYTES_MAX;
+            case LOCK_BATCH_PATH -> Math.max(bodyMax, LOCK_BATCH_BYTES_MAX);
+            default -> bodyMax;
+        };
         return new BufferedRequest(request, verified(request, body(request, limit, share)), key, guard);
     }
 

@@ -22,7 +22,7 @@ import org.springframework.web.servlet.HandlerMapping;
 final class TracingValve extends ValveBase {
 
     /** The path variables that are recorded. The others, such as cache keys and receipts, may be confidential. */
-    private static final List<String> RESOURCE_VARIABLES = List.of("name", "queue", "cache");
+    private static final List<String> RESOURCE_VARIABLES = List.of("name", "queue", "topic", "cache");
 
     private final OtlpExport tracing;
 

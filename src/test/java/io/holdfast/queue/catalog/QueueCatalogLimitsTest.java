@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.holdfast.core.Command;
+import io.holdfast.core.Quota;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.queue.QueueName;
@@ -14,6 +16,7 @@ import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
 import io.holdfast.queue.catalog.QueueCatalogResult.Reason;
 import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 class QueueCatalogLimitsTest {
@@ -58,5 +61,27 @@ class QueueCatalogLimitsTest {
         assertThat(machine.uses(new SessionId(0, 1))).isFalse();
         assertThat(machine.sessionEnded(Stamp.ZERO, new SessionId(0, 1))).isEmpty();
         assertThat(machine.timePassed(Stamp.ZERO)).isEmpty();
+    }
+
+    @Test
+    void principalAtItsQuotaStopsNoOtherAndCanStillChangeItsQueues() {
+        var machine = new QueueCatalogMachine();
+        BiFunction<String, String, QueueCatalogResult> define = (principal, queue) -> machine.apply(
+                        new Stamp(1, 0),
+                        new Define(
+                                new QueueName(queue),
+                                QueueSettings.DEFAULT,
+                                Command.ANY_VERSION,
+                                new Quota(principal, 1)))
+                .result();
+        assertThat(define.apply("a", "a1")).isInstanceOf(QueueCatalogResult.Defined.class);
+
+        assertThat(define.apply("a", "a2")).isEqualTo(new QueueCatalogResult.Refused(QueueCatalogResult.Reason.QUOTA));
+        assertThat(define.apply("a", "a1")).isInstanceOf(QueueCatalogResult.Defined.class);
+        assertThat(define.apply("b", "b1")).isInstanceOf(QueueCatalogResult.Defined.class);
+        assertThat(machine.growsBy(new Define(new QueueName("a1"), QueueSettings.DEFAULT, Command.ANY_VERSION)))
+                .isFalse();
+        assertThat(machine.growsBy(new Define(new QueueName("a2"), QueueSettings.DEFAULT, Command.ANY_VERSION)))
+                .isTrue();
     }
 }

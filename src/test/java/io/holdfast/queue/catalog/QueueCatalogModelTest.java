@@ -26,7 +26,7 @@ class QueueCatalogModelTest extends CatalogModel<QueueCatalogCommand, QueueName,
 
     @Override
     protected QueueDefinition row(Definition it) {
-        return new QueueDefinition(name(it.name()), settings(it), it.birth(), it.version());
+        return new QueueDefinition(name(it.name()), settings(it), it.birth(), it.version(), null);
     }
 
     @Override
@@ -61,12 +61,12 @@ class QueueCatalogModelTest extends CatalogModel<QueueCatalogCommand, QueueName,
 
     @Override
     protected Result deleted(Definition it) {
-        return new Deleted(it.birth(), 1 + it.fixed());
+        return new Deleted(it.birth(), 1 + it.fixed(), null);
     }
 
     @Override
     protected Event deletedEvent(Definition it) {
-        return new QueueCatalogEvent.Deleted(name(it.name()), it.birth());
+        return new QueueCatalogEvent.Deleted(name(it.name()), it.birth(), null);
     }
 
     private static QueueSettings settings(Definition it) {

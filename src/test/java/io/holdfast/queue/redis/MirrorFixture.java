@@ -19,6 +19,7 @@ import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueResult.Sent;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class MirrorFixture implements AutoCloseable {
 
     static final Shard JOBS = new Shard(new QueueName("jobs"), 0);
+
+    static final MirrorStream STREAM = new MirrorStream(JOBS, null);
 
     final InMemoryCoordinationGroup consensus;
     final ReplicaDataGroups groups = new ReplicaDataGroups(2, List.of(QueuePrimitive.QUEUES));
@@ -103,7 +107,12 @@ final class MirrorFixture implements AutoCloseable {
 
     ReplicaDataGroups.InMemory group(Shard shard) {
         var table = SlotTable.striped(groups.count());
-        return groups.group(table.group(HashSlots.of(shard.queue().value(), shard.number())));
+        return groups.group(table.group(HashSlots.of(shard.placementKey(topic()), shard.number())));
+    }
+
+    private @Nullable TopicName topic() {
+        var queue = consensus.readLocal(CATALOG, (catalog, _) -> catalog.find(JOBS.queue()));
+        return queue == null ? null : queue.settings().topic();
     }
 
     /** Sends a message and returns its number. */
@@ -122,7 +131,9 @@ final class MirrorFixture implements AutoCloseable {
 
     /** The numbers of the messages in the mirror. */
     List<Long> mirrored() {
-        return store.read(JOBS, 0, 10_000).stream().map(MirrorRow::number).toList();
+        return store.read(new MirrorStream(JOBS, topic()), 0, 10_000).stream()
+                .map(MirrorRow::number)
+                .toList();
     }
 
     @Override

@@ -1,24 +1,31 @@
 package io.holdfast.queue.redis;
 
 import static io.holdfast.queue.redis.MirrorFixture.JOBS;
+import static io.holdfast.queue.redis.MirrorFixture.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.QueueMirrorControl.Refusal;
 import io.holdfast.cluster.QueueMirrorControl.State;
+import io.holdfast.core.Command;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Cancel;
 import io.holdfast.queue.QueueCommand.Drop;
 import io.holdfast.queue.QueueCommand.Purge;
 import io.holdfast.queue.QueueQuery.OfShard;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
@@ -30,12 +37,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the mirror with a real Redis, failures of Redis and of the cluster included. */
 @NeedsRedis
@@ -186,8 +195,8 @@ class MirrorTest {
         var fourth = cluster.send(newMessage("fourth"));
         var row = MirrorRow.of(cluster.messages().getLast(), payload("fourth"), 0);
 
-        assertThat(cluster.store.add(JOBS, numbers.getLast(), List.of(row))).isEqualTo(fourth);
-        assertThat(cluster.store.add(JOBS, numbers.getLast(), List.of(row))).isEqualTo(fourth);
+        assertThat(cluster.store.add(STREAM, numbers.getLast(), List.of(row))).isEqualTo(fourth);
+        assertThat(cluster.store.add(STREAM, numbers.getLast(), List.of(row))).isEqualTo(fourth);
         cluster.mirror();
 
         numbers.add(fourth);
@@ -323,7 +332,7 @@ class MirrorTest {
         Eventually.until(() -> !cluster.worker.view().restored().failure().isEmpty());
         cluster.define(QueueSettings.DEFAULT);
         send(120);
-        cluster.store.putProgress(JOBS, numbers.get(119));
+        cluster.store.putProgress(STREAM, numbers.get(119));
 
         restore();
 
@@ -410,7 +419,7 @@ class MirrorTest {
         cluster.mirror();
         numbers.forEach(number -> cluster.ask(new Cancel(JOBS, number)));
 
-        new ShardMirror(JOBS, cluster.store, InstantSource.system()).round(cluster.group(JOBS));
+        new ShardMirror(STREAM, cluster.store, InstantSource.system()).round(cluster.group(JOBS));
 
         assertThat(cluster.mirrored()).isEmpty();
     }
@@ -419,5 +428,62 @@ class MirrorTest {
         try (var client = RedisClient.create("redis://127.0.0.1:" + redis.port())) {
             client.connect().sync().configSet("maxmemory", bytes);
         }
+    }
+
+    @Test
+    void queueRecreatedAsASubscriptionInAnotherGroupIsMirroredAndRestored() {
+        cluster.define(QueueSettings.DEFAULT);
+        send(20);
+        cluster.mirror();
+        var oldGroup = cluster.group(JOBS);
+        var settings = QueueSettings.DEFAULT;
+        for (int i = 0; cluster.group(JOBS).equals(oldGroup); i++) {
+            cluster.consensus.submit(
+                    new Request(null, 0, null, new QueueCatalogCommand.Delete(JOBS.queue(), Command.ANY_VERSION)));
+            settings = SettingsVariant.settings()
+                    .topic("t:" + i)
+                    .concurrency(2)
+                    .rate(DeliveryRate.of(5, 1_000))
+                    .build();
+            cluster.define(settings);
+        }
+        var numbers = send(2);
+
+        cluster.mirror();
+        assertThat(cluster.mirrored()).isEqualTo(numbers);
+        assertThat(cluster.store.read(STREAM, 0, 100)).isEmpty();
+        lose("new");
+        restore();
+
+        assertThat(cluster.messages()).hasSize(2);
+        assertThat(cluster.define(settings).created()).isFalse();
+    }
+
+    @Test
+    void temporaryQueueIsNotMirrored() {
+        var session = new SessionId(1, 1);
+        var settings = SettingsVariant.settings().session(session).build();
+        cluster.ask(new QueueCommand.Configure(JOBS, 1, 1, settings));
+        send(1);
+
+        cluster.mirror();
+        new MirroredQueues(cluster.store, JsonMapper.shared())
+                .write(Map.of(), List.of(new QueueDefinition(JOBS.queue(), settings, 1, 1, null)));
+
+        assertThat(cluster.mirrored()).isEmpty();
+        assertThat(cluster.store.queues()).isEmpty();
+    }
+
+    @Test
+    void defaultsOfLaterSettingsAreOmitted() {
+        cluster.define(QueueSettings.DEFAULT);
+
+        cluster.mirror();
+
+        assertThat(JsonMapper.shared()
+                        .readTree(cluster.store.queues().get("jobs"))
+                        .path("settings")
+                        .size())
+                .isEqualTo(14);
     }
 }

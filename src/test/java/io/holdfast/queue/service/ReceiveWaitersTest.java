@@ -29,7 +29,7 @@ class ReceiveWaitersTest {
     private static final long LONG = TimeUnit.SECONDS.toNanos(20);
 
     private final ReplicaDataGroups groups = new ReplicaDataGroups(1, List.of(QueuePrimitive.QUEUES));
-    private final ReceiveWaiters room = new ReceiveWaiters(_ -> groups.group(0), PLACES);
+    private final ReceiveWaiters room = new ReceiveWaiters(PLACES);
 
     @BeforeEach
     void configure() {
@@ -60,7 +60,7 @@ class ReceiveWaitersTest {
     }
 
     private ReceiveWaiters.Waiter enter() {
-        return room.enter(JOBS, List.of(SHARD));
+        return room.enter(JOBS, Map.of(SHARD, groups.group(0)));
     }
 
     /** How long the waiter slept, in milliseconds. */

@@ -3,13 +3,16 @@ package io.holdfast.queue.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.DataGroup;
+import io.holdfast.core.Command;
 import io.holdfast.core.Request;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.QueueQueryResult.ShardMark;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.queue.catalog.QueueCatalogResult;
@@ -21,6 +24,8 @@ import io.holdfast.web.SwitchableFeatureLevel;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -127,7 +132,7 @@ class ShardReconcilerTest {
 
         reconciler.reconcile(all());
 
-        assertThat(marks()).containsExactly(new ShardMark(new Shard(JOBS, 0), 3, 3, true));
+        assertThat(marks()).containsExactly(new ShardMark(new Shard(JOBS, 0), 3, 3, true, true, null, false));
     }
 
     @Test
@@ -172,5 +177,29 @@ class ShardReconcilerTest {
                         .gauge()
                         .value())
                 .isZero();
+    }
+
+    @Test
+    void queueRecreatedUnderAnotherTopicLeavesItsGroupAndSurvivesLateCleanup() {
+        var topics = IntStream.range(0, 20)
+                .mapToObj(i -> new TopicName("t" + i))
+                .collect(Collectors.toMap(shardRouter::groupOf, TopicName::value, (first, _) -> first));
+        subscribe(topics.get(groups.group(0)));
+        var deleted = (QueueCatalogResult.Deleted) ask(new QueueCatalogCommand.Delete(JOBS, Command.ANY_VERSION));
+
+        subscribe(topics.get(groups.group(1)));
+        assertThat(marks(0)).isEmpty();
+        assertThat(marks(1)).hasSize(1);
+
+        ask(new QueueCatalogCommand.Delete(JOBS, Command.ANY_VERSION));
+        subscribe(topics.get(groups.group(0)));
+        shardRouter.drop(JOBS, deleted);
+        assertThat(marks()).hasSize(1).isEqualTo(marks(0));
+    }
+
+    private void subscribe(String topic) {
+        ask(new QueueCatalogCommand.Define(
+                JOBS, SettingsVariant.settings().topic(topic).build(), Command.ANY_VERSION));
+        reconciler.reconcile(all());
     }
 }

@@ -7,10 +7,13 @@ import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueEvent;
 import io.holdfast.queue.QueueQueryResult;
+import io.holdfast.queue.QueueQueryResult.Flow;
 import io.holdfast.queue.QueueQueryResult.MessageView;
+import io.holdfast.queue.QueueQueryResult.Waiting;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Delivered;
@@ -24,6 +27,7 @@ import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.WaitReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,11 +115,19 @@ final class NaiveShard {
     final ShardCounters shardCounters = new ShardCounters();
     boolean groupsTurn;
     boolean revised;
+    boolean extended;
+
+    @Nullable
+    NaiveRate rate;
+
+    final Map<String, NaiveRate> groupRates = new TreeMap<>();
+    final Map<String, Integer> offered = new TreeMap<>();
     final Map<String, Message> pendingIds = new TreeMap<>();
     QueueQueryResult.@Nullable EndedRedrive lastRedrive;
     boolean sendingPaused;
     boolean receivingPaused;
-    long pauseEnds = NEVER;
+    long sendPauseEnds = NEVER;
+    long receivePauseEnds = NEVER;
 
     @Nullable
     Task task;
@@ -141,7 +153,7 @@ final class NaiveShard {
 
     void announce() {
         boolean wasOpen = open;
-        open = !receivingPaused && count(MessageState.IN_FLIGHT) < share(settings.inFlightMax());
+        open = !receivingPaused && !isThrottled() && count(MessageState.IN_FLIGHT) < share(settings.inFlightMax());
         int more = wasOpen ? Math.min(fresh, claimable()) : claimable();
         fresh = 0;
         if (open && more > 0) {
@@ -178,7 +190,7 @@ final class NaiveShard {
     }
 
     int claimable() {
-        return ring.size()
+        return ring.stream().mapToInt(this::places).sum()
                 + (int) all(message -> message.state == MessageState.READY && message.group == null)
                         .count();
     }
@@ -200,17 +212,48 @@ final class NaiveShard {
         return behind ? null : ready;
     }
 
+    int places(String group) {
+        if (doomed.contains(group) || first(group) == null) {
+            return 0;
+        }
+        int free = Math.max(1, settings.groupConcurrency()) - count(group, MessageState.IN_FLIGHT);
+        return Math.clamp(free, 0, count(group, MessageState.READY));
+    }
+
+    private int count(String group, MessageState state) {
+        return (int) all(message -> message.state == state && group.equals(message.group))
+                .count();
+    }
+
+    boolean isThrottled() {
+        return rate != null && rate.exhausted;
+    }
+
+    boolean isThrottled(String group) {
+        return groupRates.containsKey(group) && groupRates.get(group).exhausted;
+    }
+
+    private void charge(@Nullable String group) {
+        if (settings.rate() != null) {
+            rate = rate == null ? new NaiveRate(settings.rate()) : rate;
+            rate.take(at.millis());
+        }
+        if (settings.groupRate() != null && group != null) {
+            groupRates
+                    .computeIfAbsent(group, _ -> new NaiveRate(settings.groupRate()))
+                    .take(at.millis());
+        }
+    }
+
     void refresh(@Nullable String group) {
         if (group == null) {
             return;
         }
-        boolean busy = all(message -> message.state == MessageState.IN_FLIGHT && group.equals(message.group))
-                .findAny()
-                .isPresent();
-        boolean waits = !busy && !doomed.contains(group) && first(group) != null;
+        boolean waits = places(group) > 0 && !isThrottled(group);
+        fresh += waits ? Math.max(0, places(group) - offered.getOrDefault(group, 0)) : 0;
+        offered.put(group, waits ? places(group) : 0);
         if (waits && !ring.contains(group)) {
             ring.add(group);
-            fresh++;
         } else if (!waits) {
             ring.remove(group);
         }
@@ -312,42 +355,64 @@ final class NaiveShard {
 
     // Commands.
 
-    Acceptance accept(long number, NewMessage newMessage) {
-        boolean whilePending = settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
-        var pendingId = whilePending ? newMessage.deduplicationId() : null;
-        var holder = pendingId == null ? null : pendingIds.get(pendingId);
-        if (holder != null && holder.state != MessageState.DEAD) {
-            if (holder.fingerprint != newMessage.fingerprint()) {
-                shardCounters.refused++;
-                return new Acceptance(SendOutcome.ID_REUSED, 0);
-            }
-            shardCounters.duplicates++;
-            return new Acceptance(SendOutcome.DUPLICATE, holder.number);
+    boolean whilePending() {
+        return settings.deduplicationMode() == QueueSettings.DeduplicationMode.PENDING;
+    }
+
+    private @Nullable Message holder(String id) {
+        var holder = pendingIds.get(id);
+        return holder == null || holder.state == MessageState.DEAD ? null : holder;
+    }
+
+    private boolean reserve(Message message) {
+        boolean free = holder(message.pendingId) == null;
+        if (free) {
+            pendingIds.put(message.pendingId, message);
         }
-        long window = whilePending ? 0 : settings.deduplicationMillis();
-        var id = window == 0 ? null : newMessage.deduplicationId();
-        if (id != null) {
+        return free;
+    }
+
+    private @Nullable Id earlier(String id) {
+        long window = whilePending() ? 0 : settings.deduplicationMillis();
+        if (window > 0) {
             for (int i = 0; i < 100 && !ids.isEmpty() && ids.getFirst().at() <= at.millis() - window; i++) {
                 ids.removeFirst();
             }
             for (var before : ids.reversed()) {
                 if (before.id().equals(id) && before.at() > at.millis() - window) {
-                    if (before.fingerprint() != newMessage.fingerprint()) {
-                        shardCounters.refused++;
-                        return new Acceptance(SendOutcome.ID_REUSED, 0);
-                    }
-                    shardCounters.duplicates++;
-                    return new Acceptance(SendOutcome.DUPLICATE, before.number());
+                    return before;
                 }
             }
+        }
+        var holder = whilePending() || (extended && window > 0) ? holder(id) : null;
+        return holder == null ? null : new Id(id, holder.number, holder.fingerprint, holder.sent);
+    }
+
+    Acceptance check(long number, NewMessage newMessage) {
+        var before = newMessage.deduplicationId() == null ? null : earlier(newMessage.deduplicationId());
+        if (before != null) {
+            return before.fingerprint() == newMessage.fingerprint()
+                    ? new Acceptance(SendOutcome.DUPLICATE, before.number())
+                    : new Acceptance(SendOutcome.ID_REUSED, 0);
         }
         boolean full = messages.size() >= share(settings.messagesMax())
                 || bytes() + newMessage.payload().bytes().length > share(settings.bytesMax());
         if (sendingPaused || full) {
-            shardCounters.refused++;
             return new Acceptance(sendingPaused ? SendOutcome.PAUSED : SendOutcome.QUEUE_FULL, 0);
         }
-        if (id != null) {
+        return new Acceptance(SendOutcome.SENT, number);
+    }
+
+    Acceptance accept(long number, NewMessage newMessage) {
+        var check = check(number, newMessage);
+        shardCounters.duplicates += check.fate() == SendOutcome.DUPLICATE ? 1 : 0;
+        shardCounters.refused += check.fate().isAccepted() ? 0 : 1;
+        if (check.fate() != SendOutcome.SENT) {
+            return check;
+        }
+        var id = newMessage.deduplicationId();
+        var pendingId = whilePending() ? id : null;
+        if (id != null && !whilePending() && settings.deduplicationMillis() > 0) {
             ids.add(new Id(id, number, newMessage.fingerprint(), at.millis()));
         }
         var message = new Message(number, newMessage, at.millis());
@@ -374,7 +439,7 @@ final class NaiveShard {
         if (receivingPaused) {
             return new Refused(Reason.PAUSED);
         }
-        if (claimable() == 0) {
+        if (claimable() == 0 || isThrottled()) {
             return new Delivered(List.of());
         }
         long room = share(settings.inFlightMax()) - count(MessageState.IN_FLIGHT);
@@ -424,14 +489,17 @@ final class NaiveShard {
                     return;
                 }
                 groupsTurn = !groups;
-                if (groups && !goesAlone) {
+                if (groups && ring.remove(group)) {
+                    ring.add(group);
+                }
+                if (groups && !goesAlone && settings.hasOrderedGroups()) {
                     picked.add(group);
                 }
             }
         }
 
         boolean wants() {
-            return !full && leases.size() < most;
+            return !full && leases.size() < most && !isThrottled();
         }
 
         @Nullable
@@ -464,7 +532,7 @@ final class NaiveShard {
 
         @Nullable
         Message ofGroup(String group) {
-            while (wants()) {
+            while (wants() && !isThrottled(group)) {
                 var found = first(group);
                 if (found == null || found.expires > at.millis()) {
                     return found;
@@ -493,6 +561,7 @@ final class NaiveShard {
             message.since = at.millis();
             message.deadline = at.millis() + visibility;
             message.consumer = command.consumer();
+            charge(message.group);
             refresh(message.group);
             shardCounters.delivered++;
             shardCounters.redelivered += message.attempts > 1 ? 1 : 0;
@@ -613,11 +682,21 @@ final class NaiveShard {
         return new QueueResult.Purged(purged, 0);
     }
 
-    void pause(boolean sending, boolean receiving, long forMillis) {
-        sendingPaused = sending;
-        receivingPaused = receiving;
-        pauseEnds = forMillis > 0 && (sending || receiving) ? at.millis() + forMillis : NEVER;
-        events.add(new QueueEvent.Paused(shard, sending, receiving));
+    void pause(QueueCommand.Pause command) {
+        long ends = command.forMillis() > 0 ? at.millis() + command.forMillis() : NEVER;
+        if (command.directions() != Directions.RECEIVING) {
+            sendingPaused = command.sending();
+            sendPauseEnds = ends;
+        }
+        if (command.directions() != Directions.SENDING) {
+            receivingPaused = command.receiving();
+            receivePauseEnds = ends;
+        }
+        events.add(new QueueEvent.Paused(shard, sendingPaused, receivingPaused));
+    }
+
+    long pauseEnds() {
+        return Math.min(sendingPaused ? sendPauseEnds : NEVER, receivingPaused ? receivePauseEnds : NEVER);
     }
 
     void beginRedrive(QueueCommand.Redrive command) {
@@ -660,7 +739,7 @@ final class NaiveShard {
                             && (task.command.reason() == null
                                     || message.reason.startsWith(task.command.reason())
                                     || (revised && message.failure.startsWith(task.command.reason())));
-            if (meant) {
+            if (meant && (!extended || message.pendingId == null || reserve(message))) {
                 redrive(message);
                 task.redriven++;
                 quota--;
@@ -688,7 +767,9 @@ final class NaiveShard {
     }
 
     long nextDue() {
-        long next = Math.min(pauseEnds, task == null ? NEVER : task.next);
+        long next = Math.min(pauseEnds(), task == null ? NEVER : task.next);
+        next = Math.min(next, Math.min(idDue(), isThrottled() ? rate.opens() : NEVER));
+        next = groupRates.values().stream().mapToLong(NaiveRate::due).reduce(next, Math::min);
         next = Math.min(next, all(_ -> true).mapToLong(this::keptUntil).min().orElse(NEVER));
         return Math.min(next, all(_ -> true).mapToLong(Message::due).min().orElse(NEVER));
     }
@@ -699,10 +780,42 @@ final class NaiveShard {
                 : NEVER;
     }
 
-    void timePassed() {
-        if (pauseEnds <= at.millis()) {
-            pause(false, false, 0);
+    private long idDue() {
+        if (!extended || ids.isEmpty()) {
+            return NEVER;
         }
+        return whilePending() ? 0 : ShardTimers.nextSecond(ids.getFirst().at() + settings.deduplicationMillis());
+    }
+
+    private void passRatesAndIds() {
+        if (isThrottled()) {
+            rate.exhausted = rate.opens() > at.millis();
+        }
+        groupRates.keySet().stream()
+                .filter(group -> isThrottled(group) && groupRates.get(group).opens() <= at.millis())
+                .sorted(Comparator.comparingLong(group -> groupRates.get(group).opens()))
+                .forEach(group -> {
+                    groupRates.get(group).exhausted = false;
+                    refresh(group);
+                });
+        groupRates.values().removeIf(each -> each.due() <= at.millis());
+        while (idDue() <= at.millis()) {
+            var id = ids.removeFirst();
+            var message = messages.get(id.number());
+            if (message != null && whilePending()) {
+                message.pendingId = id.id();
+                reserve(message);
+            }
+        }
+    }
+
+    void timePassed() {
+        if (pauseEnds() <= at.millis()) {
+            sendingPaused &= sendPauseEnds > at.millis();
+            receivingPaused &= receivePauseEnds > at.millis();
+            events.add(new QueueEvent.Paused(shard, sendingPaused, receivingPaused));
+        }
+        passRatesAndIds();
         if (task != null && task.next <= at.millis()) {
             stepRedrive();
         }
@@ -745,6 +858,7 @@ final class NaiveShard {
 
     private void lapse(Message message) {
         var batch = all(other -> revised
+                        && settings.hasOrderedGroups()
                         && settings.onFailure() != OnFailure.BURY_GROUP
                         && other.state == MessageState.IN_FLIGHT
                         && other.group != null
@@ -790,6 +904,57 @@ final class NaiveShard {
                 message.reason,
                 message.failure,
                 message.payload.bytes().length,
-                message.payload);
+                message.payload,
+                message.state == MessageState.READY ? waiting(message) : null);
+    }
+
+    private long room() {
+        return receivingPaused ? 0 : Math.max(0, share(settings.inFlightMax()) - count(MessageState.IN_FLIGHT));
+    }
+
+    @Nullable
+    Flow flow() {
+        var throttled = groupRates.keySet().stream()
+                .filter(this::isThrottled)
+                .mapToInt(this::places)
+                .filter(places -> places > 0)
+                .summaryStatistics();
+        long runnable = count(MessageState.IN_FLIGHT) + Math.min(room(), claimable() + throttled.getSum());
+        return extended ? new Flow(runnable, throttled.getCount(), ids.size(), waiting(null)) : null;
+    }
+
+    /** @param ready null for the whole shard */
+    @Nullable
+    Waiting waiting(@Nullable Message ready) {
+        if (!extended) {
+            return null;
+        }
+        if (receivingPaused) {
+            return until(WaitReason.PAUSED, receivePauseEnds);
+        }
+        if (ready != null && ready.group != null) {
+            var delayed = all(other -> ready.group.equals(other.group)
+                            && other.state == MessageState.DELAYED
+                            && other.number < ready.number)
+                    .findFirst();
+            if (delayed.isPresent() && settings.onFailure() != OnFailure.SKIP) {
+                return until(WaitReason.GROUP_DELAY, delayed.get().deadline);
+            }
+            if (places(ready.group) == 0) {
+                return until(
+                        settings.hasOrderedGroups() ? WaitReason.GROUP_ORDER : WaitReason.GROUP_CONCURRENCY, NEVER);
+            }
+            if (isThrottled(ready.group)) {
+                return until(WaitReason.GROUP_RATE, groupRates.get(ready.group).opens());
+            }
+        }
+        if (room() == 0) {
+            return until(WaitReason.IN_FLIGHT_LIMIT, NEVER);
+        }
+        return isThrottled() ? until(WaitReason.RATE, rate.opens()) : null;
+    }
+
+    private Waiting until(WaitReason reason, long end) {
+        return new Waiting(reason, end == NEVER ? 0 : end - at.millis());
     }
 }

@@ -7,8 +7,8 @@ import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
 import io.holdfast.queue.MessageLease;
+import io.holdfast.queue.MessagingCommand;
 import io.holdfast.queue.NewMessage;
-import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Configure;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueCommand.Send;
@@ -29,6 +29,7 @@ import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
+import io.holdfast.testing.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -81,7 +82,7 @@ final class QueueFixture {
     }
 
     private final KeyValueStore keyValueStore;
-    private final QueueMachine machine;
+    private QueueMachine machine;
     private long sequence;
     private long now;
     private long version;
@@ -111,6 +112,19 @@ final class QueueFixture {
     void configure(UnaryOperator<SettingsBuilder> wishes) {
         var builder = wishes.apply(new SettingsBuilder());
         ask(new Configure(JOBS, 1, ++version, builder.settings(), builder.revised));
+    }
+
+    /** Also switches to the rules of the current feature level. */
+    void configure(QueueSettings settings) {
+        ask(new Configure(JOBS, 1, ++version, settings, true, true));
+    }
+
+    /** Replaces the machine by one that is loaded from its snapshot. */
+    void reload() {
+        var rows = new Rows();
+        machine.save(rows);
+        machine = new QueueMachine(keyValueStore);
+        machine.load(rows.source(), QueuePrimitive.QUEUES.snapshotVersion());
     }
 
     QueueMachine machine() {
@@ -157,7 +171,7 @@ final class QueueFixture {
         happened.addAll(machine.timePassed(new Stamp(++sequence, now)));
     }
 
-    QueueResult ask(QueueCommand command) {
+    QueueResult ask(MessagingCommand command) {
         if (isDue()) {
             tick();
         }

@@ -14,16 +14,20 @@ import io.holdfast.queue.QueueResult.Settled;
 import io.holdfast.queue.QueueResult.SettledAndReceived;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
 
 /**
  * Checks the invariants of {@link QueueMachine}, by their numbers, using only its public results, events and queries.
  */
 final class QueueInvariants {
 
-    private final TreeSet<Long> acked = new TreeSet<>();
+    /** The copies of a published message have the same number. */
+    private record Copy(Shard shard, long message) {}
+
+    private final Set<Copy> acked = new HashSet<>();
     private long lastLease;
 
     void applied(QueueCommand command, QueueResult result) {
@@ -32,9 +36,9 @@ final class QueueInvariants {
             case SettledAndReceived turned
             when command instanceof SettleAndReceive turn -> {
                 settled(turn.settle(), turned.settlements());
-                handedOut(turned.leases());
+                handedOut(command.shard(), turned.leases());
             }
-            case Delivered delivered -> handedOut(delivered.leases());
+            case Delivered delivered -> handedOut(command.shard(), delivered.leases());
             default -> {}
         }
     }
@@ -43,16 +47,16 @@ final class QueueInvariants {
         for (int i = 0; i < outcomes.size(); i++) {
             var settlement = command.settlements().get(i);
             if (outcomes.get(i) == SettleOutcome.DONE && settlement.verdict() == Verdict.ACK) {
-                hold(acked.add(settlement.message()), "INV-3: acked twice: " + settlement);
+                hold(acked.add(new Copy(command.shard(), settlement.message())), "INV-3: acked twice: " + settlement);
             }
         }
     }
 
-    private void handedOut(List<MessageLease> leases) {
+    private void handedOut(Shard shard, List<MessageLease> leases) {
         var groups = new LinkedHashMap<String, Long>();
         for (var lease : leases) {
             hold(lease.lease() > lastLease, "INV-2: a lease that is not greater: " + lease);
-            hold(!acked.contains(lease.message()), "INV-3: an acked message came back: " + lease);
+            hold(!acked.contains(new Copy(shard, lease.message())), "INV-3: an acked message came back: " + lease);
             lastLease = lease.lease();
             if (lease.group() != null) {
                 var before = groups.put(lease.group(), lease.message());
@@ -64,7 +68,9 @@ final class QueueInvariants {
     void happened(List<Event> events) {
         for (var event : events) {
             if (event instanceof QueueEvent.Buried buried) {
-                hold(!acked.contains(buried.message()), "INV-3: an acked message died: " + buried);
+                hold(
+                        !acked.contains(new Copy(buried.shard(), buried.message())),
+                        "INV-3: an acked message died: " + buried);
             }
         }
     }

@@ -34,13 +34,22 @@ class QueueModelTest {
                 .forEach(seed -> play(seed, new BacklogPaging.Size((int) (seed & 3), 1 + (int) (seed >> 2 & 3))));
     }
 
+    @Test
+    void topicsAndLimitsMatchTheReferenceModel() {
+        Seeds.count(40).thorough(400).soak(200_000).forEach(seed -> {
+            var paging = seed % 2 == 0 ? BacklogPaging.Size.USUAL : new BacklogPaging.Size(1, 2);
+            CommandShrinker.run(
+                    ExtendedMoves.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
+        });
+    }
+
     private static void play(long seed, BacklogPaging.Size paging) {
         CommandShrinker.run(QueueMove.draw(new SeededRandom(seed), MOVES), moves -> QueueRun.play(moves, paging));
     }
 
     @Test
     void generatorCoversEveryOperationType() {
-        var kinds = QueueMove.draw(new SeededRandom(1), 2_000).stream()
+        var kinds = ExtendedMoves.draw(new SeededRandom(1), 2_000).stream()
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
         var all = Arrays.stream(QueueMove.class.getPermittedSubclasses()).collect(Collectors.toSet());

@@ -3,6 +3,8 @@ package io.holdfast.queue.shard;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.PublishCommand;
+import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.Expiry;
@@ -21,12 +23,15 @@ sealed interface QueueMove {
     List<String> GROUPS = List.of("g", "h", "i");
     List<String> IDS = List.of("x", "y", "z");
 
-    record ConfigureMove(Shard shard, int births, boolean newer, QueueSettings settings, boolean revised)
+    record ConfigureMove(
+            Shard shard, int births, boolean newer, QueueSettings settings, boolean revised, boolean extended)
             implements QueueMove {}
 
     record DropMove(Shard shard, int births) implements QueueMove {}
 
     record SendMove(Shard shard, List<NewMessage> drafts) implements QueueMove {}
+
+    record PublishMove(PublishCommand command) implements QueueMove {}
 
     record ReceiveMove(Shard shard, int max, int bytesMax, long visibilityMillis, String consumer)
             implements QueueMove {}
@@ -50,7 +55,8 @@ sealed interface QueueMove {
 
     record PurgeMove(Shard shard, List<MessageState> states, long ageMillis, int back) implements QueueMove {}
 
-    record PauseMove(Shard shard, boolean sending, boolean receiving, long forMillis) implements QueueMove {}
+    record PauseMove(Shard shard, boolean sending, boolean receiving, long forMillis, Directions directions)
+            implements QueueMove {}
 
     record RedriveMove(
             Shard shard,
@@ -69,8 +75,8 @@ sealed interface QueueMove {
     static List<QueueMove> draw(SeededRandom seededRandom, int count) {
         var moves = new ArrayList<QueueMove>(count);
         boolean floods = seededRandom.percent(4);
-        SHARDS.forEach(shard ->
-                moves.add(new ConfigureMove(shard, 0, true, settings(seededRandom, floods), seededRandom.percent(50))));
+        SHARDS.forEach(shard -> moves.add(
+                new ConfigureMove(shard, 0, true, settings(seededRandom, floods), seededRandom.percent(50), false)));
         while (moves.size() < count) {
             moves.add(draw(seededRandom, floods));
         }
@@ -108,7 +114,11 @@ sealed interface QueueMove {
         }
         if (dice < 77) {
             return new PauseMove(
-                    shard, seededRandom.percent(30), seededRandom.percent(30), some(seededRandom, 30, 3_000));
+                    shard,
+                    seededRandom.percent(30),
+                    seededRandom.percent(30),
+                    some(seededRandom, 30, 3_000),
+                    Directions.BOTH);
         }
         if (dice < 81) {
             return revive(seededRandom, shard);
@@ -123,7 +133,8 @@ sealed interface QueueMove {
                             seededRandom.percent(10) ? 1 : 0,
                             seededRandom.percent(80),
                             settings(seededRandom, floods),
-                            seededRandom.percent(30))
+                            seededRandom.percent(30),
+                            false)
                     : new DropMove(shard, seededRandom.percent(20) ? 0 : -1);
         }
         return dice < 97 ? new Pass(seededRandom.between(0, 1_500)) : new Reload();

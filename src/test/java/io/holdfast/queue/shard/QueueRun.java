@@ -8,6 +8,7 @@ import io.holdfast.core.Redistribution.OldGroup;
 import io.holdfast.core.Stamp;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
+import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Settle;
 import io.holdfast.queue.QueueEvent;
@@ -33,6 +34,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,11 @@ final class QueueRun {
                 passTime();
                 QueueMove.SHARDS.forEach(this::compareViews);
             }
+            case QueueMove.PublishMove(var command) -> {
+                passTime();
+                publish(command);
+                QueueMove.SHARDS.forEach(this::compareViews);
+            }
             case QueueMove.Reload _ -> {
                 reload();
                 QueueMove.SHARDS.forEach(this::compareViews);
@@ -90,7 +97,8 @@ final class QueueRun {
             case QueueMove.ConfigureMove make -> {
                 births += make.births();
                 versions += make.newer() ? 1 : 0;
-                yield new QueueCommand.Configure(make.shard(), births, versions, make.settings(), make.revised());
+                yield new QueueCommand.Configure(
+                        make.shard(), births, versions, make.settings(), make.revised(), make.extended());
             }
             case QueueMove.DropMove remove -> new QueueCommand.Drop(remove.shard(), births + remove.births());
             case QueueMove.SendMove put -> new QueueCommand.Send(put.shard(), put.drafts());
@@ -109,12 +117,14 @@ final class QueueRun {
                         sweep.ageMillis(),
                         sweep.back() < 0 ? 0 : number(sweep.shard(), sweep.back()));
             case QueueMove.PauseMove halt ->
-                new QueueCommand.Pause(halt.shard(), halt.sending(), halt.receiving(), halt.forMillis());
+                new QueueCommand.Pause(
+                        halt.shard(), halt.sending(), halt.receiving(), halt.forMillis(), halt.directions());
             case QueueMove.RedriveMove revive ->
                 new QueueCommand.Redrive(
                         revive.shard(), revive.task(), revive.group(), revive.reason(), revive.perSecond());
             case QueueMove.CancelRedriveMove stop -> new QueueCommand.CancelRedrive(stop.shard(), stop.task());
-            case QueueMove.Pass _, QueueMove.Reload _ -> throw new IllegalArgumentException("no command: " + move);
+            case QueueMove.Pass _, QueueMove.PublishMove _, QueueMove.Reload _ ->
+                throw new IllegalArgumentException("no command: " + move);
         };
     }
 
@@ -203,6 +213,17 @@ final class QueueRun {
         invariants.happened(actual.events());
     }
 
+    private void publish(PublishCommand command) {
+        var at = new Stamp(++sequence, now);
+        var events = new ArrayList<Event>();
+        naive.values().forEach(shard -> shard.begin(at, events));
+        var expected = NaiveTopic.publish(sequence, command, naive.values());
+        naive.values().forEach(NaiveShard::announce);
+        var actual = machine.apply(at, command);
+        same(expected, actual.result(), command);
+        same(events, actual.events(), command);
+    }
+
     private void remember(QueueCommand command, QueueResult result) {
         switch (result) {
             case Sent sent ->
@@ -267,14 +288,18 @@ final class QueueRun {
         }
         shard.begin(at, events);
         if (command.birth() == shard.birth && command.version() > shard.version) {
-            boolean order = shard.settings.onFailure() != command.settings().onFailure();
+            if (!Objects.equals(shard.settings.rate(), command.settings().rate())) {
+                shard.rate = null;
+            }
+            if (!Objects.equals(shard.settings.groupRate(), command.settings().groupRate())) {
+                shard.groupRates.clear();
+            }
             shard.version = command.version();
             shard.settings = command.settings();
-            if (order) {
-                QueueMove.GROUPS.forEach(shard::refresh);
-            }
+            QueueMove.GROUPS.forEach(shard::refresh);
         }
         shard.revised |= command.revised();
+        shard.extended |= command.extended();
         shard.announce();
         return new QueueResult.Configured(shard.birth, shard.version);
     }
@@ -303,8 +328,8 @@ final class QueueRun {
             case QueueCommand.Reschedule reschedule -> reschedule(shard, reschedule);
             case QueueCommand.Purge purge -> shard.purge(purge);
             case QueueCommand.Pause pause -> {
-                shard.pause(pause.sending(), pause.receiving(), pause.forMillis());
-                yield new QueueResult.Paused(pause.sending(), pause.receiving());
+                shard.pause(pause);
+                yield new QueueResult.Paused(shard.sendingPaused, shard.receivingPaused);
             }
             case QueueCommand.Redrive redrive -> {
                 if (shard.task == null) {
@@ -447,8 +472,12 @@ final class QueueRun {
                             .count())
                     .toList();
             if (counts.get(0) + counts.get(1) + counts.get(2) > 0) {
-                views.add(
-                        new GroupView(group, counts.get(0), counts.get(1), counts.get(2), !shard.ring.contains(group)));
+                var waiting = shard.all(message -> group.equals(message.group) && message.state == MessageState.READY)
+                        .findFirst()
+                        .map(shard::waiting)
+                        .orElse(null);
+                views.add(new GroupView(
+                        group, counts.get(0), counts.get(1), counts.get(2), !shard.ring.contains(group), waiting));
             }
         }
         return views;
@@ -474,10 +503,11 @@ final class QueueRun {
                         .orElse(0),
                 shard.sendingPaused,
                 shard.receivingPaused,
-                shard.pauseEnds == NaiveShard.NEVER ? 0 : shard.pauseEnds - now,
+                shard.pauseEnds() == NaiveShard.NEVER ? 0 : shard.pauseEnds() - now,
                 redriveOf(shard),
                 shard.shardCounters.counts(),
-                shard.lastRedrive);
+                shard.lastRedrive,
+                shard.flow());
     }
 
     private static QueueQueryResult.@Nullable RedriveView redriveOf(NaiveShard shard) {

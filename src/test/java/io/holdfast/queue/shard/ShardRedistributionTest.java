@@ -6,8 +6,10 @@ import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Redistribution.OldGroup;
 import io.holdfast.core.Stamp;
+import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueCommand.Configure;
 import io.holdfast.queue.QueueCommand.Pause;
 import io.holdfast.queue.QueueCommand.Receive;
@@ -17,12 +19,17 @@ import io.holdfast.queue.QueueQuery;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueQueryResult.Messages;
 import io.holdfast.queue.QueueResult;
+import io.holdfast.queue.QueueResult.Published;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.TopicName;
 import io.holdfast.testing.InMemoryGroups;
 import io.holdfast.testing.Rows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -118,5 +125,50 @@ class ShardRedistributionTest {
                     .isEqualTo(old.apply(new Send(shard, List.of(Old.message(number, 0, "first")))));
         }
         assertThat(machines.stream().mapToInt(QueueMachine::shardCount).sum()).isEqualTo(SHARDS);
+    }
+
+    @Test
+    void subscriptionsStayTogetherAndRatesKeepTheirRemainingTime() {
+        var rate = DeliveryRate.of(1, 10_000);
+        var settings = SettingsVariant.settings()
+                .topic("t")
+                .concurrency(5)
+                .rate(rate)
+                .groupRate(rate)
+                .build();
+        var publish = new PublishCommand(
+                new TopicName("t"), List.of(new PublishCommand.Entry("", QueueFixture.newMessage("g"), false)), 0);
+        var current = new QueueFixture();
+        var shards = Stream.of("a", "b", "c", "d")
+                .map(name -> new Shard(new QueueName(name), 0))
+                .toList();
+        shards.forEach(shard -> current.ask(new Configure(shard, 2, 2, settings, true, true)));
+        current.ask(publish);
+        var receive = new Receive(shards.getFirst(), 5, 1 << 20, 0, "", 7);
+        current.ask(receive);
+        var outdated = new QueueFixture();
+        outdated.ask(new Configure(shards.getFirst(), 1, 1, settings));
+        var groups = InMemoryGroups.of(8, new Stamp(100, 500_000));
+        var redistribution = new ShardRedistribution(groups);
+
+        for (var old : List.of(current, outdated)) {
+            var rows = new Rows();
+            old.machine().save(rows);
+            redistribution.add(
+                    new OldGroup(new Stamp(old.sequence(), 0), 500_000, old.keyValueStore()), rows.source(), 1);
+        }
+
+        int group = groups.groupOf("t", 0);
+        var moved = new Rows();
+        redistribution.save(group, moved);
+        var machine = new QueueMachine(groups.store(group));
+        machine.load(moved.source(), 1);
+        var published =
+                (Published) machine.apply(new Stamp(101, 500_000), publish).result();
+        assertThat(published.messages().getFirst().queues()).isEqualTo(4);
+        assertThat(machine.nextDeadline()).hasValue(510_000);
+        machine.timePassed(new Stamp(102, 510_000));
+        assertThat(machine.apply(new Stamp(103, 510_000), receive).result().parts())
+                .isEqualTo(1);
     }
 }

@@ -659,9 +659,13 @@ class ReceiveControllerTest {
         assertThat(http.post(
                                 queue + "/settle",
                                 "{\"extends\": [{\"receipt\": \"" + new MessageReceipt(0, 1, 1, 1) + "\"}]}")
-                        .status())
-                .isEqualTo(400);
-        assertThat(http.post(queue + "/settle", "{\"fails\": [{}]}").detail()).contains("receipt");
+                        .text())
+                .contains("\"invalid\"", "visibility");
+        assertThat(http.post(queue + "/settle", "{\"fails\": [{}]}")
+                        .json()
+                        .at("/outcomes/0/detail")
+                        .asString())
+                .contains("receipt");
     }
 
     /** The receive commands have random nonces, which cannot be guessed. */

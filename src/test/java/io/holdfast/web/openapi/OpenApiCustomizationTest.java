@@ -63,7 +63,7 @@ class OpenApiCustomizationTest {
     void operationIdsAreUnique() {
         var ids = operations().stream().map(Operation::id).toList();
 
-        assertThat(ids).hasSize(118).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
+        assertThat(ids).hasSize(120).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z][A-Za-z]+"));
     }
 
     @Test
@@ -109,7 +109,7 @@ class OpenApiCustomizationTest {
         assertThat(Integer.parseInt(small.header("Content-Length"))).isLessThan(80_000);
         assertThat(http.get("/v3/api-docs", "Accept-Encoding", "gzip;q=0").header("Content-Encoding"))
                 .isNull();
-        assertThat(document.toString()).hasSizeLessThan(520_000);
+        assertThat(document.toString()).hasSizeLessThan(550_000);
     }
 
     @Test
@@ -173,9 +173,10 @@ class OpenApiCustomizationTest {
             assertThat(node.path("responses").propertyNames().containsAll(List.of("422", "504")))
                     .as("what is changed can be asked for again, and what became of it can be unknown")
                     .isNotEqualTo(operation.id().equals("getCacheEntries"));
-            // Any node handles writes to the subresources of a queue or cache, so they are never redirected.
+            // Any node handles writes to the subresources of a queue, topic or cache, so they are never redirected.
             assertThat(node.path("responses").has("307"))
-                    .isNotEqualTo(operation.path().matches("/api/v1/(queues/.queue.|caches/.cache.)/.*"));
+                    .isNotEqualTo(
+                            operation.path().matches("/api/v1/(queues/.queue.|topics/.topic.|caches/.cache.)/.*"));
         }
     }
 

@@ -1,0 +1,39 @@
+package io.holdfast.queue.web;
+
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Declares the headers of {@link SendOptions} on an operation. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+@Parameter(
+        name = SendOptions.GROUP,
+        in = ParameterIn.HEADER,
+        description = "Messages of one group are received in the order they were sent")
+@Parameter(
+        name = SendOptions.DEDUPLICATION_ID,
+        in = ParameterIn.HEADER,
+        description = "A second message with this id within the queue's deduplication window is dropped as a duplicate")
+@Parameter(
+        name = SendOptions.PRIORITY,
+        in = ParameterIn.HEADER,
+        description = "0 to 9, highest first; not allowed for a message in a group")
+@Parameter(
+        name = SendOptions.DELAY,
+        in = ParameterIn.HEADER,
+        description = "Delay before the message can be received, such as 30s")
+@Parameter(
+        name = SendOptions.DELIVER_AT,
+        in = ParameterIn.HEADER,
+        description = "Alternative to a delay: the time from which the message can be received, such as"
+                + " 2030-01-31T08:00:00Z")
+@Parameter(
+        name = SendOptions.TTL,
+        in = ParameterIn.HEADER,
+        description = "Time to live, starting when the message becomes available, such as 1d")
+@Parameter(name = SendOptions.ATTRIBUTE, in = ParameterIn.HEADER, hidden = true)
+@interface SendHeaders {}

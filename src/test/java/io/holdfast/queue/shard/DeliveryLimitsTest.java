@@ -1,0 +1,179 @@
+package io.holdfast.queue.shard;
+
+import static io.holdfast.queue.SettingsVariant.settings;
+import static io.holdfast.queue.shard.QueueFixture.JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.queue.DeliveryRate;
+import io.holdfast.queue.MessageLease;
+import io.holdfast.queue.MessageState;
+import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.QueueCommand;
+import io.holdfast.queue.QueueEvent;
+import io.holdfast.queue.QueueLimits;
+import io.holdfast.queue.QueueQuery;
+import io.holdfast.queue.QueueQueryResult.Availability;
+import io.holdfast.queue.QueueQueryResult.Waiting;
+import io.holdfast.queue.Settlement.Verdict;
+import io.holdfast.queue.WaitReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the concurrency of message groups, and rates. */
+class DeliveryLimitsTest {
+
+    private static final DeliveryRate ONE_A_MINUTE = DeliveryRate.of(1, 60_000);
+
+    private final QueueFixture queue = new QueueFixture();
+
+    private void send(int count, IntFunction<@Nullable String> group) {
+        for (int from = 0; from < count; from += 100) {
+            queue.sent(IntStream.range(from, Math.min(count, from + 100))
+                    .mapToObj(i -> QueueFixture.newMessage(group.apply(i)))
+                    .toArray(NewMessage[]::new));
+        }
+    }
+
+    private List<String> receiveGroups(int max) {
+        return queue.receive(max).stream().map(MessageLease::group).toList();
+    }
+
+    private Availability availability() {
+        return (Availability) queue.machine().query(new QueueQuery.CheckAvailability(JOBS), queue.now());
+    }
+
+    @Test
+    void newTenantOvertakesALongBacklog() {
+        queue.configure(settings().concurrency(8).build());
+        send(100_000, _ -> "a");
+        var busy = queue.receive(100);
+        assertThat(busy).hasSize(8);
+        busy.forEach(queue::ack);
+
+        queue.send("b");
+
+        assertThat(receiveGroups(2)).containsExactly("a", "b");
+    }
+
+    @Test
+    void throttledGroupAndDelayedMessageHoldBackNothingElse() {
+        queue.configure(settings().concurrency(8).groupRate(ONE_A_MINUTE).build());
+        send(50, _ -> "a");
+        assertThat(receiveGroups(10)).containsExactly("a");
+        queue.send(QueueFixture.newMessage("b", 0, 5_000));
+        queue.send("b");
+        send(2, _ -> null);
+
+        assertThat(receiveGroups(10)).containsExactlyInAnyOrder("b", null, null);
+    }
+
+    @Test
+    void rateOutlivesAnEmptyGroupAndASnapshot() {
+        queue.configure(settings().groupRate(ONE_A_MINUTE).build());
+        queue.send("a");
+        queue.ack(queue.receiveOne());
+        queue.reload();
+        long second = queue.send("a");
+
+        queue.pass(59_999);
+        assertThat(queue.receive(1)).isEmpty();
+        assertThat(queue.message(second).waiting()).isEqualTo(new Waiting(WaitReason.GROUP_RATE, 1));
+        queue.pass(1);
+        assertThat(queue.receiveOne().attempt()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ACK", "FAIL", "RELEASE", "UNSEEN", "BURY", "timeout", "purge"})
+    void everyEndOfADeliveryFreesAPlaceAndWakesAWaiter(String end) {
+        queue.configure(settings().concurrency(2).build());
+        send(5, _ -> "a");
+        var first = queue.receiveOne();
+        queue.pass(1_000);
+        assertThat(queue.receive(5)).hasSize(1);
+        queue.happened();
+
+        switch (end) {
+            case "timeout" -> queue.pass(QueueFixture.VISIBILITY - 1_000);
+            case "purge" ->
+                queue.ask(new QueueCommand.Purge(JOBS, List.of(MessageState.IN_FLIGHT), 0, first.message()));
+            default -> queue.settle(first, Verdict.valueOf(end));
+        }
+
+        assertThat(queue.happened()).contains(new QueueEvent.Available(JOBS, 1));
+        assertThat(queue.receive(5)).hasSize(1);
+    }
+
+    @Test
+    void outageEarnsOneBurstAndAHigherRateAppliesAtOnce() {
+        queue.configure(settings().rate(new DeliveryRate(1, 1_000, 3)).build());
+        send(100, _ -> null);
+        assertThat(queue.receive(100)).hasSize(3);
+        queue.pass(3_600_000);
+        assertThat(queue.receive(100)).hasSize(3);
+        queue.happened();
+
+        queue.configure(settings().rate(DeliveryRate.of(100, 1_000)).build());
+
+        assertThat(queue.happened()).hasAtLeastOneElementOfType(QueueEvent.Available.class);
+        assertThat(queue.receive(100)).hasSize(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void availabilityFollowsARateBetweenLogEntries(boolean ofGroup) {
+        var rate = DeliveryRate.of(10, 1_000);
+        queue.configure((ofGroup ? settings().groupRate(rate) : settings().rate(rate))
+                .concurrency(8)
+                .build());
+        send(5, _ -> "a");
+        queue.receiveOne();
+
+        queue.passUnseen(30);
+        assertThat(availability()).isEqualTo(new Availability(true, 0, 70));
+        queue.passUnseen(70);
+        assertThat(availability().claimable()).isEqualTo(1);
+    }
+
+    @Test
+    void runnableIgnoresRatesAndStaysPositiveDuringTheLastJob() {
+        queue.configure(
+                settings().concurrency(2).groupRate(DeliveryRate.of(1, 1_000)).build());
+        send(3, _ -> "a");
+        var runnable = new ArrayList<Long>();
+
+        for (int i = 0; i < 3; i++) {
+            var lease = queue.receiveOne();
+            runnable.add(queue.view().flow().runnable());
+            queue.ack(lease);
+            queue.pass(1_000);
+        }
+
+        assertThat(runnable).containsExactly(2L, 2L, 1L);
+        assertThat(queue.view().flow().runnable()).isZero();
+    }
+
+    @Test
+    void groupBeyondTheTableWaitsForAPlaceAndAllPlacesAreReclaimed() {
+        queue.configure(settings().groupRate(new DeliveryRate(1, 60_000, 2)).build());
+        for (int batch = 0; batch < QueueLimits.RATED_GROUPS_MAX / 100; batch++) {
+            var prefix = batch + "-";
+            send(100, i -> prefix + i);
+            queue.receive(100).forEach(queue::ack);
+        }
+        queue.send("late");
+        queue.send("0-0");
+
+        assertThat(receiveGroups(2)).containsExactly("0-0");
+        queue.reload();
+        assertThat(availability().claimable()).isZero();
+        queue.pass(61_000);
+        assertThat(receiveGroups(2)).contains("late");
+        assertThat(queue.machine().heapBytes()).isLessThan(300_000);
+    }
+}
