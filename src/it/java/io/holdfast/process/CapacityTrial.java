@@ -47,6 +47,7 @@ class CapacityTrial {
     void newNamesOfOnePrincipalDoNotStopAnother() throws Exception {
         var cluster = ARTIFACTS.of(ProcessCluster.withoutRelays(ClusterPlan.of("capacity", NODES)
                 .withJvmOption("-Xmx512m")
+                .withJvmOption(ResidentMemory.JVM_OPTION)
                 .withJvmOption("-XX:+ExitOnOutOfMemoryError")
                 .with("holdfast.verify.interval", "10m")
                 .with("holdfast.security.authentication", "required")
@@ -62,6 +63,7 @@ class CapacityTrial {
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bulk.define("caches/users");
             billing.define("queues/invoices");
+            System.out.println("resident bytes before: " + ResidentMemory.byOwner(NodeFootprint.pid(node)));
             long begun = System.nanoTime();
             var work = new ArrayList<Future<?>>();
             work.addAll(repeat(threads, LOCK_THREADS, LOCKS / LOCKS_PER_BATCH, batch -> useLocks(bulk, batch)));
@@ -82,6 +84,8 @@ class CapacityTrial {
                     bulk.retries,
                     rounds,
                     billing.retries);
+            System.out.println("resident bytes after: " + ResidentMemory.byOwner(NodeFootprint.pid(node)));
+            System.out.println(ResidentMemory.trim(NodeFootprint.pid(node)));
             report.path("limits").forEach(System.out::println);
             // A leader change is not a rejection.
             assertThat(billing.retries.keySet())
@@ -110,10 +114,15 @@ class CapacityTrial {
                 .toList();
         for (var result :
                 bulk.post("locks/batch", Map.of("operations", operations)).path("results")) {
-            var entry = Map.of("key", result.findValue("lock").asString(), "value", "paid");
-            bulk.postFenced("caches/users/entries/batch-put", Map.of("items", List.of(entry)), result);
+            putFenced(bulk, result);
         }
         bulk.delete("sessions/" + session);
+    }
+
+    /** The hash tag sends all tokens to one data group. */
+    private static void putFenced(Client client, JsonNode grant) {
+        var entry = Map.of("key", "{orders}" + grant.findValue("lock").asString(), "value", "paid");
+        client.postFenced("caches/users/entries/batch-put", Map.of("items", List.of(entry)), grant);
     }
 
     private static void putEntries(Client bulk, int batch) {
@@ -141,6 +150,7 @@ class CapacityTrial {
             }
             Thread.sleep(100);
         }
+        putFenced(billing, ledger);
         return rounds;
     }
 
