@@ -33,7 +33,7 @@ public enum Limit {
     QUEUE_BYTES(Unit.BYTES, WhenFull.REJECTS, "acknowledging or purging messages, or their expiry"),
     MESSAGES_IN_FLIGHT(WhenFull.THROTTLES, "settling messages, or their visibility timeout"),
     DEDUPLICATION_IDS(WhenFull.REJECTS, "the end of the deduplication window"),
-    SETTLED_RECEIPTS(WhenFull.RECYCLES, "expiry"),
+    SETTLED_RECEIPTS(WhenFull.RECYCLES, "later settlements"),
     GROUP_RATES(WhenFull.REJECTS, "expiry"),
     TOPIC_SUBSCRIPTIONS(WhenFull.REJECTS, "deleting subscriptions"),
     TEMPORARY_QUEUES(WhenFull.REJECTS, "deleting queues, or the end of their session"),

@@ -41,13 +41,17 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.lock.LockResult;
+import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.Settlement;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.TopicName;
 import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.queue.shard.QueuePrimitive;
@@ -114,7 +118,7 @@ final class SteadyUse {
         create(PERMANENT);
     }
 
-    /** Each day has its own principal, API key, queue and cache. */
+    /** Each day has its own principal, API key, topic, queue and cache. */
     void runDay() {
         principal = name();
         coordinate(new ApiKeyCommand.Create(
@@ -134,9 +138,13 @@ final class SteadyUse {
     }
 
     private void create(String name) {
-        coordinate(new QueueCatalogCommand.Define(new QueueName(name), QUEUE, Command.NO_VERSION));
+        var queue = SettingsVariant.settings()
+                .topic(name)
+                .groupRate(new DeliveryRate(1, DAY_MILLIS, 1))
+                .of(QUEUE);
+        coordinate(new QueueCatalogCommand.Define(new QueueName(name), queue, Command.NO_VERSION));
         coordinate(new CacheCatalogCommand.Define(new CacheName(name), CACHE, Command.NO_VERSION));
-        apply(data, null, new QueueCommand.Configure(shard(name), 1, 1, QUEUE, true));
+        apply(data, null, new QueueCommand.Configure(shard(name), 1, 1, queue, true, true));
         apply(data, null, new CacheCommand.Configure(new CacheName(name), 1, 1, CACHE, CACHE.bytesMax(), true));
     }
 
@@ -160,6 +168,10 @@ final class SteadyUse {
         coordinate(new SemaphoreCommand.Acquire(semaphore, owner, 1, 0, 0, 5_000));
         coordinate(new ElectionCommand.Campaign(new ElectionName(name), new Candidate(session, "c"), "", 0, 0, 5_000));
         coordinate(new MemberGroupCommand.Join(new MemberGroupName(name), new MemberName("m"), session, ""));
+        coordinate(new QueueCatalogCommand.Define(
+                new QueueName(name),
+                SettingsVariant.settings().topic(name).session(session).of(QUEUE),
+                Command.NO_VERSION));
 
         var guard = new Guard(name, grant.token().value());
         useQueue(shard(target), guard);
@@ -177,7 +189,9 @@ final class SteadyUse {
     /** A message that is not acknowledged times out, becomes a dead letter, and expires. */
     private void useQueue(Shard shard, Guard guard) {
         var message = new NewMessage(random.percent(50) ? name() : null, name(), 0, 0, 0, 0, BODY);
-        apply(data, guard, new QueueCommand.Send(shard, List.of(message), true));
+        var publish = new PublishCommand(
+                new TopicName(shard.queue().value()), List.of(new PublishCommand.Entry(name(), message, false)), 1);
+        apply(data, guard, random.percent(50) ? publish : new QueueCommand.Send(shard, List.of(message), true));
         var delivered =
                 (QueueResult.Delivered) apply(data, null, new QueueCommand.Receive(shard, 1, 1_000, 0, name(), names));
         var lease = delivered.leases().getFirst();
@@ -202,7 +216,7 @@ final class SteadyUse {
         if (random.percent(10)) {
             apply(data, null, new CacheCommand.Delete(key, Command.ANY_VERSION));
         } else if (random.percent(60)) {
-            apply(data, null, new CacheCommand.Purge(cache, tags, false));
+            apply(data, null, new CacheCommand.Purge(cache, tags, false, true));
         }
     }
 
