@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Sends the consecutive requests of one {@code sendAll}, and preserves the order of each message group across them. */
-final class BulkSend {
+final class BulkSend<R> {
 
-    private final QueueEndpoint endpoint;
+    private final Destination<R> endpoint;
 
     /** The first failure in each group. A later message of that group would overtake the failed one. */
     private final Map<String, HoldfastException> failedGroups = new HashMap<>();
 
-    BulkSend(QueueEndpoint endpoint) {
+    BulkSend(Destination<R> endpoint) {
         this.endpoint = endpoint;
     }
 
-    /** Sends the messages of one request, and returns their ids. */
-    List<String> send(List<Message> part) {
+    /** Sends the messages of one request, and returns their results. */
+    List<R> send(List<Message> part) {
         var failures = new TreeMap<Integer, HoldfastException>();
         var positions = new ArrayList<Integer>();
         for (int index = 0; index < part.size(); index++) {
@@ -30,23 +30,27 @@ final class BulkSend {
                 failures.put(index, BatchParts.notSent("an earlier message of its group", earlier));
             }
         }
-        List<String> ids = List.of();
+        List<R> results = List.of();
         try {
-            ids = positions.isEmpty()
-                    ? ids
+            results = positions.isEmpty()
+                    ? results
                     : endpoint.sendAll(positions.stream().map(part::get).toList());
         } catch (BatchException e) {
             e.failures().forEach((index, failure) -> failures.put(positions.get(index), failure));
+        } catch (HoldfastException e) {
+            part.forEach(message -> onFailure(message, e));
+            throw e;
         }
-        failures.forEach((index, failure) -> {
-            var group = part.get(index).groupName();
-            if (!group.isEmpty() && !BatchParts.isInvalid(failure)) {
-                failedGroups.putIfAbsent(group, failure);
-            }
-        });
+        failures.forEach((index, failure) -> onFailure(part.get(index), failure));
         if (!failures.isEmpty()) {
             throw new BatchException(part.size(), failures);
         }
-        return ids;
+        return results;
+    }
+
+    private void onFailure(Message message, HoldfastException failure) {
+        if (!message.groupName().isEmpty() && !BatchParts.isInvalid(failure)) {
+            failedGroups.putIfAbsent(message.groupName(), failure);
+        }
     }
 }

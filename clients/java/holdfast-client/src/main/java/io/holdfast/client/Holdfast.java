@@ -93,6 +93,21 @@ public final class Holdfast implements AutoCloseable {
         return queues.get(name);
     }
 
+    /** Returns the named topic. Topics need not be created. */
+    public Topic topic(String name) {
+        return new Topic(context, queues, new TopicEndpoint(cluster, name, false, null));
+    }
+
+    /** Creates a queue that belongs to this client's session. Its name is the prefix, {@code .tmp-} and a random part. */
+    public TemporaryQueue temporaryQueue(String prefix, QueueSettings settings) {
+        return TemporaryQueue.create(context, queues, prefix, settings);
+    }
+
+    /** Creates a requester, whose replies arrive in a {@linkplain #temporaryQueue temporary queue} with this prefix. */
+    public Requester requester(String prefix) {
+        return new Requester(temporaryQueue(prefix, QueueSettings.defaults()), background);
+    }
+
     /** Returns a handle to the named cache, without creating it. */
     public SharedCache cache(String name) {
         return caches.get(name);

@@ -46,10 +46,12 @@ final class KeyFile implements KeySource {
     private static String read(Path file) {
         String text;
         try {
-            text = Files.readString(file).strip();
+            text = Files.readString(file).replace("\ufeff", "").strip();
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "the key file " + file + " cannot be read (" + e + "); check its path and permissions", e);
+                    "the key file " + file + " cannot be read (" + e
+                            + "); check its path and permissions, and that it is UTF-8",
+                    e);
         }
         if (!text.matches("[ -~]+")) {
             throw new IllegalArgumentException("the key file " + file + " must contain one line with a key or a token");

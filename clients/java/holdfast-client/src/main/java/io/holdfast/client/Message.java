@@ -4,10 +4,15 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A message to send to a queue. Instances are immutable; each method returns a modified copy. */
+/** A message to send to a queue or topic. Instances are immutable; each method returns a modified copy. */
 public final class Message {
+
+    static final String SUBJECT = "subject";
+    static final String REPLY_TO = "reply-to";
+    static final String CORRELATION_ID = "correlation-id";
 
     private static final Map<String, String> HEADERS = Map.of(
             "group", "Holdfast-Group",
@@ -65,6 +70,21 @@ public final class Message {
     /** Adds an attribute. Consumers see its name in lower case. */
     public Message attribute(String name, String value) {
         return new Message(body, options, attributes.with(name, value));
+    }
+
+    /** Sets the attribute {@code subject}, by which a topic selects subscriptions: words separated by dots. */
+    public Message subject(String subject) {
+        return attribute(SUBJECT, subject);
+    }
+
+    Optional<String> subject() {
+        return Optional.ofNullable((String) attributes.members().get(SUBJECT));
+    }
+
+    Message withoutSubject() {
+        var others = new LinkedHashMap<>(attributes.members());
+        others.remove(SUBJECT);
+        return new Message(body, options, new Settings(others));
     }
 
     private Message with(String option, Object value) {

@@ -23,6 +23,7 @@ public final class MessageQueue {
     private static final System.Logger LOG = System.getLogger(MessageQueue.class.getName());
 
     final BackgroundTasks background;
+    final Queues queues;
     private final Queues.Shared shared;
     private final QueueEndpoint endpoint;
     private final ClusterClient cluster;
@@ -32,10 +33,11 @@ public final class MessageQueue {
     /** A guard applies to a whole request and can fail at only some of its shards, so guarded calls share none. */
     private final boolean isGuarded;
 
-    MessageQueue(Queues.Shared shared, BackgroundTasks background, SendInterceptor interceptor, Guard guard) {
+    MessageQueue(Queues.Shared shared, Queues queues, Guard guard) {
         this.shared = shared;
-        this.background = background;
-        this.interceptor = interceptor;
+        this.queues = queues;
+        background = queues.background;
+        interceptor = queues.interceptor;
         cluster = shared.endpoint().cluster();
         name = shared.endpoint().name();
         endpoint = new QueueEndpoint(cluster, name, guard);
@@ -49,7 +51,7 @@ public final class MessageQueue {
 
     /** Returns a view of this queue whose sends, receives and settlements fail once the guard's lock is lost. */
     public MessageQueue guardedBy(Guard guard) {
-        return new MessageQueue(shared, background, interceptor, guard);
+        return new MessageQueue(shared, queues, guard);
     }
 
     /** Creates the queue if it does not exist, and returns whether it did. An existing queue keeps its settings. */
@@ -91,7 +93,7 @@ public final class MessageQueue {
      * @throws BatchException if some messages were not accepted
      */
     public List<String> sendAll(List<Message> messages) {
-        var bulk = new BulkSend(endpoint);
+        var bulk = new BulkSend<>(endpoint);
         var ids = new ArrayList<String>();
         BatchParts.of(messages, BATCH_MAX, Message::size)
                 .send(part -> ids.addAll(interceptor.sendAll(this, part, bulk::send)));

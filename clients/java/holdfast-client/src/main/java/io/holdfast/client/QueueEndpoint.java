@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param guard the precondition of every request, or null
  */
-record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
+record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements Destination<String> {
 
     private static final Duration POLL_MAX = Duration.ofSeconds(20);
 
@@ -21,29 +21,20 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) {
         return cluster.send(request.guardedBy(guard));
     }
 
-    /** Sends a message, and returns its id. */
-    String send(Message message) {
-        return send(message.toRequest(path("/messages"))).json().requiredText("id");
+    @Override
+    public Request request(Message message) {
+        return message.toRequest(path("/messages")).guardedBy(guard);
     }
 
-    /** Sends messages in one request, and returns their ids. */
-    List<String> sendAll(List<Message> messages) {
-        var batch = Batch.send(
-                cluster,
-                batchRequest(messages),
-                cluster.limit,
-                sent -> send(sent).json().objects("messages"));
-        if (batch.results().size() != messages.size()) {
-            throw HoldfastException.incomplete("result for each message", null);
-        }
-        return batch.requireSuccess().stream()
-                .map(result -> result.requiredText("id"))
-                .toList();
+    @Override
+    public String result(JsonObject accepted) {
+        return accepted.requiredText("id");
     }
 
-    Request batchRequest(List<Message> messages) {
+    @Override
+    public Request batchRequest(List<Message> messages) {
         var items = messages.stream().map(Message::toBatchItem).toList();
-        return Request.post(path("/messages/batch"), Map.of("messages", items));
+        return Request.post(path("/messages/batch"), Map.of("messages", items)).guardedBy(guard);
     }
 
     void settle(Settlement settlement) {

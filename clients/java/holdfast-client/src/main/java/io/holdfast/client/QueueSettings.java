@@ -1,6 +1,8 @@
 package io.holdfast.client;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings of a queue. Instances are immutable; each method returns a modified copy. The server supplies the
@@ -32,6 +34,14 @@ public final class QueueSettings {
         WINDOW,
         /** Until its message is acknowledged, cancelled, purged, expired or dead. */
         PENDING
+    }
+
+    /** What a full or paused subscription does with a publication. */
+    public enum WhenFull {
+        /** The publication fails, and enters no queue. */
+        REJECT,
+        /** This queue misses the message. */
+        SKIP
     }
 
     final Settings values;
@@ -123,6 +133,47 @@ public final class QueueSettings {
     /** Sets how long dead letters are kept. With zero, the default, they are kept indefinitely. */
     public QueueSettings keepDead(Duration time) {
         return new QueueSettings(values.with("keepDead", time));
+    }
+
+    /** Subscribes the queue to a topic, which cannot be changed later. The queue must have one shard. */
+    public QueueSettings topic(String name) {
+        return new QueueSettings(values.with("topic", name));
+    }
+
+    /** Returns the topic, if one is set. */
+    public Optional<String> topic() {
+        return Optional.ofNullable((String) values.members().get("topic"));
+    }
+
+    /**
+     * Sets the subjects that a subscription receives; all if there is no pattern. In a pattern such as {@code eu.*.paid},
+     * {@code *} matches one word, and {@code #} any number of words.
+     */
+    public QueueSettings match(String... patterns) {
+        return new QueueSettings(values.with("match", patterns.length == 0 ? List.of("#") : List.of(patterns)));
+    }
+
+    /** Sets the action of a full subscription. The default is to reject, except for temporary queues. */
+    public QueueSettings whenFull(WhenFull action) {
+        return new QueueSettings(values.with("whenFull", action));
+    }
+
+    /**
+     * Limits the messages in flight of each group, and makes groups unordered. The limit can be changed later, but
+     * neither added nor removed.
+     */
+    public QueueSettings groupConcurrency(int count) {
+        return new QueueSettings(values.with("groupConcurrency", count));
+    }
+
+    /** Limits the deliveries of the queue, including redeliveries. The queue must have one shard. */
+    public QueueSettings rate(Rate limit) {
+        return new QueueSettings(values.with("rate", limit.toJson()));
+    }
+
+    /** Limits the deliveries of each group, including redeliveries. */
+    public QueueSettings groupRate(Rate limit) {
+        return new QueueSettings(values.with("groupRate", limit.toJson()));
     }
 
     @Override

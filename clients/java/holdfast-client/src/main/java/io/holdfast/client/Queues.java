@@ -3,19 +3,26 @@ package io.holdfast.client;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 
-/** The parts of a client that its queue handles share. */
+/** The parts of a client that its queue and topic handles share. */
 final class Queues {
 
     /** The shared requests of one queue. */
-    record Shared(QueueEndpoint endpoint, SharedSends sends, SharedSettlements settlements, SharedReceives receives) {}
+    record Shared(
+            QueueEndpoint endpoint,
+            SharedSends<String> sends,
+            SharedSettlements settlements,
+            SharedReceives receives) {}
 
     private final ClusterClient cluster;
-    private final BackgroundTasks background;
-    private final SendInterceptor interceptor;
+    final BackgroundTasks background;
+    final SendInterceptor interceptor;
 
     /** An entry lasts while a handle refers to it, so short-lived queues leave nothing behind. */
     private final Map<QueueEndpoint, WeakReference<Shared>> inUse = new WeakHashMap<>();
+
+    private final Map<TopicEndpoint, WeakReference<SharedSends<Publication>>> topics = new WeakHashMap<>();
 
     Queues(ClusterClient cluster, BackgroundTasks background, SendInterceptor interceptor) {
         this.cluster = cluster;
@@ -24,20 +31,28 @@ final class Queues {
     }
 
     MessageQueue get(String name) {
-        return new MessageQueue(shared(new QueueEndpoint(cluster, name, null)), background, interceptor, null);
+        var shared = shared(
+                inUse,
+                new QueueEndpoint(cluster, name, null),
+                endpoint -> new Shared(
+                        endpoint,
+                        new SharedSends<>(endpoint, background),
+                        new SharedSettlements(endpoint, background),
+                        new SharedReceives(endpoint, background)));
+        return new MessageQueue(shared, this, null);
     }
 
-    private synchronized Shared shared(QueueEndpoint endpoint) {
-        var reference = inUse.get(endpoint);
+    SharedSends<Publication> publications(TopicEndpoint topic) {
+        return shared(topics, topic, endpoint -> new SharedSends<>(endpoint, background));
+    }
+
+    private synchronized <E, S> S shared(Map<E, WeakReference<S>> entries, E endpoint, Function<E, S> create) {
+        var reference = entries.get(endpoint);
         var shared = reference == null ? null : reference.get();
         if (shared == null) {
-            shared = new Shared(
-                    endpoint,
-                    new SharedSends(endpoint, background),
-                    new SharedSettlements(endpoint, background),
-                    new SharedReceives(endpoint, background));
-            inUse.remove(endpoint); // put would keep the old key, which is about to be collected
-            inUse.put(endpoint, new WeakReference<>(shared));
+            shared = create.apply(endpoint);
+            entries.remove(endpoint); // put would keep the old key, which is about to be collected
+            entries.put(endpoint, new WeakReference<>(shared));
         }
         return shared;
     }

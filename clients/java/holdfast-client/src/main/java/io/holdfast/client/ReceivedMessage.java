@@ -16,7 +16,7 @@ public final class ReceivedMessage {
     /** The maximum length of a reason that the server accepts. */
     private static final int REASON_MAX = 255;
 
-    private final MessageQueue queue;
+    final MessageQueue queue;
     private final JsonObject message;
     private final Content body;
     private Renewal renewal;
@@ -48,6 +48,38 @@ public final class ReceivedMessage {
         var attributes = new LinkedHashMap<String, String>();
         message.object("attributes").members().forEach((name, value) -> attributes.put((String) name, (String) value));
         return attributes;
+    }
+
+    /** Returns the subject under which the message was published, or an empty string. */
+    public String subject() {
+        return attribute(Message.SUBJECT);
+    }
+
+    String attribute(String name) {
+        return message.object("attributes").text(name);
+    }
+
+    /**
+     * Sends a reply to the queue in the attribute {@code reply-to}, with this message's {@code correlation-id}. This
+     * does not settle the message.
+     *
+     * @return false if no reply was requested, or the queue of the {@link Requester} no longer exists
+     */
+    public boolean reply(Message reply) {
+        var address = attribute(Message.REPLY_TO);
+        var id = attribute(Message.CORRELATION_ID);
+        if (address.isEmpty()) {
+            return false;
+        }
+        try {
+            queue.queues.get(address).send(id.isEmpty() ? reply : reply.attribute(Message.CORRELATION_ID, id));
+            return true;
+        } catch (HoldfastException e) {
+            if (!e.code().equals("queue-unknown")) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Returns the number of deliveries, including this one. */

@@ -17,6 +17,7 @@ final class Request {
     private static final String SEPARATORS = "\"(),/:;<=>?@[\\]{}";
 
     private static final String QUEUES = "/api/v1/queues/";
+    private static final String TOPICS = "/api/v1/topics/";
     private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?([/?]|$)");
 
     /** Shared by all retries, so that a change takes effect only once; null if none is sent. */
@@ -56,7 +57,7 @@ final class Request {
         this.target = target;
         isChange = !method.equals("GET");
         idempotencyKey = isChange ? UUID.randomUUID().toString() : null;
-        prefersLeader = isChange && !target.startsWith(QUEUES) && !isForCache();
+        prefersLeader = isChange && !target.startsWith(QUEUES) && !target.startsWith(TOPICS) && !isForCache();
     }
 
     static Request get(String target) {
@@ -179,10 +180,11 @@ final class Request {
         return target.startsWith("/api/v1/cache");
     }
 
-    /** Returns the encoded name of the queue whose messages the request concerns, or an empty string. */
+    /** Returns the path of the queue or topic whose messages the request concerns, or an empty string. */
     String queue() {
-        int end = target.startsWith(QUEUES) ? target.indexOf('/', QUEUES.length()) : -1;
-        return end < 0 ? "" : target.substring(QUEUES.length(), end);
+        var collection = target.startsWith(TOPICS) ? TOPICS : QUEUES;
+        int end = target.startsWith(collection) ? target.indexOf('/', collection.length()) : -1;
+        return end < 0 ? "" : target.substring(0, end);
     }
 
     String preferredNode() {

@@ -29,6 +29,16 @@ public interface SendInterceptor {
         return sendFrom(0, queue, new ArrayList<>(messages), send);
     }
 
+    /**
+     * Publishes one or more messages, or modified copies of them. By default they are published unchanged.
+     *
+     * @param publish publishes messages and returns their results
+     */
+    default List<Publication> publish(
+            Topic topic, List<Message> messages, Function<List<Message>, List<Publication>> publish) {
+        return publish.apply(messages);
+    }
+
     private List<String> sendFrom(
             int index, MessageQueue queue, List<Message> batch, Function<List<Message>, List<String>> send) {
         if (index == batch.size()) {

@@ -27,6 +27,7 @@ class DocumentationTest {
                 "README.md",
                 "docs/guides/idempotent-consumer.md",
                 "docs/guides/outbox.md",
+                "docs/guides/from-sqs-rabbitmq.md",
                 "docs/reference/spring-transactions.md",
                 "docs/reference/clients.md",
                 "docs/reference/spring.md",

@@ -103,6 +103,15 @@ final class ProxiedClient implements AutoCloseable {
         proxy.interfere(blocksOnce);
     }
 
+    /** Counts the queues whose names begin with this test's name. */
+    int countQueues() {
+        return servers.requests()
+                .send(Request.get(Request.path("queues") + "?prefix=" + name))
+                .json()
+                .list("queues")
+                .size();
+    }
+
     /** Reads the state of this test's resource in a collection. */
     JsonObject read(String collection, String suffix) {
         return servers.requests()

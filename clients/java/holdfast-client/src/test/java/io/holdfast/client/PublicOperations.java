@@ -49,6 +49,7 @@ final class PublicOperations {
         groups();
         queues();
         settlements();
+        TopicOperations.addTo(tests);
         cacheReads();
         cacheWrites();
         definitions();

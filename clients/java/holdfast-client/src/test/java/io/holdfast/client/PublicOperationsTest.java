@@ -31,7 +31,7 @@ class PublicOperationsTest {
             entry(Election.class, "name"),
             entry(Grant.class, "isHeld|onLost"),
             entry(Hold.class, "guard|locks|mode|token"),
-            entry(Holdfast.class, "builder|cache|connect|election|group|locks|queue|semaphore|statistics"),
+            entry(Holdfast.class, "builder|cache|connect|election|group|locks|queue|semaphore|statistics|topic"),
             entry(HoldfastLock.class, "guard|isHeld|name|newCondition|obstacle|onLost|token"),
             entry(Leadership.class, "term"),
             entry(Locks.class, "lock|readLock|readWriteLock"),
@@ -40,9 +40,11 @@ class PublicOperationsTest {
             entry(MessageQueue.class, "guardedBy|name"),
             entry(Object.class, ".*"),
             entry(Permits.class, "count|token"),
-            entry(ReceivedMessage.class, "attempt|attributes|body|fence|group|id|isSettled|visibility"),
+            entry(ReceivedMessage.class, "attempt|attributes|body|fence|group|id|isSettled|subject|visibility"),
             entry(SharedCache.class, "name"),
             entry(SharedSemaphore.class, "name"),
+            entry(TemporaryQueue.class, "name|onGap"),
+            entry(Topic.class, "guardedBy|name|optional"),
             entry(Watch.class, "close"));
 
     @Test

@@ -156,6 +156,13 @@ public final class ServerCluster implements AutoCloseable {
                 requests.send(Request.get(Request.path("locks", lock))).json().number("waiterCount", 0) == count);
     }
 
+    /** Ends the session that owns a temporary queue. */
+    public void endSessionOf(String queue) {
+        var session =
+                requests.send(Request.get(Request.path("queues", queue))).json().requiredText("session");
+        requests.send(Request.delete(Request.path("sessions", session)));
+    }
+
     public void forceRelease(String lock) {
         requests.send(Request.post(Request.path("locks", lock, "force-release"), Map.of("reason", "test")));
     }

@@ -1,0 +1,37 @@
+package io.holdfast.client;
+
+import java.util.List;
+
+/**
+ * A queue or topic as the target of messages.
+ *
+ * @param <R> the result of one message
+ */
+interface Destination<R> {
+
+    ClusterClient cluster();
+
+    Request request(Message message);
+
+    Request batchRequest(List<Message> messages);
+
+    /** Reads the response for an accepted message, or its item in the response to a batch. */
+    R result(JsonObject accepted);
+
+    default R send(Message message) {
+        return result(cluster().send(request(message)).json());
+    }
+
+    /** Sends messages in one request. */
+    default List<R> sendAll(List<Message> messages) {
+        var batch = Batch.send(
+                cluster(),
+                batchRequest(messages),
+                cluster().limit,
+                sent -> cluster().send(sent).json().objects("messages"));
+        if (batch.results().size() != messages.size()) {
+            throw HoldfastException.incomplete("result for each message", null);
+        }
+        return batch.requireSuccess().stream().map(this::result).toList();
+    }
+}

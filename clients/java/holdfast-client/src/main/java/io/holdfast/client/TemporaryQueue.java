@@ -1,0 +1,215 @@
+package io.holdfast.client;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue that is deleted when it is closed or the client's session ends. It survives the failure of nodes. If it is
+ * lost with the session, or deleted by an operator, the next receive creates an empty one and {@linkplain #onGap reports
+ * the gap}. This class is thread-safe.
+ */
+public final class TemporaryQueue implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(TemporaryQueue.class.getName());
+
+    /** How often a waiting receive checks the session. */
+    private static final Duration POLL = Duration.ofSeconds(5);
+
+    /** Each session has its own queue, because an abandoned session may keep its name for a while. */
+    private record Incarnation(ClientSession session, MessageQueue queue) {}
+
+    private final ClientContext context;
+    private final Queues queues;
+    private final String prefix;
+    private final QueueSettings settings;
+    private final List<Runnable> gapListeners = new CopyOnWriteArrayList<>();
+    private final ReentrantLock changes = new ReentrantLock();
+
+    /** The latest queue that may exist. */
+    private volatile @Nullable Incarnation requested;
+
+    /** The queue that is known to exist. */
+    private final AtomicReference<@Nullable Incarnation> confirmed = new AtomicReference<>();
+
+    private boolean hasExisted;
+    private boolean isClosed;
+
+    private TemporaryQueue(ClientContext context, Queues queues, String prefix, QueueSettings settings) {
+        this.context = context;
+        this.queues = queues;
+        this.prefix = Objects.requireNonNull(prefix, "prefix");
+        this.settings = settings;
+    }
+
+    static TemporaryQueue create(ClientContext context, Queues queues, String prefix, QueueSettings settings) {
+        var queue = new TemporaryQueue(context, queues, prefix, settings);
+        try {
+            Wait.uninterruptibly(() -> queue.restore(Wait.NONE));
+            return queue;
+        } catch (OutcomeUnknownException | ClusterUnavailableException e) {
+            queue.delete();
+            throw e;
+        }
+    }
+
+    /** Returns the name of the queue, which may change with a gap. */
+    public String name() {
+        return Objects.requireNonNull(requested).queue().name();
+    }
+
+    /**
+     * Adds a listener for the loss of the queue. It runs on a receiving thread, after the new queue has been created and
+     * before any of its messages is returned, so it can reload the state that the missed messages described.
+     */
+    public void onGap(Runnable listener) {
+        gapListeners.add(Objects.requireNonNull(listener, "listener"));
+    }
+
+    /**
+     * Like {@link MessageQueue#receive}.
+     *
+     * @throws IllegalStateException if this queue is closed
+     */
+    public List<ReceivedMessage> receive(int max, Duration wait) throws InterruptedException {
+        return acknowledgeAndReceive(List.of(), max, wait);
+    }
+
+    /** Like {@link MessageQueue#acknowledgeAndReceive}. Messages from before a gap need no acknowledgement. */
+    public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
+            throws InterruptedException {
+        var deadline = Wait.of(Objects.requireNonNull(wait, "wait"));
+        done.forEach(ReceivedMessage::stopRenewal);
+        while (true) {
+            var current = current(deadline);
+            var unsettled = done.stream()
+                    .filter(message -> !message.isSettled() && message.queue.equals(current.queue()))
+                    .toList();
+            try {
+                var messages = current.queue().acknowledgeAndReceive(unsettled, max, deadline.remaining(POLL));
+                if (!messages.isEmpty() || deadline.isOver()) {
+                    return messages;
+                }
+            } catch (ClusterUnavailableException | OutcomeUnknownException e) {
+                if (deadline.isOver() || e.isMisconfiguration) {
+                    throw e;
+                }
+            } catch (HoldfastException e) {
+                if (!e.code().equals("queue-unknown")) {
+                    throw e;
+                }
+                confirmed.compareAndSet(current, null);
+            }
+        }
+    }
+
+    /** Returns the name, after replacing a queue that is known to be lost. */
+    String address(Wait wait) throws InterruptedException {
+        return current(wait).queue().name();
+    }
+
+    private Incarnation current(Wait wait) throws InterruptedException {
+        var known = confirmed.get();
+        if (known != null && known.session().isAlive()) {
+            return known;
+        }
+        if (!changes.tryLock(wait.cap(Wait.FOREVER.toNanos(), 0), TimeUnit.NANOSECONDS)) {
+            throw context.cluster().unavailable("timed out replacing the queue " + name(), null);
+        }
+        try {
+            if (isClosed) {
+                throw new IllegalStateException("the temporary queue " + name() + " is closed");
+            }
+            known = confirmed.get();
+            return known != null && known.session().isAlive() ? known : restore(wait);
+        } finally {
+            changes.unlock();
+        }
+    }
+
+    private Incarnation restore(Wait wait) throws InterruptedException {
+        var created = define(wait);
+        if (hasExisted) {
+            hasExisted = false; // a listener that receives must not be called again
+            LOG.log(Level.WARNING, "a temporary queue was lost with its messages; continuing with {0}", name());
+            gapListeners.forEach(TemporaryQueue::report);
+        }
+        hasExisted = true;
+        confirmed.set(isClosed ? null : created);
+        return created;
+    }
+
+    private static void report(Runnable listener) {
+        try {
+            listener.run();
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "a gap listener failed", e);
+        }
+    }
+
+    private Incarnation define(Wait wait) throws InterruptedException {
+        while (true) {
+            var session = context.sessions().current(wait);
+            var last = requested;
+            var name = last != null && last.session().equals(session) ? name() : prefix + ".tmp-" + UUID.randomUUID();
+            var next = new Incarnation(session, queues.get(name));
+            requested = next;
+            try {
+                QueueCreation.ensure(
+                        context.cluster(),
+                        name,
+                        settings.values.with("session", session.id).members(),
+                        wait);
+                return next;
+            } catch (HoldfastException e) {
+                if (!e.code().equals("session-gone")) {
+                    throw e;
+                }
+                session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
+            }
+        }
+    }
+
+    private Future<?> delete() {
+        var last = requested;
+        if (last == null || !last.session().isAlive()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        var path = Request.path("queues", name());
+        var cleanups = context.cleanups();
+        return cleanups.submit(last.session(), path, () -> cleanups.send(last.session(), Request.delete(path)));
+    }
+
+    /** Deletes the queue. If no node responds within the request limit, the client retries in the background. */
+    @Override
+    public void close() {
+        changes.lock();
+        try {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            confirmed.set(null);
+        } finally {
+            changes.unlock();
+        }
+        var deletion = delete();
+        if (!deletion.isDone()) {
+            Wait.uninterruptibly(() -> context.cluster().await(deletion, Wait.NONE));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "TemporaryQueue[" + name() + "]";
+    }
+}
