@@ -335,6 +335,11 @@
                             </oldVersion>
                             <parameter>
                                 <onlyModified>true</onlyModified>
+                                <!-- New annotation elements with defaults, which japicmp takes for abstract methods. -->
+                                <excludes>
+                                    <exclude>io.holdfast.spring.QueueListener#topic()</exclude>
+                                    <exclude>io.holdfast.spring.QueueListener#match()</exclude>
+                                </excludes>
                                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>

@@ -4,6 +4,8 @@ import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.Locks;
 import io.holdfast.client.Message;
 import io.holdfast.client.MessageQueue;
+import io.holdfast.client.Publication;
+import io.holdfast.client.Topic;
 import java.util.Collection;
 import java.util.List;
 import org.springframework.util.Assert;
@@ -18,6 +20,8 @@ final class ClientTemplate implements HoldfastTemplate {
     private final TransactionWarning earlySend = new TransactionWarning(
             "A message was sent to {} inside a transaction, so it can arrive before the commit or despite a rollback;"
                     + " use HoldfastTemplate.sendAfterCommit or an outbox");
+    private final TransactionWarning earlyPublication = new TransactionWarning(
+            "A message was published to {} inside a transaction; use HoldfastTemplate.publishAfterCommit or an outbox");
 
     ClientTemplate(QueueResolver queues, MessageMapper mapper, Locks locks, String lockPrefix) {
         this.queues = queues;
@@ -34,6 +38,17 @@ final class ClientTemplate implements HoldfastTemplate {
     @Override
     public List<String> sendAll(String queue, Collection<?> bodies) {
         return open(queue).sendAll(bodies.stream().map(this::message).toList());
+    }
+
+    @Override
+    public Topic topic(String name) {
+        return queues.openTopic(name);
+    }
+
+    @Override
+    public Publication publish(String topic, String subject, Object body) {
+        earlyPublication.report(topic);
+        return HoldfastTemplate.super.publish(topic, subject, body);
     }
 
     private MessageQueue open(String name) {

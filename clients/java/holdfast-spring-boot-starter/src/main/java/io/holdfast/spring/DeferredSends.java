@@ -9,26 +9,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 
-/** The messages that one transaction sends to one queue after its commit. */
+/** The messages that one transaction sends to one queue or topic after its commit. */
 final class DeferredSends implements TransactionSynchronization {
 
     private static final Logger LOG = LoggerFactory.getLogger(HoldfastTemplate.class);
 
-    private final HoldfastTemplate template;
-    private final String queue;
+    record Target(HoldfastTemplate template, String name, boolean isTopic) {
+
+        void send(List<Message> messages) {
+            if (isTopic) {
+                template.topic(name).publishAll(messages);
+            } else {
+                template.sendAll(name, messages);
+            }
+        }
+    }
+
+    private final Target target;
     private final List<Message> messages = new ArrayList<>();
     private final Map<Object, Integer> sizeAtSavepoint = new IdentityHashMap<>();
 
-    private DeferredSends(HoldfastTemplate template, String queue) {
-        this.template = template;
-        this.queue = queue;
+    private DeferredSends(Target target) {
+        this.target = target;
     }
 
-    static void add(HoldfastTemplate template, String queue, List<Message> messages) {
+    static void add(Target target, List<Message> messages) {
         var sends = Transactions.synchronization(
-                DeferredSends.class,
-                found -> found.template.equals(template) && found.queue.equals(queue),
-                () -> new DeferredSends(template, queue));
+                DeferredSends.class, found -> found.target.equals(target), () -> new DeferredSends(target));
         sends.messages.addAll(messages);
     }
 
@@ -57,15 +64,15 @@ final class DeferredSends implements TransactionSynchronization {
             LOG.error(
                     "{} messages were not sent to {}, because the outcome of their transaction is unknown",
                     messages.size(),
-                    queue);
+                    target.name());
         } else if (status == STATUS_COMMITTED) {
             try {
-                template.sendAll(queue, messages);
+                target.send(messages);
             } catch (RuntimeException e) {
                 LOG.error(
                         "A transaction has committed, but up to {} of its messages were not sent to {}",
                         messages.size(),
-                        queue,
+                        target.name(),
                         e);
             }
         }

@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -42,10 +43,11 @@ public final class HoldfastQueueAutoConfiguration {
             ConfigurableListableBeanFactory beans,
             QueueResolver queues,
             ObjectProvider<ObservationRegistry> observations,
+            ApplicationEventPublisher events,
             HoldfastClientProperties properties,
             Environment environment) {
         rejectUnknown(environment, "holdfast.client.listeners", Bindable.mapOf(String.class, ListenerOverrides.class));
-        var scanner = new ListenerScanner(beans, queues, properties.listeners());
+        var scanner = new ListenerScanner(beans, queues, properties.listeners(), events);
         var registry = observations.getIfUnique(() -> ObservationRegistry.NOOP);
         return new QueueListeners(scanner, queues, registry, properties);
     }

@@ -4,6 +4,8 @@ import io.holdfast.client.Content;
 import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.LockMode;
 import io.holdfast.client.Message;
+import io.holdfast.client.Publication;
+import io.holdfast.client.Topic;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,8 +14,8 @@ import java.util.function.LongFunction;
 import org.springframework.util.Assert;
 
 /**
- * Sends objects to queues and provides locks, using the application's JSON mapper and name prefixes. The auto-configured
- * implementation is thread-safe.
+ * Sends objects to queues and topics and provides locks, using the application's JSON mapper and name prefixes. The
+ * auto-configured implementation is thread-safe.
  *
  * <p>A {@code String} is sent as plain text, a {@code byte[]} as binary data, and a {@link Content} or {@link Message}
  * unchanged. Any other object is sent as JSON.
@@ -55,9 +57,37 @@ public interface HoldfastTemplate {
     default void sendAllAfterCommit(String queue, Collection<?> bodies) {
         if (Transactions.isActive()) {
             Assert.hasText(queue, "the queue name must not be empty");
-            DeferredSends.add(this, queue, bodies.stream().map(this::message).toList());
+            DeferredSends.add(
+                    new DeferredSends.Target(this, queue, false),
+                    bodies.stream().map(this::message).toList());
         } else {
             sendAll(queue, bodies);
+        }
+    }
+
+    /**
+     * Returns the topic with the given name, prefixed with {@code holdfast.client.queue-prefix}.
+     *
+     * @throws UnsupportedOperationException if an application's own implementation does not override this method
+     */
+    default Topic topic(String name) {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement topic for publishing");
+    }
+
+    /** Publishes one message immediately, even in a transaction. The topic must have a subscription. */
+    default Publication publish(String topic, String subject, Object body) {
+        return topic(topic).publish(message(body).subject(subject));
+    }
+
+    /** Publishes a message after the current transaction has committed, like {@link #sendAfterCommit}. */
+    default void publishAfterCommit(String topic, String subject, Object body) {
+        if (Transactions.isActive()) {
+            Assert.hasText(topic, "the topic name must not be empty");
+            DeferredSends.add(
+                    new DeferredSends.Target(this, topic, true),
+                    List.of(message(body).subject(subject)));
+        } else {
+            publish(topic, subject, body);
         }
     }
 

@@ -1,9 +1,11 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.MessageQueue;
+import java.util.function.Supplier;
 
 /** A {@link QueueListener} method with its effective settings. */
-record ListenerEndpoint(String id, MessageQueue queue, int concurrency, int batch, ListenerMethod method) {
+record ListenerEndpoint(
+        String id, Supplier<ListenerSource> sources, int concurrency, int batch, ListenerMethod method) {
 
     ListenerEndpoint {
         if (concurrency < 1) {

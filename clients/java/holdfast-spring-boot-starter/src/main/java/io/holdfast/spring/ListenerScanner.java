@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.expression.ExpressionException;
+import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Finds and validates the {@link QueueListener} methods of all beans. */
@@ -22,11 +25,16 @@ final class ListenerScanner {
 
     private final ConfigurableListableBeanFactory beans;
     private final QueueResolver queues;
+    private final ApplicationEventPublisher events;
     private final Supplier<MessageMapper> mapper;
     private final Map<String, ListenerOverrides> overrides;
 
     ListenerScanner(
-            ConfigurableListableBeanFactory beans, QueueResolver queues, Map<String, ListenerOverrides> overrides) {
+            ConfigurableListableBeanFactory beans,
+            QueueResolver queues,
+            Map<String, ListenerOverrides> overrides,
+            ApplicationEventPublisher events) {
+        this.events = events;
         this.beans = beans;
         this.queues = queues;
         this.overrides = overrides;
@@ -60,8 +68,14 @@ final class ListenerScanner {
     }
 
     private ListenerEndpoint endpoint(Object bean, ResolvableType type, Method method, QueueListener listener) {
-        var queue = Placeholders.resolve(listener.value(), beans);
-        var id = listener.id().isEmpty() ? queue : Placeholders.resolve(listener.id(), beans);
+        var topic = listener.topic().isEmpty() ? "" : Placeholders.resolve(listener.topic(), beans);
+        boolean isTemporary = listener.value().isEmpty() && !topic.isEmpty();
+        var queue = isTemporary ? "" : Placeholders.resolve(listener.value(), beans);
+        var patterns = Stream.of(listener.match())
+                .map(pattern -> Placeholders.resolve(pattern, beans))
+                .toArray(String[]::new);
+        Assert.isTrue(!topic.isEmpty() || patterns.length == 0, "match requires a topic");
+        var id = listener.id().isEmpty() ? (isTemporary ? topic : queue) : Placeholders.resolve(listener.id(), beans);
         var settings = overrides.getOrDefault(id, ListenerOverrides.NONE);
         int concurrency = Objects.requireNonNullElse(settings.concurrency(), listener.concurrency());
         int batch = Objects.requireNonNullElse(settings.batch(), listener.batch());
@@ -72,7 +86,17 @@ final class ListenerScanner {
                     + ".batch requires a batch listener; set batch in the annotation of " + method);
         }
         var invoker = new ListenerMethod(bean, type, method, isBatch, beans, queues, mapper.get());
-        return new ListenerEndpoint(id, queues.resolve(queue), concurrency, batch, invoker);
+        if (isTemporary) {
+            Runnable onGap = () -> events.publishEvent(new SubscriptionGapEvent(id, topic));
+            Supplier<ListenerSource> sources =
+                    () -> new TemporarySubscription(queues.topic(topic), patterns, concurrency, onGap);
+            return new ListenerEndpoint(id, sources, concurrency, batch, invoker);
+        }
+        var source = new ListenerSource.Durable(queues.resolve(queue), queues);
+        if (!topic.isEmpty()) {
+            queues.declareSubscription(queue, topic, patterns);
+        }
+        return new ListenerEndpoint(id, () -> source, concurrency, batch, invoker);
     }
 
     /** The type arguments of a bean such as {@code new Importer<Order>()} are known only from its factory method. */

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a singleton bean as a consumer of a queue.
+ * Marks a method of a singleton bean as a consumer of a queue or topic.
  *
  * <p>The method may declare a body parameter and a {@link io.holdfast.client.ReceivedMessage} parameter. The body can
  * be a {@code String}, a {@code byte[]}, a {@link io.holdfast.client.Content} or any type that can be read from JSON.
@@ -27,12 +27,24 @@ import java.lang.annotation.Target;
 public @interface QueueListener {
 
     /** The name of the queue, or a placeholder such as {@code ${billing.queue}}. */
-    String value();
+    String value() default "";
+
+    /**
+     * The topic to subscribe to, or a placeholder. The named queue is created if necessary, and the instances of the
+     * application share its messages. If no queue is named, each instance gets every message, through a temporary queue
+     * that exists while the listener runs.
+     *
+     * @see SubscriptionGapEvent
+     */
+    String topic() default "";
+
+    /** The subjects to receive from the topic, as patterns such as {@code eu.*.paid} or placeholders; by default all. */
+    String[] match() default {};
 
     /**
      * The ID of this listener in the {@link QueueListenerRegistry} and in the properties under {@code
-     * holdfast.client.listeners}, which override {@link #concurrency} and {@link #batch}. Defaults to the queue name.
-     * Listeners with the same ID are configured, started and stopped together.
+     * holdfast.client.listeners}, which override {@link #concurrency} and {@link #batch}. Defaults to the queue name,
+     * or else the topic. Listeners with the same ID are configured, started and stopped together.
      */
     String id() default "";
 

@@ -49,6 +49,7 @@ final class QueueListeners
     @Override
     public void afterSingletonsInstantiated() {
         register(scanner.scan());
+        queues.createDeclared();
     }
 
     private synchronized void register(List<ListenerEndpoint> found) {
@@ -101,8 +102,9 @@ final class QueueListeners
         workers.removeIf(worker -> !worker.isAlive());
         var predecessors = workersOf(id);
         for (var endpoint : endpoints.get(id)) {
+            var source = endpoint.sources().get();
             for (int number = 1; number <= endpoint.concurrency(); number++) {
-                var worker = new QueueWorker(endpoint, queues, observations, number, () -> stop(id));
+                var worker = new QueueWorker(endpoint, source, observations, number, () -> stop(id));
                 workers.add(worker);
                 worker.startAfter(predecessors);
             }

@@ -1,7 +1,10 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.QueueSettings;
+import io.holdfast.client.Rate;
 import java.time.Duration;
+import java.util.List;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
@@ -22,7 +25,20 @@ record QueueProperties(
         DataSize bytesMax,
         Integer inFlightMax,
         QueueSettings.OnFailure onFailure,
-        Duration keepDead) {
+        Duration keepDead,
+        String topic,
+        List<String> match,
+        QueueSettings.WhenFull whenFull,
+        Integer groupConcurrency,
+        RateProperties rate,
+        RateProperties groupRate) {
+
+    record RateProperties(int count, @DefaultValue("1s") Duration per, int burst) {
+
+        Rate toRate() {
+            return new Rate(count, per, burst);
+        }
+    }
 
     QueueProperties {
         Assert.hasText(name, "each element of holdfast.client.queues must have a name");
@@ -48,6 +64,12 @@ record QueueProperties(
         settings = inFlightMax == null ? settings : settings.inFlightMax(inFlightMax);
         settings = onFailure == null ? settings : settings.onFailure(onFailure);
         settings = keepDead == null ? settings : settings.keepDead(keepDead);
+        settings = topic == null ? settings : settings.topic(topic);
+        settings = match == null ? settings : settings.match(match.toArray(String[]::new));
+        settings = whenFull == null ? settings : settings.whenFull(whenFull);
+        settings = groupConcurrency == null ? settings : settings.groupConcurrency(groupConcurrency);
+        settings = rate == null ? settings : settings.rate(rate.toRate());
+        settings = groupRate == null ? settings : settings.groupRate(groupRate.toRate());
         return new QueueDeclaration(name, settings);
     }
 }

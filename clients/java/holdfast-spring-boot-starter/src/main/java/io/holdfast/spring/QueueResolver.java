@@ -6,6 +6,7 @@ import io.holdfast.client.HoldfastException;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.OutcomeUnknownException;
 import io.holdfast.client.QueueSettings;
+import io.holdfast.client.Topic;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -13,12 +14,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Resolves the application's queue names, and creates each declared queue before its first use. */
-final class QueueResolver implements SmartInitializingSingleton {
+final class QueueResolver {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueResolver.class);
 
@@ -48,8 +48,37 @@ final class QueueResolver implements SmartInitializingSingleton {
         return settings;
     }
 
-    @Override
-    public void afterSingletonsInstantiated() {
+    /** Declares a listener's queue as a subscription, keeping its other declared settings. */
+    void declareSubscription(String queue, String topic, String[] patterns) {
+        var declared = pending.get().getOrDefault(prefix + queue, QueueSettings.defaults());
+        var settings = patterns.length == 0
+                ? declared.topic(topic)
+                : declared.topic(topic).match(patterns);
+        Assert.isTrue(
+                declared.topic().isEmpty() || declared.equals(settings),
+                "its queue is also declared with another topic or other patterns; remove one declaration");
+        pending.get().put(prefix + queue, settings);
+    }
+
+    /** Returns the topic for a name without prefix. Sends no request. */
+    Topic topic(String name) {
+        Assert.hasText(name, "the topic name must not be empty");
+        return client.get().topic(prefix + name);
+    }
+
+    /** Returns the topic for a name without prefix, after creating its declared subscriptions if necessary. */
+    Topic openTopic(String name) {
+        var topic = topic(name);
+        pending.get().forEach((queue, settings) -> {
+            if (settings.topic().filter(name::equals).isPresent()) {
+                createIfDeclared(client.get().queue(queue));
+            }
+        });
+        return topic;
+    }
+
+    /** Creates all declared queues, unless the cluster is unavailable. */
+    void createDeclared() {
         var names = pending.get().keySet();
         for (var name : names) {
             try {
@@ -83,7 +112,11 @@ final class QueueResolver implements SmartInitializingSingleton {
     void createIfDeclared(MessageQueue queue) {
         var settings = pending.get().get(queue.name());
         if (settings != null) {
-            queue.createIfMissing(settings);
+            settings.topic()
+                    .map(this::topic)
+                    .ifPresentOrElse(
+                            topic -> topic.subscribe(queue.name(), settings.topic(topic.name())),
+                            () -> queue.createIfMissing(settings));
             pending.get().remove(queue.name());
         }
     }

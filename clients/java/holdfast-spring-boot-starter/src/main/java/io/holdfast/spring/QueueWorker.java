@@ -1,6 +1,5 @@
 package io.holdfast.spring;
 
-import io.holdfast.client.MessageQueue;
 import io.holdfast.client.ReceivedMessage;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -29,8 +28,7 @@ final class QueueWorker implements Runnable {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final String listenerId;
-    private final QueueResolver queues;
-    private final MessageQueue queue;
+    private final ListenerSource queue;
     private final int batch;
     private final ListenerMethod method;
     private final ObservationRegistry observations;
@@ -50,15 +48,14 @@ final class QueueWorker implements Runnable {
 
     QueueWorker(
             ListenerEndpoint endpoint,
-            QueueResolver queues,
+            ListenerSource queue,
             ObservationRegistry observations,
             int number,
             Runnable stopListener) {
         listenerId = endpoint.id();
-        queue = endpoint.queue();
         batch = endpoint.batch();
         method = endpoint.method();
-        this.queues = queues;
+        this.queue = queue;
         this.observations = observations;
         this.stopListener = stopListener;
         thread = new Thread(this, queue.name() + "-" + number);
@@ -109,6 +106,14 @@ final class QueueWorker implements Runnable {
     @Override
     public void run() {
         try {
+            work();
+        } finally {
+            queue.leave();
+        }
+    }
+
+    private void work() {
+        try {
             for (var predecessor : predecessors) {
                 predecessor.thread.join();
             }
@@ -132,7 +137,6 @@ final class QueueWorker implements Runnable {
         done = List.of();
         try {
             try {
-                queues.createIfDeclared(queue);
                 var messages = queue.acknowledgeAndReceive(processed, batch, POLL);
                 for (var message : unsettled(processed)) {
                     LOG.warn("{} could not acknowledge {}, which may have been redelivered", method, message);

@@ -25,7 +25,7 @@ import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.util.Assert;
 
-/** Sends the results of a listener to the queue that its {@link SendTo} annotation names. */
+/** Sends the results of a listener to the queue that its {@link SendTo} annotation names, or else to the requester. */
 final class ReplySender {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplySender.class);
@@ -38,12 +38,16 @@ final class ReplySender {
 
     private final QueueResolver queues;
     private final MessageMapper mapper;
-    private final Expression destination;
+    private final @Nullable Expression destination;
     private final StandardEvaluationContext context = new StandardEvaluationContext();
 
     private ReplySender(SendTo annotation, ConfigurableBeanFactory beans, QueueResolver queues, MessageMapper mapper) {
         this.queues = queues;
         this.mapper = mapper;
+        if (annotation.value().length == 0) {
+            destination = null;
+            return;
+        }
         Assert.isTrue(annotation.value().length == 1, "@SendTo must name exactly one queue");
         var text = Objects.toString(
                 new EmbeddedValueResolver(beans)
@@ -76,6 +80,12 @@ final class ReplySender {
 
     /** Waits while a fixed destination is missing or forbidden, since every message would otherwise fail. */
     void send(ReceivedMessage request, Object result) throws InterruptedException {
+        if (destination == null) {
+            if (!request.reply(toMessage(result))) {
+                LOG.warn("Discarded the result of {}: it has no reply-to attribute, or that queue is gone", request);
+            }
+            return;
+        }
         var queue = destination.getValue(context, new Exchange(request, result), String.class);
         var reply = toMessage(result);
         while (true) {

@@ -119,10 +119,16 @@ class DeclarationsTest {
         void on() {}
     }
 
+    @Refused("match requires a topic")
+    static class PatternWithoutTopic {
+        @QueueListener(value = "q", match = "a")
+        void on() {}
+    }
+
     @Refused("exactly one queue")
-    static class ReplyWithoutQueue {
+    static class ReplyToTwoQueues {
         @QueueListener("q")
-        @SendTo
+        @SendTo({"a", "b"})
         int on() {
             return 1;
         }

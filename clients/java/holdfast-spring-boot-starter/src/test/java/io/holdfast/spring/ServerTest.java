@@ -94,6 +94,16 @@ class ServerTest {
         }
     }
 
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    class Topics extends TopicListenerContract {
+
+        @Override
+        TestNode node() {
+            return node;
+        }
+    }
+
     /** The tests that ShedLock publishes for its providers. */
     @Nested
     @Order(Integer.MAX_VALUE)
