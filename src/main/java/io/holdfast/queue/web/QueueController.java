@@ -113,8 +113,7 @@ class QueueController {
 
     private ResponseEntity<Object> defined(QueueDefinition queue, Defined defined) {
         var pending = shardRouter.configure(queue);
-        var known = shardRouter.known(queue.queue());
-        if (known == null || known.birth() != queue.birth()) {
+        if (isDeleted(queue, shardRouter.known(queue.queue())) && isDeleted(queue, shardRouter.find(queue.queue()))) {
             // The queue was deleted meanwhile, or before this retry. Its shards must not get messages.
             shardRouter.drop(
                     queue.queue(),
@@ -129,7 +128,9 @@ class QueueController {
         return answer.eTag(etag(queue)).body(QueueView.of(queue, pending));
     }
 
-    /** The required version. For {@code If-Match: *} on a missing queue, returns a version that never matches. */
+    private static boolean isDeleted(QueueDefinition queue, @Nullable QueueDefinition current) { return current == null || current.birth() != queue.birth(); }
+
+/** The required version. For {@code If-Match: *} on a missing queue, returns a version that never matches. */
     private long ifVersion(QueueName queue, @Nullable String ifMatch, @Nullable String ifNoneMatch) {
         long version = Precondition.of(ifMatch, ifNoneMatch);
         if (version != Command.SOME_VERSION) {

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.queue.QueueResult.Acceptance;
+import io.holdfast.queue.service.QueueProblems;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static io.holdfast.queue.shard.QueueFixture.VISIBILITY;
 import static io.holdfast.queue.shard.QueueFixture.newMessage;
@@ -242,8 +244,12 @@ class QueueLimitsTest {
         }
         var oneMore = newMessages.getLast();
 
-        assertThat(fixture.sent(oneMore).messages().getFirst().fate()).isEqualTo(SendOutcome.IDS_EXHAUSTED);
-        fixture.pass(1_000);
+        assertThat(fixture.sent(oneMore).messages()).containsExactly(new Acceptance(SendOutcome.IDS_EXHAUSTED, 0));
+fixture.configure(QueueSettings.DEFAULT);
+fixture.pass(100_000);
+var rejection = fixture.sent(oneMore).messages().getFirst();
+assertThat(QueueProblems.refused(JOBS.queue(), rejection).detail()).contains("try again in 8m20s");
+fixture.pass(rejection.retryMillis());
         assertThat(fixture.sent(oneMore).messages().getFirst().fate()).isEqualTo(SendOutcome.SENT);
     }
 

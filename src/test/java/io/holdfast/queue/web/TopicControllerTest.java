@@ -74,7 +74,7 @@ class TopicControllerTest {
         api.put("c", "{'topic':'$t','messagesMax':1,'whenFull':'skip'}");
         publish("");
 
-        var refused = publish("");
+        var refused = publish("", "Idempotency-Key", api.prefix);
         assertThat(refused.code()).isEqualTo("queue-full");
         assertThat(refused.string("queue")).isEqualTo(api.expand("$b"));
         api.post("queues/$b/purge", "{}");
