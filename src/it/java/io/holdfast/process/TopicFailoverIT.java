@@ -1,99 +1,133 @@
 package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
-import java.util.function.BiFunction;
 import java.util.ArrayList;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+
 /** Publications, temporary queues and rates keep their guarantees when the leader of their data group is killed. */
 @OnSharedCluster
 @Timeout(600)
 class TopicFailoverIT {
 
-private static final Duration TIMEOUT = Duration.ofSeconds(90);
-private static final String TOPIC = "failover";
-private static final String QUEUE = "/api/v1/queues/failover-";
-private static final int PUBLISHERS = 4;
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String TOPIC = "failover";
+    private static final String QUEUE = "/api/v1/queues/failover-";
+    private static final int PUBLISHERS = 4;
 
-private final Set<String> published = ConcurrentHashMap.newKeySet();
-private volatile boolean finished;
-private ProcessCluster cluster;
-private HttpApi http;
+    private final Set<String> published = ConcurrentHashMap.newKeySet();
+    private volatile boolean finished;
+    private ProcessCluster cluster;
+    private HttpApi http;
 
-@BeforeEach void open(ProcessCluster shared) { cluster = shared; http = new HttpApi(cluster::url, Duration.ofSeconds(5)); }
+    @BeforeEach
+    void open(ProcessCluster shared) {
+        cluster = shared;
+        http = new HttpApi(cluster::url, Duration.ofSeconds(5));
+    }
 
-@AfterEach void close() { http.close(); }
+    @AfterEach
+    void close() {
+        http.close();
+    }
 
-@Test void allSubscriptionsHoldTheSameSequenceAndTheRateIsNotReset() throws Exception {
-var session = post("/api/v1/sessions", Map.of("ttl", "10m")).path("session").asString();
-define("plain", Map.of("topic", TOPIC));
-define("temporary", Map.of("topic", TOPIC, "session", session));
-define("rated", Map.of("topic", TOPIC, "visibility", "1h", "rate", Map.of("count", 1, "per", "1h", "burst", 3)));
-var leader = get(QUEUE + "plain/stats").at("/shards/0/leader").asString();
+    @Test
+    void allSubscriptionsHoldTheSameSequenceAndTheRateIsNotReset() throws Exception {
+        var session =
+                post("/api/v1/sessions", Map.of("ttl", "10m")).path("session").asString();
+        define("plain", Map.of("topic", TOPIC));
+        define("temporary", Map.of("topic", TOPIC, "session", session));
+        define(
+                "rated",
+                Map.of("topic", TOPIC, "visibility", "1h", "rate", Map.of("count", 1, "per", "1h", "burst", 3)));
+        var leader = get(QUEUE + "plain/stats").at("/shards/0/leader").asString();
 
-try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-var publishers = IntStream.range(0, PUBLISHERS).mapToObj(_ -> threads.submit(this::publish)).toList();
-try {
-awaitMorePublications();
-assertThat(post(QUEUE + "rated/receive", Map.of("max", 2)).path("messages")).hasSize(2);
-cluster.kill(leader);
-awaitMorePublications();
-} finally { finished = true; }
-for (var publisher : publishers) { publisher.get(); }
-}
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var publishers = IntStream.range(0, PUBLISHERS)
+                    .mapToObj(_ -> threads.submit(this::publish))
+                    .toList();
+            try {
+                awaitMorePublications();
+                assertThat(post(QUEUE + "rated/receive", Map.of("max", 2)).path("messages"))
+                        .hasSize(2);
+                cluster.kill(leader);
+                awaitMorePublications();
+            } finally {
+                finished = true;
+            }
+            for (var publisher : publishers) {
+                publisher.get();
+            }
+        }
 
-assertThat(post(QUEUE + "rated/receive", Map.of("max", 10)).path("messages")).hasSize(1);
-assertThat(ids("plain")).containsExactlyInAnyOrderElementsOf(published).isEqualTo(ids("temporary")).isEqualTo(ids("rated"));
-cluster.start(leader);
-}
+        assertThat(post(QUEUE + "rated/receive", Map.of("max", 10)).path("messages"))
+                .hasSize(1);
+        assertThat(ids("plain"))
+                .containsExactlyInAnyOrderElementsOf(published)
+                .isEqualTo(ids("temporary"))
+                .isEqualTo(ids("rated"));
+        cluster.start(leader);
+    }
 
-private void publish() {
-while (!finished) {
-var publication = post("/api/v1/topics/" + TOPIC + "/messages", Map.of());
-assertThat(published.add(publication.path("id").asString())).isTrue();
-}
-}
+    private void publish() {
+        while (!finished) {
+            var publication = post("/api/v1/topics/" + TOPIC + "/messages", Map.of());
+            assertThat(published.add(publication.path("id").asString())).isTrue();
+        }
+    }
 
-private void awaitMorePublications() {
-int goal = published.size() + 10 * PUBLISHERS;
-Await.until(TIMEOUT, "more publications", published::size, count -> count >= goal);
-}
+    private void awaitMorePublications() {
+        int goal = published.size() + 10 * PUBLISHERS;
+        Await.until(TIMEOUT, "more publications", published::size, count -> count >= goal);
+    }
 
-private List<String> ids(String queue) {
-var ids = new ArrayList<String>();
-var query = "";
-while (query != null) {
-var page = get(QUEUE + queue + "/messages" + query);
-ids.addAll(page.findValuesAsString("id"));
-query = page.hasNonNull("cursor") ? "?cursor=" + page.path("cursor").asString() : null;
-}
-return ids;
-}
+    private List<String> ids(String queue) {
+        var ids = new ArrayList<String>();
+        var query = "";
+        while (query != null) {
+            var page = get(QUEUE + queue + "/messages" + query);
+            ids.addAll(page.findValuesAsString("id"));
+            query = page.hasNonNull("cursor") ? "?cursor=" + page.path("cursor").asString() : null;
+        }
+        return ids;
+    }
 
-private void define(String queue, Map<String, ?> settings) {
-Await.until(TIMEOUT, queue + " to be subscribed", () -> call((node, key) -> http.put(node, QUEUE + queue, settings, key)), defined -> defined.path("pendingShards").isEmpty());
-}
+    private void define(String queue, Map<String, ?> settings) {
+        Await.until(
+                TIMEOUT,
+                queue + " to be subscribed",
+                () -> call((node, key) -> http.put(node, QUEUE + queue, settings, key)),
+                defined -> defined.path("pendingShards").isEmpty());
+    }
 
-private JsonNode post(String path, Map<String, ?> body) { return call((node, key) -> http.post(node, path, body, key)); }
+    private JsonNode post(String path, Map<String, ?> body) {
+        return call((node, key) -> http.post(node, path, body, key));
+    }
 
-private JsonNode get(String path) { return call((node, _) -> http.get(node, path)); }
+    private JsonNode get(String path) {
+        return call((node, _) -> http.get(node, path));
+    }
 
-/** Retries under one idempotency key, starting at a random node. */
-private JsonNode call(BiFunction<String, String, Reply> attempt) {
-var key = UUID.randomUUID().toString();
-var answer = new RequestSender(cluster.names(), key.charAt(0)).decided(TIMEOUT, node -> attempt.apply(node, key)).orElseThrow();
-assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 201);
-return answer.body();
-}
+    /** Retries under one idempotency key, starting at a random node. */
+    private JsonNode call(BiFunction<String, String, Reply> attempt) {
+        var key = UUID.randomUUID().toString();
+        var answer = new RequestSender(cluster.names(), key.charAt(0))
+                .decided(TIMEOUT, node -> attempt.apply(node, key))
+                .orElseThrow();
+        assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 201);
+        return answer.body();
+    }
 }

@@ -95,7 +95,7 @@ final class WireTypes {
                     List.of(
                             "io.holdfast.queue.shard.ShardSnapshot$Shards",
                             "io.holdfast.queue.shard.ShardSnapshot$ShardRow",
-                            "io.holdfast.queue.shard.GroupRates$GroupRate",
+                            "io.holdfast.queue.shard.GroupRateTable$GroupRate",
                             "io.holdfast.queue.shard.ShardSnapshot$GroupInLine",
                             "io.holdfast.queue.shard.ShardSnapshot$Block")),
             Map.entry("key", List.of("io.holdfast.apikey.ApiKeyView")),

@@ -1,6 +1,7 @@
 package io.holdfast.queue.catalog;
 
 import io.holdfast.queue.QueueName;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -13,7 +14,7 @@ final class QueueIndex<K extends Comparable<K>> {
 
     Set<QueueName> of(@Nullable K key) {
         var names = key == null ? null : queues.get(key);
-        return names == null ? Set.of() : names;
+        return names == null ? Collections.emptySortedSet() : names;
     }
 
     Set<K> keys() {

@@ -5,7 +5,7 @@ import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.Shard;
-import io.holdfast.queue.shard.GroupRates.GroupRate;
+import io.holdfast.queue.shard.GroupRateTable.GroupRate;
 import io.holdfast.queue.shard.ShardSnapshot.Block;
 import io.holdfast.queue.shard.ShardSnapshot.GroupInLine;
 import io.holdfast.queue.shard.ShardSnapshot.Pauses;

@@ -11,7 +11,7 @@ import io.holdfast.queue.QueueQueryResult.Counts;
 import io.holdfast.queue.QueueQueryResult.EndedRedrive;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.Shard;
-import io.holdfast.queue.shard.GroupRates.GroupRate;
+import io.holdfast.queue.shard.GroupRateTable.GroupRate;
 import io.holdfast.queue.shard.ShardState.Burial;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +51,7 @@ final class ShardSnapshot {
             @Since(FeatureBound.TOPICS) @Nullable Rates rates) {}
 
     /**
-     * The state of a shard's rates; see {@link ShardRate} and {@link GroupRates}.
+     * The state of a shard's rates; see {@link ShardRate} and {@link GroupRateTable}.
      *
      * @param groups the number of {@link GroupRate} rows that follow the shard's row
      * @param inLine the number of {@link GroupInLine} rows that follow those

@@ -98,7 +98,7 @@ final class ShardState {
     ShardPause sendPause = ShardPause.NONE;
     ShardPause receivePause = ShardPause.NONE;
     ShardRate rate = new ShardRate();
-    GroupRates groupRates = new GroupRates();
+    GroupRateTable groupRates = new GroupRateTable();
 
     /** Messages and groups that became available in this step, and messages that expired in it. */
     private int fresh;
@@ -136,7 +136,7 @@ final class ShardState {
         }
         boolean newGroupRate = !Objects.equals(old.groupRate(), next.groupRate());
         if (newGroupRate) {
-            groupRates = new GroupRates();
+            groupRates = new GroupRateTable();
         }
         if (newGroupRate || old.onFailure() != next.onFailure() || old.groupConcurrency() != next.groupConcurrency()) {
             groups.all().forEach(this::refresh);

@@ -128,9 +128,11 @@ class QueueController {
         return answer.eTag(etag(queue)).body(QueueView.of(queue, pending));
     }
 
-    private static boolean isDeleted(QueueDefinition queue, @Nullable QueueDefinition current) { return current == null || current.birth() != queue.birth(); }
+    private static boolean isDeleted(QueueDefinition queue, @Nullable QueueDefinition current) {
+        return current == null || current.birth() != queue.birth();
+    }
 
-/** The required version. For {@code If-Match: *} on a missing queue, returns a version that never matches. */
+    /** The required version. For {@code If-Match: *} on a missing queue, returns a version that never matches. */
     private long ifVersion(QueueName queue, @Nullable String ifMatch, @Nullable String ifNoneMatch) {
         long version = Precondition.of(ifMatch, ifNoneMatch);
         if (version != Command.SOME_VERSION) {

@@ -487,18 +487,34 @@ class MirrorTest {
                 .isEqualTo(14);
     }
 
-@Test void deadLetterIsRemovedWhenItsRetentionEnds() {
-var settings = new QueueSettings(1, 5_000, 3, 7, 0, 0, 60_000, QueueSettings.Expiry.BURY, 0, 10, 1 << 20, 9, QueueSettings.OnFailure.SKIP, 60_000, QueueSettings.DeduplicationMode.WINDOW);
-var defined = cluster.define(settings);
-cluster.ask(new QueueCommand.Configure(JOBS, defined.birth(), defined.version(), settings, true));
-send(1);
-cluster.group(JOBS).pass(Duration.ofMinutes(2));
-cluster.mirror();
-assertThat(cluster.mirrored()).hasSize(1);
+    @Test
+    void deadLetterIsRemovedWhenItsRetentionEnds() {
+        var settings = new QueueSettings(
+                1,
+                5_000,
+                3,
+                7,
+                0,
+                0,
+                60_000,
+                QueueSettings.Expiry.BURY,
+                0,
+                10,
+                1 << 20,
+                9,
+                QueueSettings.OnFailure.SKIP,
+                60_000,
+                QueueSettings.DeduplicationMode.WINDOW);
+        var defined = cluster.define(settings);
+        cluster.ask(new QueueCommand.Configure(JOBS, defined.birth(), defined.version(), settings, true));
+        send(1);
+        cluster.group(JOBS).pass(Duration.ofMinutes(2));
+        cluster.mirror();
+        assertThat(cluster.mirrored()).hasSize(1);
 
-cluster.group(JOBS).pass(Duration.ofMinutes(2));
-cluster.mirror();
+        cluster.group(JOBS).pass(Duration.ofMinutes(2));
+        cluster.mirror();
 
-assertThat(cluster.mirrored()).isEmpty();
-}
+        assertThat(cluster.mirrored()).isEmpty();
+    }
 }

@@ -1,7 +1,5 @@
 package io.holdfast.queue.shard;
 
-import io.holdfast.queue.QueueResult.Acceptance;
-import io.holdfast.queue.service.QueueProblems;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static io.holdfast.queue.shard.QueueFixture.VISIBILITY;
 import static io.holdfast.queue.shard.QueueFixture.newMessage;
@@ -26,6 +24,7 @@ import io.holdfast.queue.QueueQueryResult;
 import io.holdfast.queue.QueueQueryResult.MessageView;
 import io.holdfast.queue.QueueQueryResult.Messages;
 import io.holdfast.queue.QueueResult;
+import io.holdfast.queue.QueueResult.Acceptance;
 import io.holdfast.queue.QueueResult.Purged;
 import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.SettleOutcome;
@@ -33,6 +32,7 @@ import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.QueueSettings.OnFailure;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -245,11 +245,11 @@ class QueueLimitsTest {
         var oneMore = newMessages.getLast();
 
         assertThat(fixture.sent(oneMore).messages()).containsExactly(new Acceptance(SendOutcome.IDS_EXHAUSTED, 0));
-fixture.configure(QueueSettings.DEFAULT);
-fixture.pass(100_000);
-var rejection = fixture.sent(oneMore).messages().getFirst();
-assertThat(QueueProblems.refused(JOBS.queue(), rejection).detail()).contains("try again in 8m20s");
-fixture.pass(rejection.retryMillis());
+        fixture.configure(QueueSettings.DEFAULT);
+        fixture.pass(100_000);
+        var rejection = fixture.sent(oneMore).messages().getFirst();
+        assertThat(QueueProblems.refused(JOBS.queue(), rejection).detail()).contains("try again in 8m20s");
+        fixture.pass(rejection.retryMillis());
         assertThat(fixture.sent(oneMore).messages().getFirst().fate()).isEqualTo(SendOutcome.SENT);
     }
 

@@ -1,15 +1,14 @@
 package io.holdfast.raft.log;
 
-import io.holdfast.core.Payload;
-import io.holdfast.queue.TopicName;
-import io.holdfast.queue.NewMessage;
-import io.holdfast.queue.PublishCommand;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.IdempotencyKey;
+import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
+import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.PublishCommand;
+import io.holdfast.queue.TopicName;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.wire.Codec;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,19 +36,22 @@ class ProposalQueueTest {
         assertThat(offer(proposal(1, 0))).isFalse();
     }
 
-    @Test void copiesOfAPublicationLimitEntriesAndTheQueue() {
-var message = new NewMessage(null, null, 0, 0, 0, 0, new Payload(new byte[15_000]));
-var publish = new PublishCommand(new TopicName("t"), List.of(new PublishCommand.Entry("", message, false)), 100);
-var request = new Request(new IdempotencyKey("", "k"), 0, null, publish);
-var copying = new ProposalBatch.Proposal(request, new byte[15_000], new CompletableFuture<>(), 0, null);
+    @Test
+    void copiesOfAPublicationLimitEntriesAndTheQueue() {
+        var message = new NewMessage(null, null, 0, 0, 0, 0, new Payload(new byte[15_000]));
+        var publish =
+                new PublishCommand(new TopicName("t"), List.of(new PublishCommand.Entry("", message, false)), 100);
+        var request = new Request(new IdempotencyKey("", "k"), 0, null, publish);
+        var copying = new ProposalBatch.Proposal(request, new byte[15_000], new CompletableFuture<>(), 0, null);
 
-assertThat(IntStream.range(0, 200).filter(_ -> offer(copying)).count()).isEqualTo(ProposalQueue.COPIED_BYTES_MAX / publish.copiedBytes());
-assertThat(offer(proposal(SMALL, 0))).isTrue();
-assertThat(start()).hasSize(2);
-assertThat(offer(copying)).isTrue();
-}
+        assertThat(IntStream.range(0, 200).filter(_ -> offer(copying)).count())
+                .isEqualTo(ProposalQueue.COPIED_BYTES_MAX / publish.copiedBytes());
+        assertThat(offer(proposal(SMALL, 0))).isTrue();
+        assertThat(start()).hasSize(2);
+        assertThat(offer(copying)).isTrue();
+    }
 
-@Test
+    @Test
     void onlyARequestThatStillWaitsCanBeRemoved() {
         var taken = proposal(SMALL, System.nanoTime());
         offer(taken);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The state of each message group's {@link DeliveryRate}. It outlives the group's last message, and is removed once the
  * group has earned a full burst again. While the table is full, further groups wait in line for a place.
  */
-final class GroupRates {
+final class GroupRateTable {
 
     /**
      * The state of one group, which is also a row of a snapshot.
