@@ -25,6 +25,7 @@ const list = listing({
     count('Entries', one => one.stats.entries),
     size('Size', one => one.stats.bytes),
     size('Maximum size', 'maxBytes'),
+    text('Eviction', 'eviction'),
     numeric(percent)('Hit ratio (this node)', one => one.stats.hitRatio),
     numeric(millis => millis < Infinity ? latency(millis) : muted('unlimited'))('Time to live', one => one.ttlMillis || Infinity),
     text('Backing store', ({backing, stats}) => backing === 'none' ? muted('none') : `${backing}${stats.dirty > 0 ? `, ${number(stats.dirty)} to write` : ''}`),
@@ -34,7 +35,7 @@ const list = listing({
 /** @returns {Question} */
 const clear = cache => ({
   title: 'Clear the cache',
-  text: 'Removes all entries on every node. Your data source takes the load until the cache refills.',
+  text: 'Removes all entries on every node. Applications must load or write them again.',
   name: cache,
   verb: 'Clear cache',
   danger: true,
@@ -49,6 +50,13 @@ const entryColumns = cache => [
   text('Key', one => html`<${Link} to=${['caches', cache, one.key]} />`), text('State', 'state'), numeric(String)('Version', 'version'), size('Size', 'bytes'),
   text('', one => hasRole('writer', 'cache', cache) && html`<${Action} action=${deleteEntry(cache, one)}>Delete<//>`)];
 
+const PREVIEW_LENGTH = 200;
+
+const preview = ({value, valueEncoding}) => {
+  const shown = valueEncoding === 'json' ? JSON.stringify(value) : value;
+  return valueEncoding === 'base64' ? muted('binary') : shown.slice(0, PREVIEW_LENGTH) + (shown.length > PREVIEW_LENGTH ? '…' : '');
+};
+
 /** @param {{cache: string}} props */
 const Lookup = ({cache}) => html`<form class="acts" onSubmit=${event => { event.preventDefault(); location.hash = to(['caches', cache, event.target.lookup.value]); }}>
   <input name="lookup" aria-label="Key to look up" placeholder="Exact key" required autocomplete="off" spellcheck=${false} /><button>Look up</button></form>`;
@@ -61,11 +69,12 @@ const one = {
     const [name] = place.names;
     const of = path`/caches/${name}`;
     const settings = await read(of);
-    const [stats, past, page, leases] = await Promise.all([
+    const [stats, past, page, leases, values] = await Promise.all([
       read(`${of}/stats`), readHistory(`${of}/history`, read),
       readRows({of: `${of}/entries`, field: 'keys', query: {prefix: place.query.prefix, limit: 20}, columns: entryColumns(name)}, place, read),
-      settings.clientCopies && hasRole('reader', 'cache') && read('/cache-clients')]);
-    return {of, settings, stats, past, page, clients: leases?.clients};
+      settings.clientCopies && hasRole('reader', 'cache') && read('/cache-clients'),
+      place.query.values && read(`${of}/view`, {prefix: place.query.prefix}).catch(error => ({entries: [], problem: error.message}))]);
+    return {of, settings, stats, past, page, values, clients: leases?.clients};
   },
 
   toolbar: ({settings, stats}, {names: [name]}) => html`
@@ -73,12 +82,16 @@ const one = {
     ${hasRole('operator', 'cache', name) && html`<${Action} action=${clear(name)}>Clear<//>
       <${Action} action=${deleteResource('cache', settings, counted(stats.entries, 'entry', 'entries'))} />`}`,
 
-  view: ({of, settings, stats, past, page, clients}, {names: [name], query: {prefix}}) => html`
+  view: ({of, settings, stats, past, page, values, clients}, {names: [name], query: {prefix}}) => html`
     <p class="lead">${counted(stats.entries, 'entry', 'entries')}, ${bytes(stats.bytes)} of ${bytes(stats.maxBytes)}.
+      ${settings.eviction === 'none' && ' Entries are never evicted; a full cache refuses to grow.'}
       ${stats.unavailableGroups.length > 0 && ` The counts exclude unavailable groups: ${stats.unavailableGroups.join(', ')}.`}</p>
     <${Charts} of=${`${of}/history`} history=${past} charts=${[CHARTS.cacheReads, CHARTS.cacheWrites, CHARTS.cacheSize]} />
     <${Panel} title="Entries" get=${`${of}/entries`} query=${{prefix}} side=${html`<${Lookup} cache=${name} />`}>
-      <${Filters} /><${Rows} page=${page} columns=${entryColumns(name)} id=${row => row.key} none="No entries." /><//>
+      <${Filters} /><${Rows} page=${page} columns=${entryColumns(name)} id=${row => row.key} none="No entries." />
+      ${settings.backing === 'none' && html`<p><a href=${to(['caches', name], {prefix, values: values ? '' : 'true'})}>${values ? 'Hide values' : 'Watch values'}</a></p>`}<//>
+    ${values && html`<${List} title="Values" get=${`${of}/view`} query=${{prefix}} rows=${values.entries} id=${one => one.key} none=${values.problem ?? 'No entries.'}
+      columns=${[text('Key', 'key'), numeric(String)('Version', 'version'), text('Value', preview)]} />`}
     ${clients && html`<${List} title="Clients that keep copies" get=${path`/cache-clients`} rows=${clients} id=${one => `${one.node} ${one.client}`}
       none="No client has a lease. The Java client opens one for withLocalCopies()." columns=${[
   text('Client', 'client'), text('Node', 'node'), count('Copies of all caches', one => one.copies), count('Unconfirmed invalidations', one => one.unconfirmed)]} />`}

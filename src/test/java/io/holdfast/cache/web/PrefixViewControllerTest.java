@@ -1,6 +1,7 @@
 package io.holdfast.cache.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.holdfast.cache.CacheCommand;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -278,5 +280,28 @@ class PrefixViewControllerTest {
         assertThat(write("a.1", "2").status()).isEqualTo(204);
         assertThat(writeBatch(cache, 51).json().findValuesAsString("code")).containsExactly("cache-full");
         assertThat(http.get(view).json().path("entries")).hasSize(50);
+    }
+
+    @Test
+    void refusedWriteSucceedsOnceUnderItsKeyAfterTheLimitIsRaised() {
+        writeBatch(cache, 50);
+        http.put(cache, "{\"eviction\":\"none\",\"maxBytes\":900}");
+        Supplier<Http.Answer> increment =
+                () -> http.post(cache + "/entries/n/increment", "{}", "Idempotency-Key", "refused-increment");
+        assertThat(increment.get().code()).isEqualTo("cache-full");
+
+        create();
+
+        assertThat(increment.get().string("value")).isEqualTo("1");
+        assertThat(increment.get().string("value")).isEqualTo("1");
+    }
+
+    @Test
+    void definitionsFileCannotSwitchEvictionOn(@Autowired CacheDefinitionKind kind) {
+        var stored = kind.list("viewed-" + CACHES.get(), null, 1).getFirst();
+
+        assertThat(stored.settings().eviction()).isEqualTo("none");
+        assertThatThrownBy(() -> kind.resolve(stored.name(), kind.defaults(), stored.settings()))
+                .hasMessageContaining("to or from none");
     }
 }

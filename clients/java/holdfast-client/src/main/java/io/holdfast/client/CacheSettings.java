@@ -21,7 +21,9 @@ public final class CacheSettings {
         /** Unused entries are evicted first. */
         USE,
         /** The least recently written entries are evicted first. */
-        WRITTEN
+        WRITTEN,
+        /** No entry is evicted; a full cache refuses to grow. This can be chosen only at creation, and is final. */
+        NONE
     }
 
     /** The nodes that may keep copies of an entry. */

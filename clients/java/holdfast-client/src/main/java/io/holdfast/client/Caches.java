@@ -13,7 +13,8 @@ final class Caches implements AutoCloseable {
             EntryReads readsWithCopies,
             EntryWrites puts,
             EntryWrites deletes,
-            FillWaits fillWaits) {}
+            FillWaits fillWaits,
+            CacheViews views) {}
 
     private final CacheCircuitBreaker breaker;
     private final BackgroundTasks background;
@@ -39,7 +40,8 @@ final class Caches implements AutoCloseable {
                 new EntryReads(requests, background, lease),
                 new EntryWrites(requests, background, "batch-put"),
                 new EntryWrites(requests, background, "batch-delete"),
-                new FillWaits(requests));
+                new FillWaits(requests),
+                new CacheViews(requests, background));
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * A cache that is shared by all clients of the cluster. A read sees every write that was acknowledged before it began,
@@ -195,6 +196,24 @@ public final class SharedCache {
         BatchParts.of(remote, BATCH_MAX, key -> 3 * key.length()).parts().forEach(part -> readAll(part, entries));
         entries.values().removeIf(Objects::isNull);
         return entries;
+    }
+
+    /**
+     * Returns all entries whose keys begin with the prefix, ordered by key. They are an atomic snapshot if the prefix has a
+     * part in braces, such as <code>{billing}/</code>. The cache must not have a backing store.
+     *
+     * @throws HoldfastException with the code {@code view-too-large} if there are more than 1,000 entries or 2 MiB
+     */
+    public Map<String, CacheEntry> view(String prefix) {
+        return parts.views().read(prefix);
+    }
+
+    /**
+     * Calls the listener with the {@linkplain #view view} of the prefix, and again whenever it has changed. A cache that
+     * does not exist is reported as empty.
+     */
+    public Watch watch(String prefix, Consumer<Map<String, CacheEntry>> listener) {
+        return parts.views().watch(prefix, listener);
     }
 
     private Batch readBatch(List<String> keys) {

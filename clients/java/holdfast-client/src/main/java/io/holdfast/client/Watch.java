@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * A subscription to the state of an election or a member group. The listener is called on the watch's own thread, always
- * with the latest state, so it may miss short-lived states in between. A watch continues after outages and after
- * exceptions from the listener, both of which are logged.
+ * A subscription to the state of an election, a member group or a prefix of a cache. The listener is called on the
+ * watch's own thread, always with the latest state, so it may miss short-lived states in between. A watch continues after
+ * outages and after exceptions from the listener, both of which are logged.
  */
 public final class Watch implements AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class Watch implements AutoCloseable {
     static <T> Watch start(
             ClientContext context, String subject, String path, StateReader<T> reader, Consumer<T> listener) {
         Objects.requireNonNull(listener, "listener");
-        var loop = new BackgroundLoop("watch of " + subject, new InterruptibleTask() {
+        return start(context.background(), subject, new InterruptibleTask() {
             private String version;
             private T reported;
 
@@ -46,7 +46,12 @@ public final class Watch implements AutoCloseable {
                 }
             }
         });
-        context.background().start(loop);
+    }
+
+    /** Repeats a long poll until the watch is closed. */
+    static Watch start(BackgroundTasks background, String subject, InterruptibleTask poll) {
+        var loop = new BackgroundLoop("watch of " + subject, poll);
+        background.start(loop);
         return new Watch(loop);
     }
 

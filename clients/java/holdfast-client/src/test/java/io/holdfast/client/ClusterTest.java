@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("the nodes use enough CPU to make other tests time out")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-class ClusterTest implements ApiContract, CacheSharingContract, IntermediaryContract, LockWaitContract, TopicContract {
+class ClusterTest implements ApiContract, CacheSharingContract, CacheViewContract, IntermediaryContract, LockWaitContract, TopicContract {
 
     private static final int THREADS = 10;
 
@@ -372,6 +373,10 @@ class ClusterTest implements ApiContract, CacheSharingContract, IntermediaryCont
         for (int number = 0; number < THREADS; number++) {
             servers.awaitWaiters("outlives-" + number, 1);
         }
+        var config = CuratorExamples.create(client);
+        var settings = new AtomicReference<Map<String, CacheEntry>>(Map.of());
+        CuratorExamples.configuration(config, settings);
+        Waits.eventually(() -> !settings.get().isEmpty());
         var load = new LockLoad(client);
         load.awaitProgress();
         var frozen = servers.process(servers.leader());
@@ -385,6 +390,8 @@ class ClusterTest implements ApiContract, CacheSharingContract, IntermediaryCont
         traffic.finish();
         load.awaitProgress();
         load.stop();
+        config.delete("{billing}/currency");
+        Waits.eventually(() -> settings.get().isEmpty());
         for (int number = 0; number < THREADS; number++) {
             assertTrue(waiters.get(number).get() > holders.get(number).get());
         }

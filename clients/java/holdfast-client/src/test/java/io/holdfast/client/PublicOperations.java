@@ -330,6 +330,13 @@ final class PublicOperations {
     }
 
     private void cacheReads() {
+        reads("SharedCache.view(String)", c -> c.cache.view(c.name).get(c.name));
+        tests.put("SharedCache.watch(String, Consumer)", c -> {
+            long version = c.cache.put(c.name, BODY);
+            var seen = new CopyOnWriteArrayList<Map<String, CacheEntry>>();
+            c.completes(() -> c.cache.watch(c.name, seen::add), () -> !seen.isEmpty());
+            assertEquals(version, seen.get(0).get(c.name).version());
+        });
         reads("SharedCache.get(String)", c -> c.cache.get(c.name).orElseThrow());
         reads(
                 "SharedCache.withLocalCopies()",

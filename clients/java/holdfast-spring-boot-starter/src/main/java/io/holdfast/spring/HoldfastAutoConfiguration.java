@@ -45,6 +45,11 @@ public final class HoldfastAutoConfiguration {
     }
 
     @Bean
+    CacheWatches holdfastCacheWatches(ConfigurableListableBeanFactory beans, HoldfastClientProperties properties) {
+        return new CacheWatches(beans, properties.namePrefix());
+    }
+
+    @Bean
     @ConditionalOnBooleanProperty("holdfast.client.cache.enabled")
     static BeanFactoryPostProcessor holdfastJacksonCheck() {
         return beans -> MessageMapper.requireJackson3("holdfast.client.cache.enabled", beans.getBeanClassLoader());
