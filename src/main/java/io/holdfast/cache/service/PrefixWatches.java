@@ -2,8 +2,8 @@ package io.holdfast.cache.service;
 
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheQuery.OfPrefix;
+import io.holdfast.cluster.GroupEventSource;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.web.event.DataGroupEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,12 +24,12 @@ import org.springframework.stereotype.Component;
 final class PrefixWatches {
 
     private final PrefixReader reader;
-    private final DataGroupEvents events;
+    private final GroupEventSource events;
     private final Map<CacheName, NavigableMap<String, PrefixWatch>> byCache = new HashMap<>();
     private final Map<Integer, Thread> followers = new HashMap<>();
     private boolean stopping;
 
-    PrefixWatches(PrefixReader reader, DataGroupEvents events) {
+    PrefixWatches(PrefixReader reader, GroupEventSource events) {
         this.reader = reader;
         this.events = events;
     }
@@ -121,7 +121,7 @@ final class PrefixWatches {
         return new NoLeaderException("this node is stopping");
     }
 
-    private final class Invalidator implements DataGroupEvents.Listener {
+    private final class Invalidator implements GroupEventSource.Listener {
 
         @Override
         public void event(String name, Map<String, Object> fields) {

@@ -2,15 +2,15 @@ package io.holdfast.web.event;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.GroupEventSource;
 import io.holdfast.web.ProblemException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
-/** Follows the events of a data group on behalf of this node, whether or not it has a replica. */
+/** Follows the events of a data group in the feed of its local replica, or in a {@link FeedCopy}. */
 @Component
-public final class DataGroupEvents {
+final class DataGroupEvents implements GroupEventSource {
 
     private static final int EVENTS_AT_ONCE = 1_000;
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -19,16 +19,6 @@ public final class DataGroupEvents {
     private static final Duration BATCH_PAUSE = Duration.ofMillis(5);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
-
-    /** Receives events on the thread that follows the group. */
-    public interface Listener {
-
-        /** An event of the named resource, with its fields as the API shows them. */
-        void event(String name, Map<String, Object> fields);
-
-        /** Events before this call may have been missed. */
-        void gap();
-    }
 
     private final EventReader reader;
     private final DataGroups groups;
@@ -40,11 +30,7 @@ public final class DataGroupEvents {
         this.feeds = feeds;
     }
 
-    /**
-     * Reports events until the thread is interrupted. While the feed is unavailable, reports gaps periodically.
-     *
-     * @param typePrefix selects the types of events
-     */
+    @Override
     public void follow(int group, String typePrefix, Listener listener) {
         var thread = Thread.currentThread();
         while (!thread.isInterrupted()) {
