@@ -33,7 +33,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("the nodes use enough CPU to make other tests time out")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-class ClusterTest implements ApiContract, CacheSharingContract, CacheViewContract, IntermediaryContract, LockWaitContract, TopicContract {
+class ClusterTest
+        implements ApiContract,
+                CacheSharingContract,
+                CacheViewContract,
+                IntermediaryContract,
+                LockWaitContract,
+                TopicContract {
 
     private static final int THREADS = 10;
 

@@ -26,7 +26,8 @@ class DocumentationTest {
             strings = {
                 "README.md",
                 "docs/guides/idempotent-consumer.md",
-                "docs/guides/outbox.md", "docs/guides/from-curator.md",
+                "docs/guides/outbox.md",
+                "docs/guides/from-curator.md",
                 "docs/guides/from-sqs-rabbitmq.md",
                 "docs/reference/spring-transactions.md",
                 "docs/reference/clients.md",
