@@ -24,7 +24,7 @@ current_settings() { # prints the settings of the queue or cache in ANSWER in re
   local name value period
   printf '%s' "$ANSWER" | json members | while IFS=$PART read -r name value; do
     case $name=$value in
-      queue=* | cache=* | version=* | birth=* | *=null) ;;
+      queue=* | cache=* | version=* | birth=* | pending* | *=null) ;;
       *Millis=*) say "${name%Millis} \"$(exact_duration "$value")\"" ;;
       rate=* | groupRate=*)
         period=$(say "$value" | json values perMillis)

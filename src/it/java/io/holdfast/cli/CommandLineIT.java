@@ -53,6 +53,37 @@ class CommandLineIT {
                 .doesNotContain("PUT");
     }
 
+    @Test
+    void subscriptionIsChangedAndListenedTo() {
+        run(0, "holdfast queue create cli.vat '{\"topic\":\"cli.t\",\"match\":[\"a\",\"b\"],\"rate\":{\"count\":9}}'");
+        assertThat(run(0, "holdfast queue set cli.vat '{\"ttl\":\"1h\"}'")).isEqualTo("ttl: 0s -> 1h\n");
+        run(0, "holdfast definitions export --prefix cli.vat >vat.json");
+        assertThat(run(0, "holdfast queue set cli.vat '{\"rate\":null}'")).endsWith("-> none\n");
+        assertThat(run(0, "holdfast definitions apply vat.json --yes")).contains("rate: none -> ", "1 updated");
+
+        assertThat(follow("topic listen cli.t b", "Listening", "topic publish cli.t --subject b news"))
+                .contains("Published to 2 queue(s)", "\nnews\n");
+        assertThat(run(0, "holdfast topic list; holdfast topic describe cli.t"))
+                .contains("cli.t\n", "cli.vat a,b reject")
+                .doesNotContain(".tmp-");
+    }
+
+    @Test
+    void watchPrintsEveryNewView() {
+        run(0, "holdfast cache create cli.config '{\"eviction\":\"none\"}'");
+
+        assertThat(follow("cache watch cli.config a/", "KEY", "cache put cli.config a/b news"))
+                .containsPattern("a/b \\d+ news");
+    }
+
+    /** Starts a command, causes news once it is ready, and ends it when it has printed them. */
+    private static String follow(String command, String ready, String cause) {
+        return run(0, """
+                : >followed; holdfast %s >followed 2>&1 &
+                await() { while ! grep -q "$1" followed && kill -0 $! && [ $SECONDS -lt 90 ]; do sleep 0.1; done; }
+                await %s; holdfast %s; await news; kill $!; wait; cat followed; echo""".formatted(command, ready, cause));
+    }
+
     /** {@code script} provides the terminal. */
     @Test
     @EnabledOnOs(OS.LINUX)
