@@ -93,6 +93,8 @@ class LongRequestRevocationTest {
         for (var watched : List.of("elections/revoked", "groups/revoked")) {
             get(watched + "?wait=6s&after=" + tenant.get(V1 + watched).string("version"));
         }
+        get("caches/revoked/view?wait=6s&after="
+                + tenant.get(V1 + "caches/revoked/view").string("state"));
         get("caches/revoked/entries/secret", "Prefer", "wait=6");
         for (var feed : List.of(
                 "events?prefix=revoked.&", "caches/revoked/events?", "sessions/" + tenant.session() + "/events?")) {
