@@ -10,7 +10,7 @@ const DOWN = 48;
 const LETTERS_MAX = 24;
 
 /** Cuts a name in the middle: pods and resources differ at their ends. */
-function short(text) {
+export function short(text) {
   const letters = [...text];
   return letters.length > LETTERS_MAX ? [...letters.slice(0, LETTERS_MAX / 2 - 1), '…', ...letters.slice(-LETTERS_MAX / 2)].join('') : text;
 }

@@ -1,14 +1,28 @@
 // The messages of a queue: browsing, sending and deleting.
 
 import {accepted, call, path} from '../api.js';
-import {words} from '../text.js';
-import {html, Panel} from '../parts/basics.js';
+import {counted, words} from '../text.js';
+import {Countdown, html, Panel} from '../parts/basics.js';
 import {Action, filled} from '../parts/dialog.js';
 import {filter, FilterField, Pages} from '../parts/filters.js';
 import {age, count, Table, text} from '../parts/table.js';
 import {Body, checkSyntax, envelope, readBodies} from './bodies.js';
 
 export const MESSAGE_STATES = ['ready', 'in-flight', 'delayed', 'dead'];
+
+const WAIT_REASONS = {
+  'paused': 'receiving to be resumed',
+  'in-flight-limit': "a free place under the queue's in-flight limit",
+  'rate': "the queue's rate limit",
+  'group-order': 'an earlier message of the group',
+  'group-delay': 'a delayed message of the group',
+  'group-concurrency': "a free place under the group's in-flight limit",
+  'group-rate': "the group's rate limit",
+};
+
+/** What a ready message, a group or a queue waits for. @param {{waitReason?: string, waitMillis?: number}} waiting */
+export const waitsFor = ({waitReason, waitMillis = 0}) => !waitReason ? 'a consumer'
+  : html`${WAIT_REASONS[waitReason] ?? words(waitReason)}${waitMillis > 0 && html` (<${Countdown} of=${waitMillis} />)`}`;
 
 const PAGE_ROWS = 10;
 const REQUESTS_MAX = 10;
@@ -50,25 +64,43 @@ function parseAttributes(lines) {
   return Object.fromEntries(attributes);
 }
 
+const MESSAGE_FIELDS = [
+  {id: 'body', label: 'Body', lines: 6, required: true},
+  {id: 'contentType', label: 'Content type', value: 'application/json', required: true, narrow: true},
+  {id: 'group', label: 'Message group', narrow: true},
+  {id: 'deduplicationId', label: 'Deduplication id', narrow: true},
+  {id: 'priority', label: 'Priority', options: ['', ...'0123456789'], hint: '9 is first. Not with a group.', narrow: true},
+  {id: 'delay', label: 'Delay', hint: 'Such as 30s.', narrow: true},
+  {id: 'ttl', label: 'Time to live', hint: 'Such as 1h.', narrow: true},
+  {id: 'attributes', label: 'Attributes', lines: 2, hint: 'One name=value per line.'},
+];
+
+/** @param {string} of the path of a queue or topic @param {Record<string, string>} values */
+async function post(of, {body, attributes, priority, ...options}) {
+  checkSyntax(body, options.contentType);
+  const message = {text: body, attributes: parseAttributes(attributes), ...priority && {priority: Number(priority)}, ...filled(options)};
+  return accepted((await call('POST', `${of}/messages/batch`, {body: {messages: [message]}})).messages[0]);
+}
+
 /** @param {string} queue @returns {Question} */
 export const sendMessage = queue => ({
   title: `Send a message to ${queue}`,
-  fields: [
-    {id: 'body', label: 'Body', lines: 6, required: true},
-    {id: 'contentType', label: 'Content type', value: 'application/json', required: true, narrow: true},
-    {id: 'group', label: 'Message group', narrow: true},
-    {id: 'deduplicationId', label: 'Deduplication id', narrow: true},
-    {id: 'priority', label: 'Priority', options: ['', ...'0123456789'], hint: '9 is first. Not with a group.', narrow: true},
-    {id: 'delay', label: 'Delay', hint: 'Such as 30s.', narrow: true},
-    {id: 'ttl', label: 'Time to live', hint: 'Such as 1h.', narrow: true},
-    {id: 'attributes', label: 'Attributes', lines: 2, hint: 'One name=value per line.'},
-  ],
+  fields: MESSAGE_FIELDS,
   verb: 'Send',
-  run: async ({body, attributes, priority, ...options}) => {
-    checkSyntax(body, options.contentType);
-    const message = {text: body, attributes: parseAttributes(attributes), ...priority && {priority: Number(priority)}, ...filled(options)};
-    const {id, duplicate} = accepted((await call('POST', path`/queues/${queue}/messages/batch`, {body: {messages: [message]}})).messages[0]);
+  run: async values => {
+    const {id, duplicate} = await post(path`/queues/${queue}`, values);
     return duplicate ? `Not sent: it is a duplicate of message ${id}.` : `Message ${id} was sent.`;
+  },
+});
+
+/** @param {string} topic @returns {Question} */
+export const publishMessage = topic => ({
+  title: `Publish a message to ${topic}`,
+  fields: [{id: 'subject', label: 'Subject', hint: 'Words separated by dots, such as eu.de.paid.'}, ...MESSAGE_FIELDS],
+  verb: 'Publish',
+  run: async values => {
+    const {queues, duplicates, skipped} = await post(path`/topics/${topic}`, values);
+    return `Published to ${counted(queues, 'queue')}; ${counted(duplicates, 'duplicate')}, ${skipped} skipped.`;
   },
 });
 
@@ -99,6 +131,7 @@ export const Messages = ({of, page, query: {state, group, cursor}}) => html`<${P
   <${Table} fixed rows=${page.messages} none=${page.cursor ? 'No match so far. The next page continues the search.' : 'No messages.'} columns=${[
   text('Id', one => html`<code class="figure">${one.id}</code>`), text('State', one => html`<span class="figure">${words(one.state)}</span>`), age('Age', 'ageMillis'),
   count('Attempts', 'attempts'), count('Priority', one => one.priority || undefined), text('Group', 'group'), text('Consumer', 'consumer'),
+  text('Waits for', one => one.state === 'ready' && waitsFor(one)),
   text('Reason', one => [one.reason, one.failure].filter(Boolean).join(': ')), text('Body', one => html`<${Content} of=${of} message=${one} />`),
   text('', one => one.state !== 'in-flight' && html`<${Action} action=${deleteMessage(of, one.id)} />`)]} />
   <${Pages} cursor=${page.cursor} /><//>`;

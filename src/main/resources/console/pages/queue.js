@@ -4,11 +4,11 @@ import {call, path} from '../api.js';
 import {CHARTS, readHistory} from '../history.js';
 import {hasRole} from '../state.js';
 import {bytes, counted, number} from '../text.js';
-import {Ago, Countdown, Facts, html, Mark, muted, Panel} from '../parts/basics.js';
+import {Ago, Countdown, Facts, html, Link, Mark, muted, Panel, Session} from '../parts/basics.js';
 import {Charts} from '../parts/charts.js';
 import {Action, filled} from '../parts/dialog.js';
 import {age, count, left, List, text} from '../parts/table.js';
-import {MESSAGE_STATES, Messages, peek, readMessages, sendMessage} from './messages.js';
+import {MESSAGE_STATES, Messages, peek, readMessages, sendMessage, waitsFor} from './messages.js';
 import {deleteResource, editResource, Settings} from './settings.js';
 
 const BLOCKED_GROUPS_MAX = 10;
@@ -40,7 +40,7 @@ const pause = queue => ({
   fields: [{id: 'what', label: 'Operations', options: ['receiving', 'sending', 'both']}, {id: 'for', label: 'Duration', hint: 'Such as 10m; empty: until resumed'}],
   verb: 'Pause',
   run: async ({what, for: time}) => {
-    await call('POST', path`/queues/${queue}/pause`, {body: {send: what !== 'receiving', receive: what !== 'sending', ...time && {for: time}}});
+    await call('POST', path`/queues/${queue}/pause`, {body: {...what !== 'receiving' && {send: true}, ...what !== 'sending' && {receive: true}, ...time && {for: time}}});
     return `${queue} is paused.`;
   },
 });
@@ -89,10 +89,14 @@ const resume = queue => ({
 
 /** The first groups that wait for a retry or a delay; if `peeks`, each with the message that blocks it. @param {string} of @param {boolean} peeks @param {Read} read */
 async function blockedGroups(of, peeks, read) {
-  const groups = (await read(`${of}/groups`)).groups.filter(group => group.blocked && group.inFlight === 0).slice(0, BLOCKED_GROUPS_MAX);
+  const groups = (await read(`${of}/groups`)).groups.filter(group => group.waitReason !== 'group-rate' && group.blocked && group.inFlight === 0).slice(0, BLOCKED_GROUPS_MAX);
   return Promise.all(groups.map(async group =>
     ({...group, head: peeks ? (await read(`${of}/messages`, {group: group.group, state: 'delayed', limit: 1})).messages[0] : undefined})));
 }
+
+/** The first groups that have reached their own rate or in-flight limit. @param {string} of @param {Read} read */
+const limitedGroups = async (of, read) =>
+  (await read(`${of}/groups`)).groups.filter(({waitReason}) => ['group-rate', 'group-concurrency'].includes(waitReason)).slice(0, BLOCKED_GROUPS_MAX);
 
 /** @type {Page} */
 export const queuePage = {
@@ -102,12 +106,13 @@ export const queuePage = {
     const of = path`/queues/${queue}`;
     const stats = await read(`${of}/stats`);
     const reads = hasRole('writer', 'queue', queue);
-    const [task, settings, past, groups, page, dead] = await Promise.all([
+    const [task, settings, past, groups, limited, page, dead] = await Promise.all([
       progress(queue, read), read(of), readHistory(`${of}/history`, read),
       stats.blockedGroups > 0 ? blockedGroups(of, reads, read) : [],
+      stats.groups > 0 ? limitedGroups(of, read) : [],
       reads && readMessages(of, query, read),
       reads && stats.dead > 0 ? peek(of, {state: 'dead'}, 100, read).then(({messages}) => messages) : []]);
-    return {of, stats, reads, task, settings, past, groups, page, dead};
+    return {of, stats, reads, task, settings, past, groups, limited, page, dead};
   },
 
   toolbar: ({stats, settings, reads}, {names: [queue]}) => html`
@@ -115,14 +120,17 @@ export const queuePage = {
     ${hasRole('operator', 'queue', queue) && html`<${Action} action=${paused(stats) ? resume(queue) : pause(queue)} /><${Action} action=${purge(queue)} />
       <${Action} action=${deleteResource('queue', settings, counted(stats.ready + stats.inFlight + stats.delayed + stats.dead, 'message'))} />`}`,
 
-  view: ({of, stats, settings, past, groups, page, dead, reads, task}, {query}) => {
+  view: ({of, stats, settings, past, groups, limited, page, dead, reads, task}, {query}) => {
     const {queue, counts} = stats;
     const operates = hasRole('operator', 'queue', queue);
     const stopped = paused(stats);
     return html`
     <p class="lead">${counted(stats.ready, 'message')} ready, ${number(stats.inFlight)} in flight${stats.dead > 0 && html`, <${Mark} kind="warn">${number(stats.dead)} dead<//>`}.
       ${stopped && html` <${Mark} kind="warn">${stopped} paused<//>${stats.pauseRemainingMillis > 0 && html` for another <${Countdown} of=${stats.pauseRemainingMillis} />`}.`}
+      ${stats.ready > 0 && stats.waitReason && !stats.receivingPaused && html` Deliveries wait for ${waitsFor(stats)}.`}
       ${stats.unavailable.length > 0 && ` The counts exclude unavailable shards: ${stats.unavailable.join(', ')}.`}</p>
+    ${settings.topic && html`<p>Subscribes to <${Link} to=${['topics', settings.topic]} /> with <code>${settings.match.join(', ')}</code>.</p>`}
+    ${settings.session && html`<p>Temporary: it is deleted when the session <${Session} of=${settings.session} /> ends.</p>`}
     <${Charts} of=${`${of}/history`} history=${past} charts=${[CHARTS.backlog, CHARTS.messageRates, CHARTS.oldestMessage]} />
     ${task && html`<p>Redrive in progress: ${number(task.redriven)} of ${number(task.total)}.</p>`}
     ${stats.dead > 0 && html`<${List} title=${reads ? 'Dead messages by reason' : 'Dead messages'} get=${`${of}/messages`} query=${{state: 'dead'}}
@@ -132,10 +140,13 @@ export const queuePage = {
     ${groups.length > 0 && html`<${List} title="Message groups blocked by a failed or delayed message" get=${`${of}/groups`} rows=${groups} id=${one => one.group} columns=${[
   text('Group', 'group'), count('Ready', 'ready'), count('Delayed', 'delayed'),
   age('Blocking message', one => one.head?.ageMillis), left('Next attempt in', one => one.head?.remainingMillis), text('Last failure', one => one.head?.failure)]} />`}
+    ${limited.length > 0 && html`<${List} title="Message groups at their limit" get=${`${of}/groups`} rows=${limited} id=${one => one.group} columns=${[
+  text('Group', 'group'), count('Ready', 'ready'), count('In flight', 'inFlight'), text('Waits for', waitsFor)]} />`}
     ${reads && html`<${Messages} of=${of} page=${page} query=${query} />`}
     <${Panel} title="Statistics" get=${`${of}/stats`}>
       <${Facts} of=${[['Delayed', number(stats.delayed)], ['Oldest receivable', stats.oldestReadyMillis > 0 && html`<${Ago} of=${stats.oldestReadyMillis} />`], ['Size', bytes(stats.bytes)],
     ['Consumers waiting', number(stats.waiters)], ['Sent', number(counts.sent)], ['Acknowledged', number(counts.acked)], ['Failed', number(counts.failed)], ['Redriven', number(counts.redriven)],
+    ['Throttled groups', settings.groupRate && number(stats.throttledGroups)], ['Missed publications', settings.topic && number(counts.skipped)],
     ['Shard leaders', stats.shards.map(shard => shard.leader ?? 'none').join(', ')]]} /><//>
     <${Settings} kind="queue" definition=${settings} />`;
   },

@@ -1,6 +1,6 @@
 // The list of queues.
 
-import {html, Mark} from '../parts/basics.js';
+import {html, Link, Mark} from '../parts/basics.js';
 import {listing, withFullStats} from '../parts/listing.js';
 import {age, count, names, rate, size, text} from '../parts/table.js';
 import {paused, queuePage} from './queue.js';
@@ -27,7 +27,7 @@ function withRates(rows) {
 }
 
 /** @param {{stats: any}} queue */
-function State({stats}) {
+export function State({stats}) {
   const warning = (stats.unavailable ?? stats.unavailableGroups).length > 0 ? 'shards unavailable' : paused(stats) && `${paused(stats)} paused`;
   return html`<${Mark} kind=${warning ? 'warn' : 'good'}>${warning || 'open'}<//>`;
 }
@@ -40,6 +40,7 @@ const list = listing({
   toolbar: () => createButton('queue'),
   columns: [
     names('Queue', 'queues', 'queue'),
+    text('Topic', one => one.topic && html`<${Link} to=${['topics', one.topic]} />`),
     text('State', State),
     count('Ready', one => one.stats.ready),
     count('In flight', one => one.stats.inFlight),

@@ -31,6 +31,15 @@ function parseInteger(input, label) {
   return Number(input);
 }
 
+/** @param {string} input @param {string} label */
+function parseRate(input, label) {
+  const [, count, per, burst] = /^(\d+) +per +([^,]+)(?:, *burst +(\d+))?$/.exec(input) ?? [];
+  if (!count) {
+    throw new Error(`${label} must be written like "100 per 1s" or "60 per 1m, burst 5", not "${input}".`);
+  }
+  return {count: Number(count), per, ...burst && {burst: Number(burst)}};
+}
+
 /** @typedef {(id: string, label: string, example: string, hint?: string) => Setting} SettingKind the example is the default */
 
 /** @type {SettingKind} */
@@ -39,6 +48,10 @@ const time = (id, label, example, hint) => ({id, label, example, hint, source: `
 const capacity = (id, label, example, hint) => ({id, label, example, hint, format: value => exact(value, SIZE_UNITS, ' '), parse: parseSize});
 /** @type {SettingKind} */
 const integer = (id, label, example, hint) => ({id, label, example, hint, parse: parseInteger});
+
+/** @type {SettingKind} */
+const rate = (id, label, example, hint) =>
+  ({id, label, example, hint, parse: parseRate, format: ({count, perMillis, burst}) => `${count} per ${exact(perMillis, TIME_UNITS)}, burst ${burst}`});
 
 /** PUT resets omitted settings, so these lists must be complete. @type {Record<string, Setting[]>} */
 export const SETTINGS = {
@@ -51,13 +64,20 @@ export const SETTINGS = {
     integer('attemptsMax', 'Maximum attempts', '100'),
     time('backoff', 'Backoff', '1s'),
     time('backoffMax', 'Maximum backoff', '5m'),
-    {id: 'onFailure', label: 'On failure in a group', options: ['block', 'skip', 'bury-group']},
+    {id: 'onFailure', label: 'On failure in a group', options: ['', 'block', 'skip', 'bury-group'], hint: 'Default: block; skip if unordered.'},
     {id: 'onExpiry', label: 'On expiry', options: ['drop', 'bury']},
     {id: 'deduplicationMode', label: 'Deduplication mode', options: ['window', 'pending']},
     time('deduplication', 'Deduplication window', '10m'),
     integer('messagesMax', 'Maximum messages', '10000000'),
     capacity('bytesMax', 'Maximum size', '64 GiB'),
     integer('inFlightMax', 'Maximum in flight', '20000'),
+    integer('groupConcurrency', 'Maximum in flight per group', '', 'Makes groups unordered. Cannot be added or removed later.'),
+    rate('rate', 'Rate', 'unlimited', 'Such as 100 per 1s, burst 10.'),
+    rate('groupRate', 'Rate per group', 'unlimited', 'Such as 60 per 1m.'),
+    {id: 'topic', label: 'Topic', hint: 'Subscribes to it. Cannot change later.', immutable: true},
+    {id: 'match', label: 'Subject patterns', example: '#', lines: 2, hint: 'One per line, such as eu.*.paid.', format: all => all.join('\n'), parse: input => input.split(/\n+/)},
+    {id: 'whenFull', label: 'Publications when full', options: ['', 'reject', 'skip'], hint: 'Default: reject; skip if temporary.'},
+    {id: 'session', label: 'Session', hint: 'The queue is deleted when it ends.', immutable: true},
   ],
   cache: [
     capacity('maxBytes', 'Maximum size', '1 GiB', 'Lowering it evicts entries.'),
@@ -67,14 +87,14 @@ export const SETTINGS = {
     time('staleIfError', 'Stale if error', '0s'),
     time('negativeTtl', 'Negative time to live', '1m'),
     {...integer('jitter', 'Jitter in percent', '0'), source: 'jitterPercent'},
-    {id: 'eviction', label: 'Eviction', options: ['use', 'written'], hint: 'By use, or oldest write first.'},
+    {id: 'eviction', label: 'Eviction', options: ['use', 'written', 'none'], hint: 'By use, or oldest write first. None is fixed at creation.'},
     {id: 'copies', label: 'Node copies', options: ['all', 'leader-region']},
     {id: 'clientCopies', label: 'Client copies', options: ['off', 'on'], format: value => value ? 'on' : 'off', parse: input => input === 'on'},
   ],
 };
 
 /** @param {Setting} setting @param {any} definition */
-const current = ({id, source = id, format = String}, definition) => format(definition[source]);
+const current = ({id, source = id, format = String}, definition) => definition[source] === undefined ? '' : format(definition[source]);
 
 /** @param {string} kind @param {string} name @param {Record<string, string>} values @param {Record<string, string>} conditions */
 function define(kind, name, values, conditions) {
@@ -91,11 +111,11 @@ export const onConflict = message => error => {
 /** @param {string} name */
 export const changedMeanwhile = name => onConflict(`${name} has changed since this dialog was opened. Cancel, check it, and try again.`);
 
-/** @param {string} kind @returns {Question} */
-const createResource = kind => ({
+/** @param {string} kind @param {Record<string, string>} [presets] @returns {Question} */
+export const createResource = (kind, presets = {}) => ({
   title: `Create a ${kind}`,
   text: 'Empty fields get the defaults shown.',
-  fields: [{id: 'name', label: 'Name', required: true}, ...SETTINGS[kind].map(setting => ({...setting, narrow: true}))],
+  fields: [{id: 'name', label: 'Name', required: true}, ...SETTINGS[kind].map(setting => ({...setting, narrow: true, value: presets[setting.id]}))],
   verb: 'Create',
   next: ({name}) => [`${kind}s`, name],
   run: async values => {

@@ -70,6 +70,6 @@ export function listing({kind, query: always, none = `No ${kind}s.`, columns, fi
     view: (page, place) => html`${above?.()}
       <${Panel} title=${`All ${all}`} get=${`/${all}`} query=${query(place)}>
         <${Filters} kind=${kind}>${filters?.()}<//>
-        <${Rows} page=${page} columns=${columns} id=${row => row.session ?? row[kind]} none=${typeof none === 'string' ? none : none()} /><//>`,
+        <${Rows} page=${page} columns=${columns} id=${row => row[kind] ?? row.session} none=${typeof none === 'string' ? none : none()} /><//>`,
   };
 }

@@ -105,6 +105,32 @@ class ConsoleActionsIT {
         assertThat(get("/queues/.ui").path("failuresMax").asInt()).isEqualTo(9);
     }
 
+    @Test
+    void topicShowsItsSubscriptionsAndAMessageShowsWhyItWaits() {
+        page.open("topics/.ui", "No subscriptions.");
+        page.click("Add subscription");
+        submit(
+                Map.of("name", ".ui.vat", "match", "eu.*", "groupConcurrency", "2", "groupRate", "fast"),
+                "Create",
+                "100 per 1s");
+        submit(Map.of("groupRate", "1 per 1h"), "Create", "was created.");
+        page.click("Edit settings");
+        submit(Map.of("messagesMax", "2"), "Save", "were saved.");
+        page.run("""
+                await send('POST', '/topics/.ui/messages?subject=eu.fr&group=g', {});
+                await send('POST', '/queues/.ui.vat/receive', {visibility: '1h'});""");
+
+        page.open("topics", ".ui");
+        page.click(".ui");
+        page.click("Publish message");
+        submit(Map.of("subject", "eu.de", "group", "g", "body", "1"), "Publish", "Published to 1 queue;");
+
+        page.await(".ui.vat is full");
+        assertThat(strings("return [...document.querySelectorAll('.picture title')].map(one => one.textContent);"))
+                .containsExactly("eu.*", ".ui.vat", ".ui");
+        page.open("queues/.ui.vat", "Message groups at their limit", "the group's rate limit (");
+    }
+
     /** Saving would reset a setting that the form lacks. */
     @Test
     void formsHaveEverySettingOfTheApi() throws Exception {

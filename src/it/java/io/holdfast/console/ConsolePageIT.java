@@ -133,6 +133,7 @@ class ConsolePageIT {
         pages.put("caches", "console.users");
         pages.put("caches/console.users", "<b>a/b</b>");
         pages.put("caches/console.users/%3Cb%3Ea%2Fb%3C%2Fb%3E", "Home node:");
+        pages.put("topics", "All topics");
         pages.put("semaphores", "console.exports");
         pages.put("semaphores/console.exports", text);
         pages.put("elections", text);
