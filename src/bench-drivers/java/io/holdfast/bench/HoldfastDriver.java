@@ -99,7 +99,7 @@ final class HoldfastDriver implements Driver {
         }
     }
 
-    private static final class Messages implements QueueClient {
+    private final class Messages implements QueueClient {
 
         private final MessageQueue queue;
         private final Endpoint node;
@@ -132,8 +132,22 @@ final class HoldfastDriver implements Driver {
         }
 
         @Override
+        public void subscribe(String topic) {
+            queue.define(QueueSettings.defaults().topic(topic).match(topic + ".#"));
+        }
+
+        @Override
+        public void publish(String topic, long stampNanos) {
+            client.topic(topic).publish(topic + ".created", body(stampNanos));
+        }
+
+        private static Content body(long stampNanos) {
+            return new Content(CONTENT_TYPE, MessageBody.of(stampNanos).getBytes(StandardCharsets.US_ASCII));
+        }
+
+        @Override
         public void send(long stampNanos) {
-            var body = new Content(CONTENT_TYPE, MessageBody.of(stampNanos).getBytes(StandardCharsets.US_ASCII));
+            var body = body(stampNanos);
             if (batch == 1) {
                 queue.send(body);
             } else {

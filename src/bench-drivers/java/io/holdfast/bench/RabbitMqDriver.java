@@ -23,6 +23,7 @@ final class RabbitMqDriver implements Driver {
     private static final long CONFIRM_MILLIS = 30_000;
     private static final int UNLIMITED = 0;
     private static final String PROBE_QUEUE = "probe";
+    private static final String TOPIC_EXCHANGE = "amq.topic";
 
     private final Map<Endpoint, Connection> connections = new HashMap<>();
 
@@ -97,10 +98,25 @@ final class RabbitMqDriver implements Driver {
         }
 
         @Override
+        public void subscribe(String topic) throws IOException {
+            create();
+            channel.queueBind(queue, TOPIC_EXCHANGE, topic + ".#");
+        }
+
+        @Override
+        public void publish(String topic, long stampNanos) throws IOException {
+            send(TOPIC_EXCHANGE, topic + ".created", stampNanos);
+        }
+
+        @Override
         public void send(long stampNanos) throws IOException {
+            send("", queue, stampNanos);
+        }
+
+        private void send(String exchange, String routingKey, long stampNanos) throws IOException {
             byte[] body = MessageBody.of(stampNanos).getBytes(StandardCharsets.US_ASCII);
             for (int i = 0; i < batch; i++) {
-                channel.basicPublish("", queue, MessageProperties.MINIMAL_PERSISTENT_BASIC, body);
+                channel.basicPublish(exchange, routingKey, MessageProperties.MINIMAL_PERSISTENT_BASIC, body);
             }
             try {
                 channel.waitForConfirmsOrDie(CONFIRM_MILLIS);

@@ -24,15 +24,43 @@ final class BenchOptions {
             "client",
             List.of("zookeeper", "hazelcast", "rabbitmq"));
 
+    private static final Map<String, String> SHORT_ROUNDS =
+            Map.of("--warmup", "1s", "--measure", "4s", "--rounds", "5", "--burn-in", "2m");
+
     /** Workloads with many measurements default to shorter runs. */
     private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
-            "all", Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
-            "client", Map.of("--warmup", "1s", "--measure", "4s", "--rounds", "3", "--burn-in", "2m"),
-            "growth", Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
-            "waiters", Map.of("--burn-in", "60s"));
+            "all",
+            Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
+            "client",
+            Map.of("--warmup", "1s", "--measure", "4s", "--rounds", "3", "--burn-in", "2m"),
+            "growth",
+            Map.of("--warmup", "1s", "--measure", "3s", "--burn-in", "3m"),
+            "waiters",
+            Map.of("--burn-in", "60s"),
+            "limits",
+            SHORT_ROUNDS,
+            "tenants",
+            SHORT_ROUNDS,
+            "regression",
+            SHORT_ROUNDS,
+            "watchers",
+            Map.of("--warmup", "2s", "--measure", "40s", "--burn-in", "2m"));
 
-    private static final List<String> WORKLOADS =
-            List.of("locks", "queue", "all", "client", "growth", "backlog", "waiters", "holds", "cache", "backup");
+    private static final List<String> WORKLOADS = List.of(
+            "locks",
+            "queue",
+            "all",
+            "client",
+            "growth",
+            "backlog",
+            "waiters",
+            "holds",
+            "cache",
+            "backup",
+            "limits",
+            "tenants",
+            "watchers",
+            "regression");
 
     /** The options that have no meaning for the workload "client". */
     private static final List<String> NOT_FOR_CLIENT =
@@ -68,16 +96,20 @@ final class BenchOptions {
                                       waiters only), backlog (fill a long queue, restart the nodes, and
                                       drain it), holds (100,000 locks of 10,000 sessions),
                                       cache (hits, a mix of reads and writes, write latency),
-                                      backup (impact of a 1 GB backup on clients, and restore time)
+                                      backup (impact of a 1 GB backup on clients, and restore time),
+                                      limits (cost of queue limits that are never reached), tenants (receives
+                                      among 100,000 tenants), watchers (one change to 1,000 watchers),
+                                      regression (a queue and a cache against --baseline)
               --parts LIST            with --workload client, any of locks, contended, mix, mix-copies, reads,
-                                      messages, batches; default: all
-              --batch 1               messages per request, with --workload queue or backlog
+                                      messages, batches, topics; default: all
+              --batch 1               messages per request, with --workload queue, backlog, limits or regression
               --messages 5000000      the queue length, with --workload backlog
               --implicit              Holdfast over raw sockets: a session per acquire instead of one per client
               --ttl 30s               the TTL of sessions, leases and keys
               --separately            only one cluster runs at a time (default: all run, one is measured)
               --url URL[,URL...]      measure this running cluster (then no peers unless named)
               --pids PID[,PID...]     its processes, to account for their CPU time
+              --baseline FILE         the jar to compare with, for --workload regression
               --jar FILE              default target/holdfast.jar
               --java-options "..."    JVM options for the Holdfast nodes
               --dir DIR               the servers' data directory, default target/bench
@@ -111,6 +143,7 @@ final class BenchOptions {
             Map.entry("--pids", ""),
             Map.entry("--jar", "target/holdfast.jar"),
             Map.entry("--java-options", NODE_JAVA_OPTIONS),
+            Map.entry("--baseline", ""),
             Map.entry("--dir", "target/bench"),
             Map.entry("--out", ""));
 
@@ -165,6 +198,9 @@ final class BenchOptions {
         require(messages() >= 1_000 && messages() <= 10_000_000, "--messages is 1000 to 10000000");
         require(!measuresAll() || !separately(), "--workload all keeps one cluster running: omit --separately");
         require(usesClientLibraries() || !has("--parts"), "--parts requires --workload client");
+        require(
+                workload().equals("regression") == has("--baseline"),
+                "--workload regression and --baseline require each other");
         require(!parts().isEmpty(), "--parts must name at least one part");
         for (String option : NOT_FOR_CLIENT) {
             require(!usesClientLibraries() || !has(option), "--workload client does not support " + option);
@@ -299,6 +335,12 @@ final class BenchOptions {
     Holdfast holdfast() {
         return new Holdfast(new Holdfast.Options(
                 jar(), javaOptions(), urls(), pids(), ttlSeconds(), implicit(), usesClientLibraries()));
+    }
+
+    Baseline baseline() {
+        var jar = Path.of(text("--baseline"));
+        return new Baseline(new Holdfast(
+                new Holdfast.Options(jar, javaOptions(), List.of(), List.of(), ttlSeconds(), false, false)));
     }
 
     List<SecuredHoldfast> secured() {

@@ -65,6 +65,13 @@ record ClientLoads(Driver driver, Cluster cluster) {
         return Comparison.flow(driver::queue, cluster, batch);
     }
 
+    Comparison.Load publications(int subscriptions) {
+        return (threads, warmup, measure) -> {
+            var load = new QueueFlow.Load(threads, 1, warmup, measure);
+            return new QueueFlow(driver::queue, cluster.endpoints(), cluster.pids(), load).runTopic(subscriptions);
+        };
+    }
+
     private Operations entries(boolean copies, int writePercent) throws IOException {
         driver.cache(copies, 0).fill(KEYS, VALUE);
         var written = new AtomicLongArray(KEYS.size());

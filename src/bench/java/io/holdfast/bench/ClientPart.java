@@ -19,7 +19,8 @@ enum ClientPart {
     MIX_COPIES("cache with 90 % reads, with client copies", "calls", 8, 64),
     READS("repeated reads in thousands, with client copies", "k reads", 12, 2),
     MESSAGES("messages one by one", "messages", 2, 1, 16, 64),
-    BATCHES("messages by 100", "messages", 8, 16);
+    BATCHES("messages by 100", "messages", 8, 16),
+    TOPICS("publications to ten subscriptions", "messages", 2, 16, 64);
 
     private static final int BURN_IN_THREADS = 64;
 
@@ -64,7 +65,7 @@ enum ClientPart {
         return switch (this) {
             case LOCKS, CONTENDED, MIX, MIX_COPIES -> DrivenSystem.ZOOKEEPER;
             case READS -> DrivenSystem.HAZELCAST;
-            case MESSAGES, BATCHES -> DrivenSystem.RABBITMQ;
+            case MESSAGES, BATCHES, TOPICS -> DrivenSystem.RABBITMQ;
         };
     }
 
@@ -77,6 +78,7 @@ enum ClientPart {
             case READS -> loads.repeatedReads();
             case MESSAGES -> loads.messages(1);
             case BATCHES -> loads.messages(100);
+            case TOPICS -> loads.publications(10);
         };
     }
 }

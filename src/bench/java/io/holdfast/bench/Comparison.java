@@ -77,6 +77,10 @@ record Comparison(
                         messages(options, 1, options.clientsOr(1, 16, 64)),
                         messages(options, 100, options.clientsOr(16)));
             case "locks" -> List.of(locks(options));
+            case "limits" -> List.of(FeatureCosts.limits(options));
+            case "tenants" -> List.of(FeatureCosts.tenants(options));
+            case "watchers" -> List.of(FeatureCosts.watchers(options));
+            case "regression" -> FeatureCosts.regression(options);
             default -> List.of();
         };
     }
@@ -123,12 +127,15 @@ record Comparison(
         return new Comparison(name, "messages", clients, BURN_IN_CLIENTS / (batch == 1 ? 2 : 4), sides.toList());
     }
 
+    static Load cacheMix(Cluster cluster) throws IOException, InterruptedException {
+        var source = new CacheClients(CacheFixture.filled(cluster), EntryMix.POPULARITY);
+        return loop(cluster, count -> source.mixing(count, EntryMix.WRITE_PERCENT));
+    }
+
     private static Comparison mix(BenchOptions options, List<Integer> clients) {
-        Preparation cache = cluster -> {
-            var source = new CacheClients(CacheFixture.filled(cluster), EntryMix.POPULARITY);
-            return loop(cluster, count -> source.mixing(count, EntryMix.WRITE_PERCENT));
-        };
-        var raw = wanted(options, new Side(options.holdfast(), "GET and PUT of cache entries, at all nodes.", cache));
+        var raw = wanted(
+                options,
+                new Side(options.holdfast(), "GET and PUT of cache entries, at all nodes.", Comparison::cacheMix));
         var sides = Stream.concat(raw, javaClients(options, DrivenSystem.ZOOKEEPER, loads -> loads.mix(false)));
         return new Comparison("90/10 mix of a cache", "requests", clients, BURN_IN_CLIENTS, sides.toList());
     }
@@ -144,7 +151,7 @@ record Comparison(
         return Stream.of(sides).filter(side -> options.wants(side.contender().name()));
     }
 
-    private static Load loop(Cluster cluster, IntFunction<List<? extends ClosedLoop.Client>> clients) {
+    static Load loop(Cluster cluster, IntFunction<List<? extends ClosedLoop.Client>> clients) {
         return (count, warmup, measure) -> new ClosedLoop(cluster.pids(), warmup, measure).run(clients.apply(count));
     }
 

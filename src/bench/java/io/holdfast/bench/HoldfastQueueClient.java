@@ -3,6 +3,7 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A producer or consumer of a Holdfast queue, with one connection to one node. */
 final class HoldfastQueueClient implements QueueClient {
@@ -11,6 +12,29 @@ final class HoldfastQueueClient implements QueueClient {
     private static final byte[] ID = HttpResponse.name("id");
     private static final byte[] STAMP = HttpResponse.pattern("\"" + MessageBody.PREFIX);
 
+    /**
+     * A kind of queue and its messages.
+     *
+     * @param settings further members of the queue's definition, each preceded by a comma
+     * @param tenants the number of groups, to which all clients send in turn; 0 for messages without a group
+     */
+    record Profile(String settings, int tenants, int bodyBytes, AtomicLong sent) implements QueueClient.Connector {
+
+        Profile(String settings, int tenants, int bodyBytes) {
+            this(settings, tenants, bodyBytes, new AtomicLong());
+        }
+
+        @Override
+        public QueueClient connect(Endpoint node, String queue, int batch) {
+            return new HoldfastQueueClient(HoldfastRequests.connect(node), queue, batch, this);
+        }
+
+        private String nextGroup(String before, String after) {
+            return tenants == 0 ? "" : before + sent.getAndIncrement() % tenants + after;
+        }
+    }
+
+    private final Profile profile;
     private final HttpConnection connection;
     private final String path;
     private final int batch;
@@ -23,6 +47,11 @@ final class HoldfastQueueClient implements QueueClient {
     }
 
     HoldfastQueueClient(HttpConnection connection, String queue, int batch) {
+        this(connection, queue, batch, new Profile("", 0, MessageBody.BYTES));
+    }
+
+    private HoldfastQueueClient(HttpConnection connection, String queue, int batch, Profile profile) {
+        this.profile = profile;
         this.connection = connection;
         this.path = "/api/v1/queues/" + queue;
         this.batch = batch;
@@ -31,7 +60,12 @@ final class HoldfastQueueClient implements QueueClient {
 
     @Override
     public void create() throws IOException {
-        HoldfastRequests.ask(connection, HttpRequest.put(path, "{\"deduplication\":\"0s\"}"), 200, 201, 202);
+        HoldfastRequests.ask(
+                connection,
+                HttpRequest.put(path, "{\"deduplication\":\"0s\"" + profile.settings() + "}"),
+                200,
+                201,
+                202);
     }
 
     @Override
@@ -46,9 +80,10 @@ final class HoldfastQueueClient implements QueueClient {
 
     @Override
     public void send(long stampNanos) throws IOException {
-        var body = MessageBody.of(stampNanos);
+        var body = MessageBody.of(stampNanos).substring(0, profile.bodyBytes());
         if (batch == 1) {
-            var response = exchange(HttpRequest.post(path + "/messages", "text/plain", body));
+            var response = exchange(
+                    HttpRequest.post(path + "/messages" + profile.nextGroup("?group=", ""), "text/plain", body));
             if (response.status != 201) {
                 throw new IOException("not sent: " + response);
             }
@@ -56,7 +91,11 @@ final class HoldfastQueueClient implements QueueClient {
         }
         var json = new StringBuilder("{\"messages\":[");
         for (int i = 0; i < batch; i++) {
-            json.append(i == 0 ? "" : ",").append("{\"body\":\"").append(body).append("\"}");
+            json.append(i == 0 ? "" : ",")
+                    .append("{\"body\":\"")
+                    .append(body)
+                    .append(profile.nextGroup("\",\"group\":\"", ""))
+                    .append("\"}");
         }
         var response = exchange(
                 HttpRequest.post(path + "/messages/batch", json.append("]}").toString()));

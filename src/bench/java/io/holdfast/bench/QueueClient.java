@@ -23,6 +23,16 @@ interface QueueClient extends AutoCloseable {
 
     void delete() throws IOException;
 
+    /** Creates the queue as a subscription to all messages of the topic. */
+    default void subscribe(String topic) throws IOException {
+        throw new UnsupportedOperationException("this client has no topics");
+    }
+
+    /** Publishes one message; returns when the system has confirmed it for all subscriptions. */
+    default void publish(String topic, long stampNanos) throws IOException {
+        throw new UnsupportedOperationException("this client has no topics");
+    }
+
     /** Sends a batch; returns when the system has confirmed all of it. */
     void send(long stampNanos) throws IOException;
 

@@ -11,12 +11,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Runs as many producers as consumers on one queue. A producer pauses while too many messages are in flight, so that
- * the consumers keep up; the pause is not counted.
+ * Runs as many producers as consumers on one queue, or publishers and one consumer for each subscription of a topic. A
+ * producer pauses while too many messages are in flight, so that the consumers keep up; the pause is not counted.
  */
 final class QueueFlow {
 
     private static final int BACKLOG = 1_000;
+    private static final int SUBSCRIBER_BATCH = 100;
+
+    private interface Producer {
+        void send(long stampNanos) throws IOException;
+    }
 
     /** The size and duration of the load; the warm-up is not counted. */
     record Load(int clients, int batch, Duration warmup, Duration measure) {}
@@ -54,9 +59,10 @@ final class QueueFlow {
         try {
             // the first pair connects to the leader, so that single-client results do not depend on chance
             for (int i = 0; i < 2 * load.clients(); i++) {
-                clients.add(client(leader + i / 2));
+                clients.add(client(leader + i % load.clients()));
             }
-            return flow(clients);
+            var producers = clients.stream().skip(load.clients()).<Producer>map(client -> client::send);
+            return flow(clients.subList(0, load.clients()), producers.toList(), 1);
         } finally {
             clients.forEach(QueueClient::close);
             try (var owner = client(0)) {
@@ -65,20 +71,47 @@ final class QueueFlow {
         }
     }
 
-    private ClosedLoop.Outcome flow(List<QueueClient> clients) throws IOException, InterruptedException {
+    /** Like {@link #run}, but counts publications, each of which all subscriptions have to acknowledge. */
+    ClosedLoop.Outcome runTopic(int subscriptions) throws IOException, InterruptedException {
+        var consumers = new ArrayList<QueueClient>();
+        var publishers = new ArrayList<QueueClient>();
+        try {
+            for (int i = 0; i < subscriptions; i++) {
+                consumers.add(
+                        connector.connect(endpoints.get(i % endpoints.size()), queue + "-" + i, SUBSCRIBER_BATCH));
+                consumers.getLast().subscribe(queue);
+            }
+            for (int i = 0; i < load.clients(); i++) {
+                publishers.add(client(i));
+            }
+            var producers = publishers.stream().<Producer>map(client -> stamp -> client.publish(queue, stamp));
+            return flow(consumers, producers.toList(), subscriptions);
+        } finally {
+            publishers.forEach(QueueClient::close);
+            for (var consumer : consumers) {
+                try (consumer) {
+                    consumer.delete();
+                }
+            }
+        }
+    }
+
+    /** @param copies how often each message is delivered */
+    private ClosedLoop.Outcome flow(List<QueueClient> consumers, List<Producer> producers, int copies)
+            throws IOException, InterruptedException {
         var cpu = new CpuClock(pids);
         long from = System.nanoTime() + load.warmup().toNanos();
         long until = from + load.measure().toNanos();
         var running = new ArrayList<Thread>();
-        for (int i = 0; i < load.clients(); i++) {
-            var consumer = clients.get(2 * i);
+        for (var consumer : consumers) {
             var consumed = new Tally(from, until);
             ways.add(consumed);
             running.add(Thread.ofPlatform().daemon().start(() -> consume(consumer, consumed)));
-            var producer = clients.get(2 * i + 1);
+        }
+        for (var producer : producers) {
             var produced = new Tally(from, until);
             sends.add(produced);
-            running.add(Thread.ofPlatform().daemon().start(() -> produce(producer, produced)));
+            running.add(Thread.ofPlatform().daemon().start(() -> produce(producer, produced, copies)));
         }
         TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
         long atStart = through.get();
@@ -88,23 +121,24 @@ final class QueueFlow {
         var used = cpu.read().since(before);
         stopping = true;
         ClosedLoop.awaitEnd(running);
-        var trouble = Tally.trouble(Stream.concat(sends.stream(), ways.stream()).toList(), 0, clients.size());
+        var trouble = Tally.trouble(Stream.concat(sends.stream(), ways.stream()).toList(), 0, running.size());
         if (!trouble.firstError().isEmpty()) {
             throw new IOException(trouble.firstError());
         }
         var latencies = Map.of(
                 ClosedLoop.OperationKind.WRITE, Tally.sum(sends), ClosedLoop.OperationKind.DELIVERY, Tally.sum(ways));
-        return new ClosedLoop.Outcome(latencies, atEnd - atStart, load.measure().toNanos() / 1e9, trouble, used);
+        return new ClosedLoop.Outcome(
+                latencies, (atEnd - atStart) / copies, load.measure().toNanos() / 1e9, trouble, used);
     }
 
     private QueueClient client(int number) throws IOException {
         return connector.connect(endpoints.get(number % endpoints.size()), queue, load.batch());
     }
 
-    private void produce(QueueClient client, Tally tally) {
+    private void produce(Producer client, Tally tally, int copies) {
         try {
             while (!stopping) {
-                if (sent.get() - received.get() > BACKLOG + 2L * load.batch() * load.clients()) {
+                if (sent.get() - received.get() / copies > BACKLOG + 2L * load.batch() * load.clients()) {
                     TimeUnit.MILLISECONDS.sleep(1);
                     continue;
                 }
