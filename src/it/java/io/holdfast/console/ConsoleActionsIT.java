@@ -131,6 +131,14 @@ class ConsoleActionsIT {
         page.open("queues/.ui.vat", "Message groups at their limit", "the group's rate limit (");
     }
 
+    @Test
+    void watchedValuesFollowChanges() {
+        page.run("await send('PUT', '/caches/.ui', {eviction: 'none'});");
+        page.open("caches/.ui?values=true", "never evicted");
+        page.run("await send('PUT', '/caches/.ui/entries/currency', 'EUR');");
+        page.await("\"EUR\"");
+    }
+
     /** Saving would reset a setting that the form lacks. */
     @Test
     void formsHaveEverySettingOfTheApi() throws Exception {

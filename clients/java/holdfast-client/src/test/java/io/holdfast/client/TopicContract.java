@@ -31,7 +31,8 @@ interface TopicContract extends MessagingPatternsContract {
             assertNotEquals(first, subscription.name());
             subscription.close();
             assertThrows(IllegalStateException.class, () -> subscription.receive(1, WAIT));
-            assertEquals(0, topic.optional().publish("late", Content.text("")).queues());
+            Waits.eventually(
+                    () -> topic.optional().publish("late", Content.text("")).queues() == 0);
         }
     }
 

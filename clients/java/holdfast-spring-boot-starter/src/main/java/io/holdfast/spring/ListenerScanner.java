@@ -8,14 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.expression.ExpressionException;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
@@ -42,16 +37,11 @@ final class ListenerScanner {
     }
 
     List<ListenerEndpoint> scan() {
-        MethodIntrospector.MetadataLookup<QueueListener> lookup =
-                method -> AnnotatedElementUtils.findMergedAnnotation(method, QueueListener.class);
         var endpoints = new ArrayList<ListenerEndpoint>();
-        for (var name : beans.getBeanNamesForType(Object.class, true, false)) {
-            var type = ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
-            if (type != null && AnnotationUtils.isCandidateClass(type, QueueListener.class)) {
-                MethodIntrospector.selectMethods(type, lookup)
-                        .forEach((method, listener) -> endpoints.add(endpoint(name, type, method, listener)));
-            }
-        }
+        AnnotatedMethods.forEach(
+                beans,
+                QueueListener.class,
+                (bean, type, method, listener) -> endpoints.add(endpoint(bean, type, method, listener)));
         return endpoints;
     }
 
