@@ -7,6 +7,8 @@ import io.holdfast.client.HoldfastException;
 import io.holdfast.client.LockOptions;
 import io.holdfast.client.Message;
 import io.holdfast.client.SharedCache;
+import io.holdfast.client.TemporaryQueue;
+import io.holdfast.client.Watch;
 import io.holdfast.linearizability.EntrySpecification.Read;
 import io.holdfast.linearizability.EntrySpecification.Value;
 import io.holdfast.linearizability.EntrySpecification.Write;
@@ -18,20 +20,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Implements the operations with the Java client. {@code ApplicationLoader} compiles this class. */
 public final class JavaApplication implements Application {
 
     private static final String LOCK = "ledger";
     private static final Duration HOLD = Duration.ofMillis(300);
+    private static final Duration WAIT = Duration.ofSeconds(5);
+    private static final String SETTING = "limit";
     private static final int KEYS = 4;
 
     private final int client;
     private final Audits audits;
     private final Holdfast holdfast;
     private final SharedCache cache;
+    private final BlockingQueue<Long> watched = new LinkedBlockingQueue<>();
     private volatile long messageGroup;
+    private TemporaryQueue broadcasts;
+    private Watch watch;
 
     public JavaApplication(Connection connection, Audits audits) {
         this.audits = audits;
@@ -67,9 +78,9 @@ public final class JavaApplication implements Application {
     @Override
     public void send(String queue) {
         long number = nextNumber();
-        var text = queue + "/" + number;
+        var text = Long.toString(number);
         var group = queue + "-" + messageGroup;
-        var message = audits.messages().sending(text, group, Math.toIntExact(number));
+        var message = audits.messages().sending(queue + "/" + text, group, Math.toIntExact(number));
         try {
             holdfast.queue(queue).send(Message.of(Content.text(text)).group(group));
             message.acknowledged();
@@ -86,7 +97,12 @@ public final class JavaApplication implements Application {
         var times = new QueueAudit.Times(begun, System.nanoTime(), VISIBILITY.toNanos());
         var deliveries = messages.stream()
                 .map(message -> Optional.ofNullable(audits.messages()
-                        .delivered(message.body().text(), message.id(), "client-" + client, message.attempt(), times)))
+                        .delivered(
+                                queue + "/" + message.body().text(),
+                                message.id(),
+                                "client-" + client,
+                                message.attempt(),
+                                times)))
                 .toList();
         if (!messages.isEmpty()) {
             deliveries.stream().flatMap(Optional::stream).forEach(delivery -> delivery.settling(System.nanoTime()));
@@ -123,6 +139,47 @@ public final class JavaApplication implements Application {
             invocation.withdrawn();
             throw e;
         }
+    }
+
+    @Override
+    public void publish() throws InterruptedException, TimeoutException {
+        if (broadcasts == null) {
+            broadcasts = holdfast.topic(TOPIC).subscribeTemporarily("order.#");
+        }
+        var text = Long.toString(nextNumber());
+        var copies = SUBSCRIPTIONS.stream()
+                .map(queue -> audits.messages().sending(queue + "/" + text, null, 0))
+                .toList();
+        audits.messages().allOrNone(copies);
+        holdfast.topic(TOPIC).publish("order.paid", Content.text(text));
+        copies.forEach(QueueAudit.Message::acknowledged);
+
+        var received = broadcasts.receive(100, WAIT);
+        broadcasts.acknowledgeAndReceive(received, 1, Duration.ZERO);
+        if (received.stream().noneMatch(message -> message.body().text().equals(text))) {
+            throw new TimeoutException("the temporary subscription did not get " + text);
+        }
+    }
+
+    @Override
+    public void useWatch() throws InterruptedException, TimeoutException {
+        var configuration = holdfast.cache(CONFIGURATION);
+        if (watch == null) {
+            watch = configuration.watch(
+                    SETTING,
+                    entries -> entries.values()
+                            .forEach(entry ->
+                                    watched.add(Long.valueOf(entry.value().text()))));
+        }
+        long written = nextNumber();
+        configuration.put(SETTING, Content.text(Long.toString(written)));
+        Long seen;
+        do {
+            seen = watched.poll(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            if (seen == null) {
+                throw new TimeoutException("the watch did not report " + written);
+            }
+        } while (seen != written);
     }
 
     private long nextNumber() {

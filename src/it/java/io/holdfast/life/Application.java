@@ -7,6 +7,7 @@ import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.QueueAudit;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -18,6 +19,9 @@ import javax.net.ssl.SSLContext;
 public interface Application extends AutoCloseable {
 
     String CACHE = "prices";
+    String CONFIGURATION = "configuration";
+    String TOPIC = "orders";
+    List<String> SUBSCRIPTIONS = List.of("billing", "shipping");
     Duration VISIBILITY = Duration.ofSeconds(10);
 
     /** The records of all applications. They span membership changes and restores. */
@@ -32,6 +36,12 @@ public interface Application extends AutoCloseable {
     void receive(String queue) throws InterruptedException;
 
     void useCache();
+
+    /** Publishes a message, and receives it from a temporary subscription. */
+    void publish() throws InterruptedException, TimeoutException;
+
+    /** Changes an entry of the configuration, and waits until a watch reports the change. */
+    void useWatch() throws InterruptedException, TimeoutException;
 
     @Override
     void close();

@@ -50,6 +50,7 @@ final class ClusterLife implements AutoCloseable {
     private ClusterReport baseline = NO_REPORT;
 
     private volatile JsonNode apiKey;
+    private boolean usesNewFeatures;
     private boolean sawClientCopies;
     private boolean passed;
 
@@ -84,6 +85,9 @@ final class ClusterLife implements AutoCloseable {
         long begun = System.nanoTime();
         perform(action);
         if (deployment != null) {
+            if (!usesNewFeatures && model.released.isEmpty() && model.faults.isEmpty()) {
+                useNewFeatures();
+            }
             // Nodes cannot forward requests across a skew of hours.
             boolean isContinuous = wasBusy
                     && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK).contains(action.kind());
@@ -178,6 +182,20 @@ final class ClusterLife implements AutoCloseable {
         connect();
     }
 
+    /** Starts to use the features that the latest release lacks. */
+    private void useNewFeatures() {
+        deployment.put("/caches/" + Application.CONFIGURATION, Map.of("eviction", "none"));
+        var subscription = Map.of(
+                "topic", Application.TOPIC, "visibility", Application.VISIBILITY.toSeconds() + "s", "failuresMax", 100);
+        Application.SUBSCRIPTIONS.forEach(queue -> await(
+                "the subscription " + queue,
+                () -> deployment.put("/queues/" + queue, subscription),
+                created -> created.path("pendingShards").isEmpty()));
+        DeliveryLimits.create(deployment);
+        traffic.useNewFeatures();
+        usesNewFeatures = true;
+    }
+
     private void restore() {
         canaries.forgetLocks();
         startFounders(Map.of("holdfast.restore", archive()));
@@ -203,6 +221,9 @@ final class ClusterLife implements AutoCloseable {
                 .toList();
         traffic.connect(
                 urls, external.authority.trusted(), () -> apiKey.path("token").asString(), external::token);
+        if (usesNewFeatures) {
+            traffic.useNewFeatures();
+        }
     }
 
     /** Repeats the request if its response was lost, because a replayed response lacks the secret. */
@@ -289,6 +310,9 @@ final class ClusterLife implements AutoCloseable {
             canaries.renew(deployment, Deployment.COORDINATION);
             sawClientCopies();
         }
+        if (usesNewFeatures && groups.equals(Deployment.GROUPS)) {
+            DeliveryLimits.check(deployment);
+        }
         if (model.faults.isEmpty()) {
             canaries.forgetAltered();
         }
@@ -306,6 +330,13 @@ final class ClusterLife implements AutoCloseable {
         await("client copies", this::sawClientCopies, Boolean::booleanValue);
         await("traces", external::hasTraces, seen -> seen || ExternalSystems.PLAIN);
         var sizes = traffic.conclude();
+        if (usesNewFeatures) {
+            traffic.close();
+            await(
+                    "the end of temporary queues",
+                    () -> deployment.get("/queues?topic=" + Application.TOPIC).findValuesAsString("queue"),
+                    Application.SUBSCRIPTIONS::equals);
+        }
         if (model.storageNodes().size() > 1) {
             deployment.command("verify").assertSuccess();
         }

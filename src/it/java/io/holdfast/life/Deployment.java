@@ -218,8 +218,8 @@ final class Deployment implements AutoCloseable {
         return change(path, (node, key) -> http.post(node, API + path, body, key));
     }
 
-    void put(String path, Map<String, ?> body) {
-        change(path, (node, key) -> http.put(node, API + path, body, key));
+    JsonNode put(String path, Map<String, ?> body) {
+        return change(path, (node, key) -> http.put(node, API + path, body, key));
     }
 
     void delete(String path) {

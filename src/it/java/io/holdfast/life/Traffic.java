@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ final class Traffic implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private interface Round {
-        void run() throws InterruptedException;
+        void run() throws InterruptedException, TimeoutException;
     }
 
     private final Application.Audits audits =
@@ -61,6 +62,19 @@ final class Traffic implements AutoCloseable {
             workers.add(new Worker("receive in " + group, List.of(group), true, () -> consumer.receive(queue)));
         }
         workers.forEach(worker -> worker.thread.start());
+    }
+
+    /** Adds the operations that the latest release lacks. */
+    void useNewFeatures() {
+        var producer = applications.getFirst();
+        var consumer = applications.getLast();
+        int first = workers.size();
+        workers.add(new Worker("publish", Deployment.GROUPS, false, producer::publish));
+        workers.add(new Worker("watch", Deployment.GROUPS, true, consumer::useWatch));
+        for (var queue : Application.SUBSCRIPTIONS) {
+            workers.add(new Worker("receive from " + queue, Deployment.GROUPS, true, () -> consumer.receive(queue)));
+        }
+        workers.stream().skip(first).forEach(worker -> worker.thread.start());
     }
 
     void setPaused(boolean pause) {
@@ -172,9 +186,10 @@ final class Traffic implements AutoCloseable {
                 round.run();
                 successNanos.add(System.nanoTime());
                 servedNanos = begun;
-            } catch (RuntimeException | InterruptedException e) {
+            } catch (RuntimeException | InterruptedException | TimeoutException e) {
                 failure = e.toString();
-                if (!e.getClass().getPackageName().equals("io.holdfast.client")) {
+                if (!(e instanceof TimeoutException)
+                        && !e.getClass().getPackageName().equals("io.holdfast.client")) {
                     unexpected.add(e);
                 }
                 System.out.println(Instant.now() + " " + name + " failed: " + failure);

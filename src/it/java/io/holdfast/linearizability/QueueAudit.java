@@ -31,6 +31,7 @@ public final class QueueAudit {
         private final int order;
         private final List<Delivery> deliveries = new ArrayList<>();
         private final Set<String> ids = new TreeSet<>();
+        private List<Message> copies = List.of();
         private boolean acknowledged;
         private boolean refused;
         private boolean dead;
@@ -124,6 +125,11 @@ public final class QueueAudit {
         return message;
     }
 
+    /** Records that these messages are the copies of one publication. */
+    public synchronized void allOrNone(List<Message> copies) {
+        copies.forEach(message -> message.copies = copies);
+    }
+
     /** Records a delivery. If the message was never sent, records a violation and returns null. */
     public synchronized @Nullable Delivery delivered(
             String content, String id, String consumer, int attempt, Times times) {
@@ -162,10 +168,11 @@ public final class QueueAudit {
                 .count();
     }
 
-    /** Messages that were accepted and never delivered. */
+    /** Messages that were never delivered, although they were accepted or another copy was delivered. */
     public synchronized List<String> lost() {
         return messages.values().stream()
-                .filter(it -> it.acknowledged && it.deliveries.isEmpty() && !it.dead)
+                .filter(it -> it.acknowledged || it.copies.stream().anyMatch(copy -> !copy.deliveries.isEmpty()))
+                .filter(it -> it.deliveries.isEmpty() && !it.dead)
                 .map(Message::toString)
                 .toList();
     }

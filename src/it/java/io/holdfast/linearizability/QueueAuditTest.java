@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.linearizability.QueueAudit.Delivery;
 import io.holdfast.linearizability.QueueAudit.Times;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -167,5 +168,16 @@ class QueueAuditTest {
     private static void ack(Delivery delivery, long settling, long acked) {
         delivery.settling(settling);
         delivery.acked(acked);
+    }
+
+    @Test
+    void reportsAPublicationThatReachedOnlySomeQueues() {
+        var publications = new QueueAudit();
+        publications.allOrNone(List.of(publications.sending("a/1", null, 0), publications.sending("b/1", null, 0)));
+        assertThat(publications.findings()).isEmpty();
+
+        publications.delivered("a/1", "0-1", "consumer", 1, new QueueAudit.Times(0, 1, 10));
+
+        assertThat(publications.findings()).containsExactly("lost: b/1");
     }
 }
