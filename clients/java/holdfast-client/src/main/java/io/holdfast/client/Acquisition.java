@@ -253,7 +253,9 @@ final class Acquisition {
                 boolean mustRead = false;
                 while (!wait.isOver() && session.isAlive()) {
                     if (!mustRead && session.inboxes.areFed()) {
-                        var event = inbox.await(ticket, wait, Wait.of(timeToWait(POLL_MAX)));
+                        // If the feed stalls, the ticket must still be read in time to claim its grant.
+                        var interval = tickets.needsClaim() ? CLAIM.dividedBy(2) : POLL_MAX;
+                        var event = inbox.await(ticket, wait, Wait.of(timeToWait(interval)));
                         if (event.text("state").equals("timed-out")) {
                             return null;
                         }

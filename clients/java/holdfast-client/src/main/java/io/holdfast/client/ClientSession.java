@@ -117,6 +117,12 @@ final class ClientSession {
         return isAlive();
     }
 
+    void verifyGrants() throws InterruptedException {
+        for (var grant : grants) {
+            grant.verify();
+        }
+    }
+
     /** Marks the grants that a server event refers to as lost. */
     void lose(JsonObject event) {
         var detail = "revoked by the server" + (event.text("cause").isEmpty() ? "" : ": " + event.text("cause"));

@@ -20,6 +20,9 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
 
     private static final System.Logger LOG = System.getLogger(Grant.class.getName());
 
+    /** The server lists no more holders than this. */
+    private static final int LISTED_HOLDERS_MAX = 100;
+
     final ClientContext context;
     final ClientSession session;
     final LockOwner owner;
@@ -49,6 +52,29 @@ public abstract sealed class Grant implements AutoCloseable permits Hold, Permit
 
     /** Returns whether a server event refers to this grant rather than to another with the same name. */
     abstract boolean matches(JsonObject event);
+
+    /** Returns the path segment under which the server describes this kind of grant. */
+    abstract String collection();
+
+    /** Reads the current holders, to detect a loss whose event was missed. */
+    final void verify() throws InterruptedException {
+        for (var name : names()) {
+            var state = context.cluster()
+                    .sendInterruptibly(
+                            Request.get(Request.path(collection(), name)).accepting(404))
+                    .json();
+            var holders =
+                    state.members().containsKey("leader") ? List.of(state.object("leader")) : state.objects("holders");
+            if (holders.size() < LISTED_HOLDERS_MAX && holders.stream().noneMatch(this::isOwn)) {
+                lose(GrantLoss.Reason.TAKEN, "revoked by the server");
+            }
+        }
+    }
+
+    private boolean isOwn(JsonObject holder) {
+        var name = holder.text(holder.members().containsKey("candidate") ? "candidate" : "owner");
+        return holder.text("session").equals(session.id) && name.equals(Locks.normalized(owner.name()));
+    }
 
     abstract Change newRelease();
 

@@ -144,6 +144,11 @@ public final class Hold extends Grant {
     }
 
     @Override
+    String collection() {
+        return "locks";
+    }
+
+    @Override
     Change newRelease() {
         return requests.release(this, tokens());
     }

@@ -52,6 +52,11 @@ public final class Leadership extends Grant {
     }
 
     @Override
+    String collection() {
+        return "elections";
+    }
+
+    @Override
     Change newRelease() {
         return Change.of(context.cluster(), Request.post(Request.path("elections", election, "resign"), identity()));
     }

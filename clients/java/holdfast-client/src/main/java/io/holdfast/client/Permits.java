@@ -38,6 +38,11 @@ public final class Permits extends Grant {
     }
 
     @Override
+    String collection() {
+        return "semaphores";
+    }
+
+    @Override
     Change newRelease() {
         return Change.of(
                 context.cluster(),

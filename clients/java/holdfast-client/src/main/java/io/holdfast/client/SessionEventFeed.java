@@ -32,6 +32,8 @@ final class SessionEventFeed implements InterruptibleTask {
     /** Starts with the oldest event, to include those that precede the first poll. */
     private String since = OLDEST;
 
+    private boolean hasMissedEvents;
+
     SessionEventFeed(ClusterClient cluster, ClientSession session) {
         this.cluster = cluster;
         this.session = session;
@@ -54,6 +56,7 @@ final class SessionEventFeed implements InterruptibleTask {
                         session.end(GrantLoss.Reason.SESSION_ENDED, e.getMessage());
                     } else if (e.code().equals("events-compacted")) {
                         since = OLDEST;
+                        hasMissedEvents = true;
                     } else {
                         LOG.log(
                                 Level.DEBUG,
@@ -88,6 +91,10 @@ final class SessionEventFeed implements InterruptibleTask {
         since = response.text("last");
         if (mayHaveGap) {
             session.inboxes.reportGap();
+        }
+        if (hasMissedEvents) {
+            session.verifyGrants();
+            hasMissedEvents = false;
         }
     }
 }
