@@ -1,0 +1,85 @@
+"""Clients of a Holdfast cluster: `Holdfast` blocks, and `AsyncHoldfast` is for asyncio."""
+
+from ._blocking import (
+    Cache,
+    Candidacy,
+    Election,
+    Group,
+    Hold,
+    Holdfast,
+    Leadership,
+    Membership,
+    Queue,
+    Semaphore,
+    Topic,
+    Worker,
+)
+from ._cache import AsyncCache, CacheSettings, Entry
+from ._client import AsyncHoldfast
+from ._config import ClientOptions
+from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore, Leader, Member
+from ._errors import (
+    BatchError,
+    BusyError,
+    ClosedError,
+    ConfigurationError,
+    GrantLostError,
+    HoldfastError,
+    NotAllowedError,
+    OutcomeUnknownError,
+    RetryLaterError,
+    UnavailableError,
+    UnprocessableError,
+)
+from ._grants import AsyncHold, AsyncLeadership
+from ._queues import AsyncQueue, AsyncTopic, Outgoing, QueueSettings
+from ._values import Content, Duration
+from ._worker import AsyncWorker, Message
+
+__all__ = [
+    "AsyncCache",
+    "AsyncCandidacy",
+    "AsyncElection",
+    "AsyncGroup",
+    "AsyncHold",
+    "AsyncHoldfast",
+    "AsyncLeadership",
+    "AsyncMembership",
+    "AsyncQueue",
+    "AsyncSemaphore",
+    "AsyncTopic",
+    "AsyncWorker",
+    "BatchError",
+    "BusyError",
+    "Cache",
+    "CacheSettings",
+    "Candidacy",
+    "ClientOptions",
+    "ClosedError",
+    "ConfigurationError",
+    "Content",
+    "Duration",
+    "Election",
+    "Entry",
+    "GrantLostError",
+    "Group",
+    "Hold",
+    "Holdfast",
+    "HoldfastError",
+    "Leader",
+    "Leadership",
+    "Member",
+    "Membership",
+    "Message",
+    "NotAllowedError",
+    "OutcomeUnknownError",
+    "Outgoing",
+    "Queue",
+    "QueueSettings",
+    "RetryLaterError",
+    "Semaphore",
+    "Topic",
+    "UnavailableError",
+    "UnprocessableError",
+    "Worker",
+]

@@ -1,0 +1,222 @@
+"""The blocking API. Each class wraps its asynchronous counterpart, and shares its signatures and documentation."""
+
+import functools
+from collections.abc import AsyncGenerator, Callable, Iterable, Iterator, Sequence
+from typing import Any, Concatenate, Generic, Self, TypeVar, Unpack
+
+from ._cache import AsyncCache, FillLease
+from ._client import AsyncHoldfast
+from ._config import ClientOptions
+from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore
+from ._errors import GrantLostError
+from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState
+from ._queues import AsyncQueue, AsyncTopic, as_outgoing
+from ._runtime import Coro, P, R, T, block, on_thread
+from ._values import Duration
+from ._worker import AsyncWorker, Message, run_until, sigterm_event
+
+W = TypeVar("W")
+G = TypeVar("G", bound=AsyncGrant)
+
+
+def _run(start: Callable[[], Coro[T]]) -> T:
+    async def run() -> T:
+        return await start()
+
+    return block(run())
+
+
+def _wrapping(
+    method: Callable[Concatenate[Any, P], Coro[T]], wrap: Callable[[T], W]
+) -> Callable[Concatenate[Any, P], W]:
+    @functools.wraps(method)
+    def call(self: Any, /, *args: P.args, **kwargs: P.kwargs) -> W:
+        return wrap(block(method(self._inner, *args, **kwargs)))
+
+    return call
+
+
+def _blocking(method: Callable[Concatenate[Any, P], Coro[T]]) -> Callable[Concatenate[Any, P], T]:
+    return _wrapping(method, lambda result: result)
+
+
+def _iterating(
+    method: Callable[Concatenate[Any, P], AsyncGenerator[T, None]],
+) -> Callable[Concatenate[Any, P], Iterator[T]]:
+    @functools.wraps(method)
+    def call(self: Any, /, *args: P.args, **kwargs: P.kwargs) -> Iterator[T]:
+        states = method(self._inner, *args, **kwargs)
+        while True:
+            try:
+                yield _run(states.__anext__)
+            except StopAsyncIteration:
+                return
+
+    return call
+
+
+class _Wrapper(Generic[T]):
+    def __init__(self, inner: T) -> None:
+        self._inner = inner
+
+
+class _Closing(_Wrapper[R]):
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc_info: object) -> None:
+        block(self._inner.close())
+
+
+class _Grant(_Closing[G], GrantState):
+    def __init__(self, inner: G) -> None:
+        super().__init__(inner)
+        self._claim = inner._claim
+
+    release = _blocking(AsyncGrant.release)
+
+    def __enter__(self) -> Self:
+        self._inner._require_held()
+        return self
+
+    def on_lost(self, listener: Callable[[GrantLostError], object]) -> None:
+        """Calls the listener once, on another thread, if the grant is or gets lost before it is released."""
+
+        async def register() -> None:
+            self._inner.on_lost(listener)
+
+        block(register())
+
+
+class Hold(_Grant[AsyncHold]):
+    """A lock, or permits of a semaphore. After a loss, the end of `with` raises `GrantLostError`."""
+
+    extend = _blocking(AsyncHold.extend)
+
+
+class Leadership(_Grant[AsyncLeadership]):
+    """One term as the leader. Releasing it resigns."""
+
+    proclaim = _blocking(AsyncLeadership.proclaim)
+
+
+class Candidacy(_Closing[AsyncCandidacy]):
+    close = _blocking(AsyncCandidacy.close)
+    wait_closed = _blocking(AsyncCandidacy.wait_closed)
+
+
+class Membership(_Closing[AsyncMembership]):
+    update = _blocking(AsyncMembership.update)
+    close = _blocking(AsyncMembership.close)
+
+
+class Worker(_Closing[AsyncWorker]):
+    close = _blocking(AsyncWorker.close)
+    wait_closed = _blocking(AsyncWorker.wait_closed)
+
+
+class Semaphore(_Wrapper[AsyncSemaphore]):
+    create = _blocking(AsyncSemaphore.create)
+    define = _blocking(AsyncSemaphore.define)
+    acquire = _wrapping(AsyncSemaphore.acquire, Hold)
+
+
+class Election(_Wrapper[AsyncElection]):
+    campaign = _wrapping(AsyncElection.campaign, Leadership)
+    leader = _blocking(AsyncElection.leader)
+    watch = _iterating(AsyncElection.watch)
+
+    def participate(self, work: Callable[[Leadership], object], value: str = "") -> Candidacy:
+        """Runs `work` on a thread in each term. It must return once the leadership's `cancelled` is set."""
+        run = on_thread(work)
+        return Candidacy(_run(lambda: self._inner.participate(lambda term: run(Leadership(term)), value)))
+
+
+class Group(_Wrapper[AsyncGroup]):
+    join = _wrapping(AsyncGroup.join, Membership)
+    members = _blocking(AsyncGroup.members)
+    watch = _iterating(AsyncGroup.watch)
+
+
+class Queue(_Wrapper[AsyncQueue]):
+    create = _blocking(AsyncQueue.create)
+    define = _blocking(AsyncQueue.define)
+    send = _blocking(AsyncQueue.send)
+
+    def send_all(self, messages: Iterable[object], *, guard: GrantState | None = None) -> list[str]:
+        """Sends bodies or `Outgoing` messages in batches. Raises `BatchError` after the first batch with a failure."""
+        return block(self._inner.send_all(as_outgoing(messages), guard=guard))  # a generator runs on this thread
+
+    def worker(self, handler: Callable[[Message], object], *, concurrency: int = 1) -> Worker:
+        """Handles messages on daemon threads. Each is acknowledged if the handler returns, and fails if it raises."""
+        return Worker(_run(lambda: self._inner.worker(on_thread(handler), concurrency=concurrency)))
+
+    def consume(self, handler: Callable[[Message], object], *, concurrency: int = 1) -> None:
+        """Runs a worker until SIGTERM, Ctrl-C or the closing of the client, and lets its handlers finish."""
+        with sigterm_event() as stop, self.worker(handler, concurrency=concurrency) as worker:
+            block(run_until(worker._inner, stop))
+
+
+class Topic(_Wrapper[AsyncTopic]):
+    publish = _blocking(AsyncTopic.publish)
+
+    def subscribe(
+        self,
+        handler: Callable[[Message], object],
+        *,
+        match: str | Sequence[str] = "#",
+        concurrency: int = 1,
+        on_gap: Callable[[], object] | None = None,
+    ) -> Worker:
+        """Starts a worker on a temporary queue. If the queue is lost, subscribes again and calls `on_gap`."""
+        run = on_thread(handler)
+        return Worker(_run(lambda: self._inner.subscribe(run, match=match, concurrency=concurrency, on_gap=on_gap)))
+
+
+class Cache(_Wrapper[AsyncCache]):
+    create = _blocking(AsyncCache.create)
+    define = _blocking(AsyncCache.define)
+    get = _blocking(AsyncCache.get)
+    set = _blocking(AsyncCache.set)
+    delete = _blocking(AsyncCache.delete)
+    increment = _blocking(AsyncCache.increment)
+    purge = _blocking(AsyncCache.purge)
+    watch = _iterating(AsyncCache.watch)
+
+    def get_or_load(
+        self, key: str, load: Callable[[], object], *, ttl: Duration | None = None, tags: Sequence[str] = ()
+    ) -> Any:
+        """Returns the decoded value. On a miss, one caller in the cluster loads it, on its own thread."""
+        found = block(self._inner._get_or_lease(key, ttl, tags))
+        if not isinstance(found, FillLease):
+            return found and found.value
+        with _Closing(found):
+            return block(found.fill(load()))
+
+
+class Holdfast(_Closing[AsyncHoldfast]):
+    """A thread-safe, blocking client. It connects on first use, by default to the addresses in `HOLDFAST_URL`."""
+
+    def __init__(self, url: str | Sequence[str] | None = None, **options: Unpack[ClientOptions]) -> None:
+        super().__init__(AsyncHoldfast(url, **options))
+
+    lock = _wrapping(AsyncHoldfast.lock, Hold)
+    close = _blocking(AsyncHoldfast.close)
+
+    def semaphore(self, name: str) -> Semaphore:
+        return Semaphore(self._inner.semaphore(name))
+
+    def election(self, name: str) -> Election:
+        return Election(self._inner.election(name))
+
+    def group(self, name: str) -> Group:
+        return Group(self._inner.group(name))
+
+    def queue(self, name: str) -> Queue:
+        return Queue(self._inner.queue(name))
+
+    def topic(self, name: str) -> Topic:
+        return Topic(self._inner.topic(name))
+
+    def cache(self, name: str) -> Cache:
+        return Cache(self._inner.cache(name))

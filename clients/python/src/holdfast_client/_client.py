@@ -1,0 +1,62 @@
+import asyncio
+from collections.abc import Sequence
+from typing import Unpack
+
+from ._cache import AsyncCache
+from ._config import ClientOptions, Config
+from ._context import CLOSE_SECONDS, Context
+from ._coordination import AsyncElection, AsyncGroup, AsyncSemaphore
+from ._grants import AsyncHold
+from ._queues import AsyncQueue, AsyncTopic
+from ._runtime import Opening, Resource, on_private_loop, spawn
+from ._session import LOCK
+from ._values import Duration, seconds
+
+
+class AsyncHoldfast(Resource):
+    """A client for asyncio. It connects on first use, by default to the addresses in `HOLDFAST_URL`."""
+
+    def __init__(self, url: str | Sequence[str] | None = None, **options: Unpack[ClientOptions]) -> None:
+        self._context = Context(Config(url, options))
+
+    def lock(
+        self,
+        name: str,
+        *,
+        wait: Duration | None = None,
+        shared: bool = False,
+        lease: Duration | None = None,
+        min_hold: Duration | None = None,
+    ) -> Opening[AsyncHold]:
+        """Acquires a lock, or raises `BusyError` after `wait`. Locks are not reentrant.
+
+        After `lease`, the lock is lost even if this process is alive. For `min_hold`, it stays unavailable to others
+        even if it is released.
+        """
+        mode = "S" if shared else "X"
+        return Opening(AsyncHold._acquire(self._context, LOCK, name, wait, mode=mode, lease=lease, min_hold=min_hold))
+
+    def semaphore(self, name: str) -> AsyncSemaphore:
+        return AsyncSemaphore(self._context, name)
+
+    def election(self, name: str) -> AsyncElection:
+        return AsyncElection(self._context, name)
+
+    def group(self, name: str) -> AsyncGroup:
+        return AsyncGroup(self._context, name)
+
+    def queue(self, name: str) -> AsyncQueue:
+        return AsyncQueue(self._context, name)
+
+    def topic(self, name: str) -> AsyncTopic:
+        return AsyncTopic(self._context, name)
+
+    def cache(self, name: str) -> AsyncCache:
+        return AsyncCache(self._context, name)
+
+    @on_private_loop
+    async def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
+        """Waits up to `timeout` for handlers and holders, and ends the session. If holders remain, lets it expire."""
+        process = self._context.process
+        process.closing = process.closing or spawn(process.close(seconds("timeout", timeout)))
+        await asyncio.shield(process.closing)

@@ -1,0 +1,95 @@
+import os
+import re
+import ssl
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import TypedDict
+from urllib.parse import urlsplit
+
+from ._values import Duration, seconds
+
+
+class ClientOptions(TypedDict, total=False):
+    key: str | Callable[[], str] | None
+    """An API key or token, or a function that is called for each request. The default is `HOLDFAST_KEY`."""
+    key_file: str | os.PathLike[str] | None
+    """A file with the key or token, which is read for each request."""
+    tls: ssl.SSLContext | None
+    """By default, the authority in the file `HOLDFAST_CA` is trusted, or else those of the system."""
+    session_name: str
+    session_ttl: Duration
+    """How soon the locks of a dead process are released. The default is 15 seconds."""
+    lock_delay: Duration
+    """How long a lost lock stays unavailable to others."""
+    request_timeout: Duration
+    """How long a request is retried. The default is 15 seconds."""
+
+
+class Config:
+    """The validated options of a client."""
+
+    def __init__(self, url: str | Sequence[str] | None, options: ClientOptions) -> None:
+        if unknown := options.keys() - ClientOptions.__optional_keys__:
+            raise TypeError(f"unknown option {min(unknown)}; use {', '.join(ClientOptions.__annotations__)}")
+        if url is None:
+            url = os.environ.get("HOLDFAST_URL")
+        if not url:
+            raise ValueError("pass the addresses of the nodes, such as http://127.0.0.1:8081, or set HOLDFAST_URL")
+        self.urls = [_address(each.strip()) for each in (url.split(",") if isinstance(url, str) else url)]
+        self.key = _key_source(options)
+        self.tls = options.get("tls") or _default_tls(self.urls)
+        self.session_name = options.get("session_name", "python")
+        self.session_ttl = seconds("session_ttl", options.get("session_ttl", 15))
+        self.lock_delay = seconds("lock_delay", options.get("lock_delay", 0))
+        self.timeout = seconds("request_timeout", options.get("request_timeout", 15))
+        if not 2 <= self.session_ttl <= 3600:
+            raise ValueError(f"session_ttl must be 2 to 3600 seconds, but is {self.session_ttl}")
+        if not self.timeout:
+            raise ValueError("request_timeout must be positive")
+
+
+def _address(url: str) -> str:
+    if re.search("[@?#]", url):
+        raise ValueError("an address cannot have credentials, a query or a fragment; pass a key as key=")
+    parts = urlsplit(url)
+    if parts.scheme not in ("http", "https") or not parts.hostname or parts.port == 0 or "/api/v1" in parts.path:
+        raise ValueError(f"the address {url!r} must have the form http[s]://HOST:PORT, optionally with a proxy's path")
+    return parts.geturl().rstrip("/")
+
+
+def _default_tls(urls: list[str]) -> ssl.SSLContext:
+    if not any(url.startswith("https:") for url in urls):
+        return ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # loading the authorities is slow
+    authority = os.environ.get("HOLDFAST_CA") or None
+    try:
+        return ssl.create_default_context(cafile=authority)
+    except OSError as error:
+        raise ValueError(f"HOLDFAST_CA must name a PEM certificate, but {authority} fails: {error}") from error
+
+
+def _checked(key: str) -> str:
+    if not re.fullmatch("[!-~]+", key.strip()):
+        raise ValueError("the key must be one line of ASCII characters without spaces")
+    return key.strip()
+
+
+def _key_source(options: ClientOptions) -> str | Callable[[], str]:
+    key, file = options.get("key"), options.get("key_file")
+    if file is None:
+        if callable(key):
+            return lambda: _checked(key())
+        fixed = os.environ.get("HOLDFAST_KEY", "") if key is None else key
+        return fixed and _checked(fixed)
+    if key is not None:
+        raise ValueError("pass either key or key_file, not both")
+    path = Path(file).absolute()
+    latest = _checked(path.read_text())
+
+    def read() -> str:
+        nonlocal latest
+        with suppress(OSError, ValueError):  # the file may be missing or empty while it is replaced
+            latest = _checked(path.read_text())
+        return latest
+
+    return read
