@@ -1,0 +1,152 @@
+// Maps the calls of the conformance suite to the public API: node adapter.js OPTIONS
+
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import * as hf from "holdfast-client";
+
+type Texts = "id" | "call" | "name" | "of" | "key" | "member" | "value" | "task" | "text" | "subject" | "match" | "by";
+
+interface Call
+  extends Record<Texts, string>,
+    Partial<Record<"wait" | "lease" | "ttl" | "timeout" | "permits" | "concurrency", number>>,
+    Partial<Record<"kind" | "type" | "base64" | "group" | "guard" | "prefix" | "throw" | "ifVersion", string>> {
+  count: number;
+  json?: unknown;
+  tags?: string[];
+  attributes?: Record<string, string>;
+  shared?: boolean;
+  ifAbsent?: boolean;
+}
+
+const millis = (seconds?: number) => seconds && seconds * 1000;
+const emit = (line: object) =>
+  console.log(JSON.stringify(line, (_, value) => (typeof value === "bigint" ? String(value) : value)));
+
+const options = JSON.parse(process.argv[2] ?? "");
+const client = new hf.Holdfast({
+  ...options,
+  sessionTtl: millis(options.sessionTtl),
+  requestTimeout: millis(options.requestTimeout),
+});
+const handles = new Map<string | undefined, unknown>();
+const calls = new Map<string, AbortController>();
+const tasks: ((finish: Call) => void)[] = [];
+
+/** Reports a callback and its cancellation, and stays in it until the runner finishes it. */
+async function task(event: string, signal?: AbortSignal, fields?: object): Promise<string | undefined> {
+  const task = String(tasks.length);
+  signal?.addEventListener("abort", () => emit({ event: "cancelled", task }));
+  emit({ event, task, ...fields });
+  const finish = await new Promise<Call>((resolve) => tasks.push(resolve));
+  if (finish.throw === "unprocessable") throw new hf.UnprocessableError();
+  if (finish.throw) throw finish.throw === "later" ? new hf.RetryLaterError("1h") : new Error();
+  return finish.text;
+}
+
+function body(c: Call): unknown {
+  if (c.type) return new hf.Content(Buffer.from(c.text), c.type);
+  return c.base64 === undefined ? (c.json ?? c.text) : Buffer.from(c.base64, "base64");
+}
+
+function shown({ data, contentType, value }: hf.Content): object {
+  return { base64: Buffer.from(data).toString("base64"), type: contentType, value: value === data ? undefined : value };
+}
+
+function handle(message: hf.Message): Promise<unknown> {
+  const { id, attempt, fence, attributes, signal } = message;
+  return task("message", signal, { messageId: id, attempt, fence, attributes, ...shown(message) });
+}
+
+const work = ({ signal, token }: hf.Grant) => task("granted", signal, { token });
+
+async function watch({ kind, name, prefix }: Call): Promise<void> {
+  const report = (items: Iterable<{ value: unknown }>) =>
+    emit({ event: "state", values: Array.from(items, (item) => item.value) });
+  if (kind === "election") for await (const leader of client.election(name).watch()) report(leader ? [leader] : []);
+  if (kind === "group") for await (const members of client.group(name).watch()) report(members);
+  if (kind === "cache") for await (const entries of client.cache(name).watch(prefix)) report(entries.values());
+}
+
+function operations(c: Call, signal: AbortSignal): Record<string, () => unknown> {
+  const { name, key, value, tags } = c;
+  const waiting = { wait: millis(c.wait), signal };
+  const lease = millis(c.lease);
+  const ifVersion = c.ifVersion ? BigInt(c.ifVersion) : undefined;
+  const target = <T>(id: string | undefined) => handles.get(id) as T;
+  const keep = (handle: unknown) => void handles.set(c.id, handle);
+  const granted = (grant: hf.Grant) => {
+    keep(grant);
+    grant.signal.addEventListener("abort", () => emit({ event: "lost", of: c.id }));
+    return { token: grant.token };
+  };
+  return {
+    lock: async () => granted(await client.lock(name, { ...waiting, lease, shared: c.shared })),
+    permits: async () => granted(await client.semaphore(name).acquire({ ...waiting, permits: c.permits })),
+    campaign: async () => granted(await client.election(name).campaign({ ...waiting, value })),
+    withLock: () => client.withLock(name, {}, work),
+    held: () => ({ held: target<hf.Grant>(c.of).held }),
+    release: () => target<hf.Grant>(c.of).release(),
+    extend: () => target<hf.Hold>(c.of).extend(lease ?? 0),
+    proclaim: () => target<hf.Leadership>(c.of).proclaim(value),
+    update: () => target<hf.Membership>(c.of).update(value),
+    participate: async () => keep(await client.election(name).participate(work)),
+    join: async () => keep(await client.group(name).join(c.member, value)),
+    watch: () => watch(c),
+    create: async () => ({ created: await client[c.kind as "queue" | "cache"](name).create({ ttl: millis(c.ttl) }) }),
+    send: async () => {
+      await client.queue(name).send(body(c), { group: c.group, attributes: c.attributes, guard: target(c.guard) });
+    },
+    sendAll: async () => ({ count: (await client.queue(name).sendAll(Array(c.count).fill({ body: c.text }))).length }),
+    consume: async () => keep(await client.queue(name).consume(handle, { concurrency: c.concurrency })),
+    serve: async () => {
+      const terminated = once(process, "SIGTERM");
+      await using _ = await client.queue(name).consume(handle);
+      await terminated;
+    },
+    drain: async () => keep(await client.queue(name).consume(() => {}, { concurrency: 100 })),
+    memory: async () => {
+      // The finalizers that fetch registers run between two collections.
+      for (let round = 0; round < 3; round++) await new Promise((resolve) => setTimeout(resolve, 100, gc?.()));
+      const { heapUsed, external } = process.memoryUsage();
+      return { bytes: heapUsed + external };
+    },
+    publish: async () => ({ queues: await client.topic(name).publish(body(c), { subject: c.subject }) }),
+    subscribe: async () =>
+      keep(await client.topic(name).subscribe(handle, { match: c.match, onGap: () => emit({ event: "gap" }) })),
+    get: async () => {
+      const entry = await client.cache(name).get(key);
+      return entry && { ...shown(entry), version: entry.version };
+    },
+    set: async () => ({ done: await client.cache(name).set(key, body(c), { tags, ifVersion, ifAbsent: c.ifAbsent }) }),
+    delete: async () => ({ done: await client.cache(name).delete(key, { ifVersion }) }),
+    increment: async () => ({ value: await client.cache(name).increment(key, BigInt(c.by)) }),
+    purge: () => client.cache(name).purge(...(tags ?? [])),
+    load: async () => ({ value: await client.cache(name).getOrLoad(key, () => task("loading")) }),
+    finish: () => tasks[Number(c.task)]?.(c),
+    cancel: () => calls.get(c.of)?.abort(),
+    close: () => (c.of ? target<hf.Worker>(c.of) : client).close(millis(c.timeout ?? 60)),
+  };
+}
+
+function codeOf(error: unknown): string {
+  if (error instanceof hf.BusyError) return "busy";
+  if (error instanceof hf.GrantLostError) return "grant-lost";
+  if (error instanceof hf.HoldfastError) return error.code;
+  if (error instanceof DOMException && error.name === "AbortError") return "cancelled";
+  return error instanceof TypeError ? "invalid-argument" : "thrown";
+}
+
+createInterface(process.stdin).on("line", async (line) => {
+  const c: Call = JSON.parse(line);
+  const controller = new AbortController();
+  calls.set(c.id, controller);
+  try {
+    const operation = operations(c, controller.signal)[c.call];
+    if (!operation) throw new Error(`unknown call ${c.call}`);
+    emit({ id: c.id, ...((await operation()) as object) });
+  } catch (error) {
+    emit({ id: c.id, error: codeOf(error), message: String(error) });
+  }
+});
+new Headers(); // loads the implementation of fetch before a scenario's time runs
+emit({ event: "ready" });

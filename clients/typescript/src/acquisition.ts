@@ -1,0 +1,147 @@
+import { Claim, type Holder, LOCK, type Primitive } from "./claim.js";
+import type { Context } from "./context.js";
+import { BusyError, ConfigurationError, hasCode, isOutage, UnavailableError } from "./errors.js";
+import type { Request } from "./transport.js";
+import { type Duration, members, millis, segment } from "./values.js";
+import { type Abortable, abortable, ignore, now, pause, RETRY_MILLIS, Scope } from "./waiting.js";
+
+const WAIT_MAX_MILLIS = 600_000;
+const CLAIM_MILLIS = 10_000;
+const GRACE_MILLIS = 2000;
+const REPEATED = ["session-gone", "wait-timeout", "grant-unclaimed", "ticket-unknown"];
+
+export interface WaitOptions extends Abortable {
+  /** How long to wait before throwing `BusyError`. The default is no limit. */
+  wait?: Duration;
+}
+
+interface Outcome extends Holder {
+  state: string;
+  ticket: string;
+  leaseMillis?: number | null;
+}
+
+/** Acquires a lock, permits or leadership. If the session is lost meanwhile, the wait continues in a new one. */
+export async function acquire(
+  context: Context,
+  primitive: Primitive,
+  name: string,
+  { wait, signal, ...options }: WaitOptions & Record<string, unknown>,
+): Promise<Claim> {
+  segment(name);
+  const body = members(options);
+  const limit = wait === undefined ? Infinity : millis("wait", wait);
+  const deadline = now() + limit;
+  const scope = new Scope(limit ? limit + GRACE_MILLIS : Infinity, signal, context.granting.signal);
+  let cause: unknown;
+  try {
+    while (!scope.signal.aborted) {
+      try {
+        const claim = new Claim(await context.session(scope.signal), primitive, name);
+        if (await new Attempt(claim, deadline, body, scope.signal).run()) return claim;
+      } catch (error) {
+        if (scope.signal.aborted) break;
+        if (canOutwait(error, deadline)) {
+          cause = error;
+          context.config.warn("waiting for the cluster", error);
+          await pause(RETRY_MILLIS, scope.signal);
+        } else if (!hasCode(error, ...REPEATED) || (error instanceof BusyError && now() >= deadline)) {
+          throw error;
+        }
+      }
+    }
+  } finally {
+    scope.dispose();
+  }
+  signal?.throwIfAborted();
+  context.granting.signal.throwIfAborted();
+  throw new UnavailableError(`the cluster did not respond within the wait for ${name}`, { cause });
+}
+
+function canOutwait(error: unknown, deadline: number): boolean {
+  return isOutage(error) && !(error instanceof ConfigurationError) && now() < deadline;
+}
+
+/** One request and the wait for its ticket. If the caller gives up, it is undone in the background. */
+class Attempt {
+  readonly #request: Request;
+  #ticket = "";
+
+  constructor(
+    private readonly claim: Claim,
+    private readonly deadline: number,
+    options: object,
+    private readonly signal: AbortSignal,
+  ) {
+    const wait = Math.min(deadline - now(), WAIT_MAX_MILLIS);
+    const waiting = wait > 0 && members({ wait, claim: CLAIM_MILLIS });
+    const body = { ...options, ...waiting, session: claim.session.id, [claim.primitive.owner]: claim.owner };
+    this.#request = { method: "POST", path: `${claim.path}/${claim.primitive.acquire}`, body, query: { poll: "0s" } };
+  }
+
+  /** Returns false if the session or the grant was lost before the caller could get it. */
+  async run(): Promise<boolean> {
+    const { claim } = this;
+    try {
+      await this.#send(this.#request);
+      while (!claim.token && claim.check()) {
+        // The feed announces the grant. Without the feed, the ticket is still read in time to claim it.
+        await pause(Math.min(CLAIM_MILLIS / 2, this.deadline - now()), claim.changed.signal, this.signal);
+        claim.changed = new AbortController();
+        if (claim.check()) await this.#readTicket();
+      }
+    } catch (error) {
+      claim.forget();
+      if ((this.#ticket || this.#request.uncertain) && claim.session.isAlive()) this.#withdraw().catch(ignore);
+      throw error;
+    }
+    // An expired lease is reported to the caller, because another attempt might fare no better.
+    return claim.token !== "" && (claim.check() || now() >= claim.leaseEnd);
+  }
+
+  async #readTicket(): Promise<void> {
+    const { claim } = this;
+    try {
+      const read = () => this.#send({ method: "GET", path: this.#ticket, query: { wait: "0s" } });
+      await abortable(claim.session.queueTicketRead(read), this.signal);
+    } catch (error) {
+      if (this.signal.aborted || !canOutwait(error, this.deadline)) throw error;
+      claim.changed.abort(); // the ticket keeps its position
+      return pause(RETRY_MILLIS, this.signal);
+    }
+    if (!claim.token && now() >= this.deadline) {
+      throw new BusyError(`${claim.name} was still held by others when the wait ended`, "wait-timeout", {
+        status: 409,
+      });
+    }
+  }
+
+  async #send(request: Request): Promise<void> {
+    const sent = now();
+    const outcome = await this.claim.session.send<Outcome>(request, this.signal);
+    this.#adopt(outcome);
+    if (this.claim.token && outcome.leaseMillis) this.claim.leaseUntil(sent + outcome.leaseMillis);
+  }
+
+  #adopt(outcome: Outcome): void {
+    const { primitive, path } = this.claim;
+    if (outcome.state === "WAITING") this.#ticket = `${primitive === LOCK ? "" : `${path}/`}tickets/${outcome.ticket}`;
+    else this.claim.token = outcome[primitive.token];
+  }
+
+  /** Repeats the request to learn its outcome, and undoes that. */
+  async #withdraw(): Promise<void> {
+    const { claim } = this;
+    try {
+      if (!this.#ticket) this.#adopt(await claim.session.deliver(this.#request));
+      if (this.#ticket) {
+        await claim.session.deliver({ method: "DELETE", path: this.#ticket, query: { session: claim.session.id } });
+        return;
+      }
+    } catch {
+      // A grant can outlast its ticket.
+      claim.token = (await claim.readHolders()).get(claim.owner) ?? "";
+    }
+    if (claim.token) await claim.release();
+  }
+}

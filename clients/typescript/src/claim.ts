@@ -1,0 +1,109 @@
+import { randomBytes } from "node:crypto";
+import { GrantLostError, isOutage } from "./errors.js";
+import type { Session } from "./session.js";
+import type { Request } from "./transport.js";
+import { segment } from "./values.js";
+import { now, Scope } from "./waiting.js";
+
+/** The words in which the requests of locks, semaphores and elections differ. */
+export interface Primitive {
+  collection: string;
+  acquire: string;
+  release: string;
+  owner: "owner" | "candidate";
+  token: "token" | "term";
+}
+
+export const LOCK: Primitive = {
+  collection: "locks",
+  acquire: "acquire",
+  release: "release",
+  owner: "owner",
+  token: "token",
+};
+export const SEMAPHORE: Primitive = { ...LOCK, collection: "semaphores" };
+export const ELECTION: Primitive = {
+  collection: "elections",
+  acquire: "campaign",
+  release: "resign",
+  owner: "candidate",
+  token: "term",
+};
+
+export type Holder = Record<Primitive["owner" | "token"], string>;
+
+/** One acquisition, from before its request, which its events can overtake, until its release or loss. */
+export class Claim {
+  readonly owner = `${process.pid}-${randomBytes(8).toString("hex")}`;
+  readonly path: string;
+  /** Aborted when the holder's work should stop. */
+  readonly work = new AbortController();
+  /** Aborted when the ticket should be read. */
+  changed = new AbortController();
+  token = "";
+  leaseEnd = Infinity;
+  released = false;
+  loss: GrantLostError | undefined;
+  #lease: Scope | undefined;
+
+  constructor(
+    readonly session: Session,
+    readonly primitive: Primitive,
+    readonly name: string,
+  ) {
+    this.path = `${primitive.collection}/${segment(name)}`;
+    session.claims.set(this.owner, this);
+  }
+
+  check(): boolean {
+    if (!this.session.isAlive()) this.lose("the session has ended");
+    if (now() >= this.leaseEnd) this.lose("its lease has expired");
+    return !this.released && !this.loss;
+  }
+
+  lose(reason: string): void {
+    if (this.released || this.loss) return;
+    this.loss = new GrantLostError(`${this.name} was lost: ${reason}`, "grant-lost");
+    this.forget();
+    this.work.abort(this.loss);
+  }
+
+  leaseUntil(end: number): void {
+    if (this.loss) return;
+    this.leaseEnd = end;
+    this.#lease?.dispose();
+    this.#lease = new Scope(end - now());
+    this.#lease.signal.addEventListener("abort", () => this.check());
+  }
+
+  forget(): void {
+    this.session.claims.delete(this.owner);
+    this.changed.abort();
+    this.#lease?.dispose();
+  }
+
+  request(action: string, options?: object): Request {
+    const owner = this.primitive === ELECTION ? undefined : this.owner;
+    const body = { ...options, session: this.session.id, owner, [this.primitive.token]: this.token };
+    return { method: "POST", path: `${this.path}/${action}`, body };
+  }
+
+  /** Returns the tokens by owner. */
+  async readHolders(): Promise<Map<string, string>> {
+    const request: Request = { method: "GET", path: this.path, accept: ["semaphore-unknown"] };
+    const { leader, holders = [] } = await this.session.deliver<{ leader?: Holder; holders?: Holder[] }>(request);
+    return new Map(
+      (leader ? [leader] : holders).map((each) => [each[this.primitive.owner], each[this.primitive.token]]),
+    );
+  }
+
+  async release(): Promise<void> {
+    try {
+      await this.session.deliver(this.request(this.primitive.release));
+    } catch (error) {
+      if (!isOutage(error)) throw error;
+    } finally {
+      this.forget();
+    }
+  }
+}

@@ -1,0 +1,77 @@
+import { acquire, type WaitOptions } from "./acquisition.js";
+import { Cache } from "./cache.js";
+import { LOCK } from "./claim.js";
+import { type ClientOptions, configure } from "./config.js";
+import { CLOSE_MILLIS, Context } from "./context.js";
+import { Election, Group, Semaphore } from "./coordination.js";
+import { Hold, holding } from "./grants.js";
+import { Queue } from "./queue.js";
+import { Topic } from "./topic.js";
+import { type Duration, millis, rejectUnknown, requireFunction } from "./values.js";
+
+export interface LockOptions extends WaitOptions {
+  /** Excludes only exclusive holders. */
+  shared?: boolean;
+  /** After this time, the lock is lost even if the process is alive. */
+  lease?: Duration;
+  /** For this time, the lock stays unavailable to others even if it is released. */
+  minHold?: Duration;
+}
+
+/** A client of a cluster. It connects on first use; its session and workers keep the process alive until `close`. */
+export class Holdfast implements AsyncDisposable {
+  readonly #context: Context;
+
+  constructor(options: ClientOptions = {}) {
+    this.#context = new Context(configure(options));
+  }
+
+  /** Acquires a lock. Locks are not reentrant. */
+  async lock(name: string, options: LockOptions = {}): Promise<Hold> {
+    if (typeof options !== "object") throw new TypeError('expected options, such as { wait: "5s" }');
+    const { shared, wait, signal, lease, minHold, ...rest } = options;
+    rejectUnknown(rest);
+    const claim = await acquire(this.#context, LOCK, name, { wait, signal, lease, minHold, mode: shared ? "S" : "X" });
+    return new Hold(claim, this.#context.config.timeout);
+  }
+
+  /** Holds a lock until `work` has ended. Throws `GrantLostError` if the lock was lost meanwhile. */
+  async withLock<T>(name: string, options: LockOptions, work: (hold: Hold) => T): Promise<Awaited<T>> {
+    requireFunction("the third argument", work);
+    return holding(await this.lock(name, options), work);
+  }
+
+  semaphore(name: string): Semaphore {
+    return new Semaphore(this.#context, "semaphores", name);
+  }
+
+  election(name: string): Election {
+    return new Election(this.#context, "elections", name);
+  }
+
+  group(name: string): Group {
+    return new Group(this.#context, "groups", name);
+  }
+
+  queue<T = unknown>(name: string): Queue<T> {
+    return new Queue(this.#context, "queues", name);
+  }
+
+  topic<T = unknown>(name: string): Topic<T> {
+    return new Topic(this.#context, "topics", name);
+  }
+
+  cache<T = unknown>(name: string): Cache<T> {
+    return new Cache(this.#context, "caches", name);
+  }
+
+  /** Waits up to `timeout` (10 seconds) for handlers and holders, and ends the session. If holders remain, it expires. */
+  async close(timeout: Duration = CLOSE_MILLIS): Promise<void> {
+    this.#context.closing ??= this.#context.close(millis("timeout", timeout));
+    await this.#context.closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}

@@ -1,0 +1,155 @@
+import { hostname } from "node:os";
+import { isDeepStrictEqual } from "node:util";
+import type { Config } from "./config.js";
+import { ClosedError, HoldfastError, isOutage } from "./errors.js";
+import { type OpenedSession, Session } from "./session.js";
+import { type Request, Transport } from "./transport.js";
+import { type Duration, members, millis, rejectUnknown, segment } from "./values.js";
+import { type Abortable, abortable, ignore, now, pause, Scope, Sequencer, until } from "./waiting.js";
+
+export const CLOSE_MILLIS = 10_000;
+/** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
+export const FAREWELL_MILLIS = 4000;
+const WATCH_MILLIS = 10_000;
+
+/** The state that the handles of one client share. */
+export class Context {
+  readonly transport: Transport;
+  readonly activities = new Set<Activity>();
+  readonly sequencer = new Sequencer();
+  /** Aborted once the client acquires nothing more. */
+  readonly granting = new Scope();
+  closing: Promise<void> | undefined;
+  #session: Session | undefined;
+  #opening: Promise<void> | undefined;
+
+  constructor(readonly config: Config) {
+    this.transport = new Transport(config);
+  }
+
+  async session(signal?: AbortSignal): Promise<Session> {
+    for (;;) {
+      this.granting.signal.throwIfAborted();
+      signal?.throwIfAborted();
+      if (this.#session?.isAlive()) return this.#session;
+      this.#opening ??= this.#open().finally(() => {
+        this.#opening = undefined;
+      });
+      await abortable(this.#opening, signal);
+    }
+  }
+
+  async #open(): Promise<void> {
+    const sent = now();
+    const body = members({ ...this.config.session, metadata: { host: hostname(), pid: String(process.pid) } });
+    const opened = await this.transport.json<OpenedSession>({ method: "POST", path: "sessions", body });
+    this.granting.signal.throwIfAborted();
+    this.#session = new Session(this.transport, opened, sent, this.config.warn);
+  }
+
+  async create(path: string, settings: object): Promise<boolean> {
+    const condition = { headers: { "If-None-Match": "*" }, accept: ["version-differs"] };
+    return !(await this.transport.send({ method: "PUT", path, body: members(settings), ...condition })).code;
+  }
+
+  async define(path: string, settings: object): Promise<void> {
+    await this.transport.send({ method: "PUT", path, body: members(settings) });
+  }
+
+  /** @param parse returns the position to wait after, and the state */
+  async *watch<R, T>(
+    first: Request,
+    parse: (response: R) => Promise<[string, T]>,
+    { signal, ...rest }: Abortable,
+  ): AsyncGenerator<T, void> {
+    rejectUnknown(rest);
+    let [after, state] = await parse(await this.transport.json<R>(first, signal));
+    yield state;
+    for (;;) {
+      const previous = state;
+      try {
+        const query = { ...first.query, after, wait: `${WATCH_MILLIS}ms` };
+        [after, state] = await parse(await this.transport.json<R>({ ...first, query, wait: WATCH_MILLIS }, signal));
+      } catch (error) {
+        if (error instanceof ClosedError) return;
+        if (signal?.aborted || !(isOutage(error) || (error instanceof HoldfastError && error.status === 429)))
+          throw error;
+        this.config.warn(`the watch of ${first.path} is waiting for the cluster`, error);
+        await pause(1000, signal);
+      }
+      if (!isDeepStrictEqual(state, previous)) yield state;
+    }
+  }
+
+  async close(timeout: number): Promise<void> {
+    const deadline = now() + timeout;
+    await Promise.all([...this.activities].map((activity) => activity.close(timeout)));
+    this.granting.abort(new ClosedError());
+    const session = this.#session;
+    if (session) {
+      const granted = () => [...session.claims.values()].filter((claim) => claim.token);
+      await until(() => !granted().length, deadline - now());
+      const inUse = granted().flatMap((claim) => (claim.released ? [] : [claim.name]));
+      const wasAlive = session.isAlive();
+      session.end("the client was closed");
+      if (inUse.length) {
+        this.config.warn(`closed while holding ${inUse}, which will be released when the session expires`);
+      } else if (wasAlive) {
+        await session
+          .send({ method: "DELETE", path: `sessions/${session.id}`, timeout: FAREWELL_MILLIS })
+          .catch(ignore);
+      }
+    }
+    this.transport.close();
+  }
+}
+
+/** Background work that ends when it or its client is closed. */
+export abstract class Activity implements AsyncDisposable {
+  readonly #life = new AbortController();
+  protected readonly stopping: AbortSignal = this.#life.signal;
+  #closing: Promise<void> | undefined;
+
+  constructor(protected readonly context: Context) {
+    if (context.closing) throw new ClosedError();
+    context.activities.add(this);
+  }
+
+  /** Stops, and waits up to `timeout` (10 seconds) for work in progress. */
+  async close(timeout: Duration = CLOSE_MILLIS): Promise<void> {
+    const limit = millis("timeout", timeout);
+    this.#life.abort(new ClosedError(`this ${this.constructor.name}`));
+    this.#closing ??= this.stop(limit).finally(() => this.context.activities.delete(this));
+    await this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Waits for the first request, so that the caller learns of a wrong address, key or name. */
+  protected async started(first: Promise<unknown>): Promise<this> {
+    try {
+      await first;
+      return this;
+    } catch (error) {
+      void this.close();
+      throw error;
+    }
+  }
+
+  protected abstract stop(timeout: number): Promise<void>;
+}
+
+/** Refers to something in the cluster by name, without creating it. */
+export abstract class Handle {
+  protected readonly path: string;
+
+  constructor(
+    protected readonly context: Context,
+    collection: string,
+    readonly name: string,
+  ) {
+    this.path = `${collection}/${segment(name)}`;
+  }
+}

@@ -1,0 +1,36 @@
+/// <reference lib="esnext.disposable" preserve="true" />
+
+export type { WaitOptions } from "./acquisition.js";
+export type { Cache, CacheSettings, DeleteOptions, Entry, EntryOptions, SetOptions } from "./cache.js";
+export { Holdfast, type LockOptions } from "./client.js";
+export type { ClientOptions } from "./config.js";
+export type {
+  Candidacy,
+  Election,
+  Group,
+  Leader,
+  Member,
+  Membership,
+  PermitOptions,
+  Semaphore,
+} from "./coordination.js";
+export type { Handler, Message } from "./delivery.js";
+export {
+  BatchError,
+  BusyError,
+  ClosedError,
+  ConfigurationError,
+  GrantLostError,
+  HoldfastError,
+  NotAllowedError,
+  OutcomeUnknownError,
+  type Problem,
+  RetryLaterError,
+  UnavailableError,
+  UnprocessableError,
+} from "./errors.js";
+export type { Grant, Hold, Leadership } from "./grants.js";
+export type { Outgoing, Queue, QueueSettings, Rate, SendOptions } from "./queue.js";
+export type { PublishOptions, SubscribeOptions, Topic } from "./topic.js";
+export { Content, type Duration } from "./values.js";
+export type { Worker, WorkerOptions } from "./worker.js";

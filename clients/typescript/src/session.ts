@@ -1,0 +1,132 @@
+import type { Claim } from "./claim.js";
+import type { Config } from "./config.js";
+import { hasCode, isOutage, NotAllowedError } from "./errors.js";
+import type { Request, Transport } from "./transport.js";
+import { now, pause, RETRY_MILLIS, Scope, Sequencer } from "./waiting.js";
+
+const FEED_MILLIS = 5000;
+const LISTED_HOLDERS_MAX = 100;
+const TICKET_READS_MAX = 4;
+const EVENTS =
+  "lock.lost,lock.granted,lock.wait-ended,semaphore.lost,semaphore.granted,semaphore.wait-ended," +
+  "election.lost,election.elected,election.wait-ended";
+
+export interface OpenedSession {
+  session: string;
+  ttlMillis: number;
+}
+
+interface EventPage {
+  events: { type: string; owner?: string; candidate?: string; cause?: string }[];
+  last: string;
+}
+
+/** Usable for four fifths of the TTL after the last confirmed keepalive was sent, and never again afterwards. */
+export class Session {
+  readonly id: string;
+  readonly claims = new Map<string, Claim>();
+  readonly #life = new Scope();
+  readonly ended: AbortSignal = this.#life.signal;
+  readonly #transport: Transport;
+  readonly #ttl: number;
+  readonly #ticketReads = new Sequencer();
+  #readCount = 0;
+  #confirmed: number;
+
+  constructor(transport: Transport, opened: OpenedSession, sent: number, warn: Config["warn"]) {
+    this.id = opened.session;
+    this.#transport = transport;
+    this.#ttl = opened.ttlMillis;
+    this.#confirmed = sent;
+    void this.#keepAlive(warn);
+    void this.#followFeed();
+  }
+
+  /** Reads the clock, because the process may have been paused. */
+  isAlive(): boolean {
+    if (!this.ended.aborted && this.#remaining() <= 0) this.end("no node confirmed the session in time");
+    return !this.ended.aborted;
+  }
+
+  end(reason: string): void {
+    this.#life.abort();
+    for (const claim of this.claims.values()) claim.lose(reason);
+  }
+
+  async send<T>(request: Request, signal?: AbortSignal): Promise<T> {
+    try {
+      return await this.#transport.json<T>(request, signal);
+    } catch (error) {
+      if (hasCode(error, "session-gone")) this.end("the session has ended");
+      throw error;
+    }
+  }
+
+  /** Retries a request for as long as the session is alive. */
+  async deliver<T>(request: Request): Promise<T> {
+    for (;;) {
+      try {
+        return await this.send<T>(request);
+      } catch (error) {
+        if (!this.isAlive() || !(isOutage(error) || hasCode(error, "unauthenticated"))) throw error;
+      }
+      await pause(RETRY_MILLIS);
+    }
+  }
+
+  /** Reads few tickets at a time, so that many waiters do not crowd out a keepalive. */
+  queueTicketRead(read: () => Promise<void>): Promise<void> {
+    return this.#ticketReads.run(this.#readCount++ % TICKET_READS_MAX, read);
+  }
+
+  #remaining(): number {
+    return this.#confirmed + this.#ttl * 0.8 - now();
+  }
+
+  async #keepAlive(warn: Config["warn"]): Promise<void> {
+    for (;;) {
+      const due = this.#confirmed + Math.min(this.#ttl / 3, 60_000) - now();
+      await pause(Math.min(Math.max(due, RETRY_MILLIS), this.#remaining()), this.ended);
+      if (!this.isAlive()) return;
+      const sent = now();
+      try {
+        await this.send({ method: "POST", path: `sessions/${this.id}/keepalive`, timeout: this.#remaining() });
+        if (this.isAlive()) this.#confirmed = sent;
+      } catch (error) {
+        if (this.isAlive()) warn("a keepalive failed", error);
+      }
+    }
+  }
+
+  async #followFeed(): Promise<void> {
+    const path = `sessions/${this.id}/events`;
+    let since = "oldest";
+    while (this.isAlive()) {
+      const wait = since === "oldest" ? 0 : FEED_MILLIS;
+      const query = { types: EVENTS, waited: true, since, wait: `${wait}ms` };
+      try {
+        const page = await this.send<EventPage>({ method: "GET", path, query, wait }, this.ended);
+        for (const event of page.events) {
+          const claim = this.claims.get(event.owner ?? event.candidate ?? "");
+          claim?.changed.abort();
+          if (event.type.endsWith(".lost")) claim?.lose(`the server revoked it (${event.cause})`);
+        }
+        // Only now, so that no second gap can follow unnoticed.
+        if (since === "oldest") await this.#readClaims();
+        since = page.last;
+      } catch (error) {
+        if (hasCode(error, "events-compacted")) since = "oldest";
+        await pause(error instanceof NotAllowedError ? FEED_MILLIS : RETRY_MILLIS, this.ended);
+      }
+    }
+  }
+
+  async #readClaims(): Promise<void> {
+    for (const claim of [...this.claims.values()]) {
+      claim.changed.abort();
+      if (!claim.token) continue;
+      const holders = await claim.readHolders();
+      if (!holders.has(claim.owner) && holders.size < LISTED_HOLDERS_MAX) claim.lose("the server revoked it");
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import { randomBytes } from "node:crypto";
+import { type Context, FAREWELL_MILLIS } from "./context.js";
+import type { Handler } from "./delivery.js";
+import { UnavailableError } from "./errors.js";
+import { Destination, type SendOptions } from "./queue.js";
+import type { Session } from "./session.js";
+import { type Content, segment } from "./values.js";
+import { atMost, ignore } from "./waiting.js";
+import { type Source, Worker, type WorkerOptions } from "./worker.js";
+
+export interface PublishOptions extends SendOptions {
+  subject?: string;
+  /** Succeeds even if the topic has no subscription. */
+  optional?: boolean;
+}
+
+export interface SubscribeOptions extends WorkerOptions {
+  /** Patterns of subjects, in which `*` matches one word and `#` any number. */
+  match?: string | readonly string[];
+  /** Called when the subscription was lost and has been renewed, so messages may have been missed. */
+  onGap?: () => unknown;
+}
+
+export class Topic<T = unknown> extends Destination {
+  /** Sends to all matching queues or none, and returns their number. */
+  async publish(body: T | Content, options: PublishOptions = {}): Promise<number> {
+    return (await this.post<{ queues: number }>(body, options)).queues;
+  }
+
+  /** Starts a worker on a temporary queue, which gets every publication after this call has resolved. */
+  subscribe(handler: Handler<T>, { match = "#", onGap = ignore, ...options }: SubscribeOptions = {}): Promise<Worker> {
+    const source = new TemporaryQueue(this.context, this.name, [match].flat(), onGap);
+    return Worker.start(this.context, source, handler, options);
+  }
+}
+
+class TemporaryQueue implements Source {
+  path = "";
+  #session: Session | undefined;
+  #exists = false;
+  #existed = false;
+
+  constructor(
+    private readonly context: Context,
+    private readonly topic: string,
+    private readonly match: string[],
+    private readonly onGap: () => unknown,
+  ) {}
+
+  prepare(): Promise<void> {
+    return this.context.sequencer.run(this, async () => {
+      const session = await this.context.session();
+      if (session !== this.#session) {
+        this.#session = session;
+        this.#exists = false;
+        this.path = `queues/${segment(this.topic)}.tmp-${randomBytes(8).toString("hex")}`;
+      }
+      if (!this.#exists) await this.#create(session);
+    });
+  }
+
+  async #create(session: Session): Promise<void> {
+    const body = { topic: this.topic, match: this.match, session: session.id };
+    const queue = await session.send<{ pendingShards?: number[] }>({ method: "PUT", path: this.path, body });
+    if (queue.pendingShards?.length)
+      throw new UnavailableError(`the data group of the topic ${this.topic} is unavailable`);
+    this.#exists = true;
+    if (this.#existed) {
+      this.context.config.warn(`subscribed to ${this.topic} again; messages may have been missed`);
+      await this.onGap();
+    }
+    this.#existed = true;
+  }
+
+  onMissing(): void {
+    this.#exists = false;
+  }
+
+  async dispose(): Promise<void> {
+    if (this.#session)
+      await atMost(FAREWELL_MILLIS, this.#session.deliver({ method: "DELETE", path: this.path }).catch(ignore));
+  }
+}

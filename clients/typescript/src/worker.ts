@@ -1,0 +1,147 @@
+import { Activity, type Context, FAREWELL_MILLIS } from "./context.js";
+import { Delivery, type Handler, type MessageRow } from "./delivery.js";
+import { hasCode } from "./errors.js";
+import type { Route } from "./transport.js";
+import { rejectUnknown, requireFunction } from "./values.js";
+import { now, pause, until } from "./waiting.js";
+
+export const BATCH_MAX = 100;
+/** Short enough to wait out on closing. An aborted poll could hide messages until their visibility timeout. */
+const POLL_MILLIS = 2000;
+/** How long an acknowledgement waits for those of other running handlers. */
+const LINGER_MILLIS = 2;
+
+export interface WorkerOptions {
+  /** How many messages are handled at once. The default is 1. */
+  concurrency?: number;
+}
+
+/** The queue that a worker consumes. */
+export interface Source {
+  readonly path: string;
+  /** Called before each receive. */
+  prepare?(): Promise<void>;
+  /** Called when the queue does not exist. */
+  onMissing?(): void;
+  /** Called when the worker has stopped. */
+  dispose?(): Promise<void>;
+}
+
+interface Settled {
+  outcomes?: { outcome: string }[];
+  messages?: MessageRow[];
+}
+
+/** Receives one message for each free handler. A request carries the acknowledgements that freed them. */
+export class Worker extends Activity {
+  readonly #running = new Set<Delivery>();
+  readonly #done: Delivery[] = [];
+  readonly #route: Route = {};
+  #free = 0;
+  #requests = 0;
+  #plainReceiveDue = 0;
+  #linger: NodeJS.Timeout | undefined;
+
+  private constructor(
+    context: Context,
+    private readonly source: Source,
+    private readonly handler: Handler,
+  ) {
+    super(context);
+  }
+
+  /** @internal */
+  static async start<T>(
+    context: Context,
+    source: Source,
+    handler: Handler<T>,
+    options: WorkerOptions,
+  ): Promise<Worker> {
+    const { concurrency = 1, ...rest } = options;
+    rejectUnknown(rest);
+    requireFunction("the handler", handler);
+    if (!Number.isInteger(concurrency) || concurrency < 1) {
+      throw new RangeError(`concurrency must be a positive integer, but is ${concurrency}`);
+    }
+    const worker = new Worker(context, source, handler as Handler);
+    worker.#free = concurrency;
+    await worker.#exchange(true);
+    return worker;
+  }
+
+  #dispatch(): void {
+    clearTimeout(this.#linger);
+    this.#linger = undefined;
+    while (this.#done.length || (this.#free && !this.#requests && !this.stopping.aborted)) void this.#exchange(false);
+  }
+
+  /** Only the first exchange throws, so that the caller learns of a wrong address, key or queue. */
+  async #exchange(first: boolean): Promise<void> {
+    const done = this.#done.splice(0, BATCH_MAX);
+    let count = this.stopping.aborted ? 0 : Math.min(this.#free, BATCH_MAX);
+    this.#free -= count;
+    this.#requests++;
+    try {
+      // A receive within a settlement prefers one shard, and could starve the others.
+      if (done.length && (!count || now() >= this.#plainReceiveDue)) await this.#send(done, 0, 0);
+      if (!count) return;
+      await this.source.prepare?.();
+      for (const row of await this.#send(done, count, first ? 0 : POLL_MILLIS)) {
+        void this.#process(new Delivery(this.context, this.source.path, row));
+        count--;
+      }
+    } catch (error) {
+      if (first && !hasCode(error, "queue-paused", "too-many-in-flight")) {
+        void this.close();
+        throw error;
+      }
+      if (hasCode(error, "queue-unknown")) this.source.onMissing?.();
+      this.context.config.warn(`cannot receive from ${this.source.path}`, error);
+      await Promise.all([pause(1000), ...done.map((delivery) => delivery.settle("ack"))]);
+    } finally {
+      this.#free += count;
+      this.#requests--;
+      this.#dispatch();
+    }
+  }
+
+  /** Acknowledges and empties `done`, and returns the received messages. */
+  async #send(done: Delivery[], max: number, wait: number): Promise<MessageRow[]> {
+    const receive = max ? { max, wait: `${wait}ms`, onePerGroup: true } : undefined;
+    const acks = done.map((delivery) => delivery.row.receipt);
+    if (!acks.length) this.#plainReceiveDue = now() + 1000;
+    const { outcomes, messages } = await this.context.transport.json<Settled>({
+      method: "POST",
+      path: `${this.source.path}/${acks.length ? "settle" : "receive"}`,
+      body: acks.length ? { acks, receive } : receive,
+      headers: { Prefer: "base64, requeue" },
+      retryHeaders: { Prefer: "base64, requeue, retry" },
+      route: this.#route,
+      wait,
+    });
+    for (const [index, delivery] of done.splice(0).entries()) {
+      if (["done", "already"].includes(outcomes?.[index]?.outcome ?? "")) continue;
+      this.#running.add(delivery);
+      void delivery.settle("ack").then(() => this.#running.delete(delivery));
+    }
+    return messages ?? [];
+  }
+
+  async #process(delivery: Delivery): Promise<void> {
+    this.#running.add(delivery);
+    if (this.stopping.aborted) await delivery.settle("release");
+    else if (await delivery.process(this.handler)) this.#done.push(delivery);
+    this.#running.delete(delivery);
+    this.#free++;
+    if (this.#running.size) this.#linger ??= setTimeout(() => this.#dispatch(), LINGER_MILLIS);
+    else this.#dispatch();
+  }
+
+  protected async stop(timeout: number): Promise<void> {
+    const isIdle = () => !this.#running.size && !this.#requests && !this.#done.length;
+    await until(isIdle, timeout);
+    for (const delivery of this.#running) delivery.cancel(this.stopping.reason);
+    await until(isIdle, FAREWELL_MILLIS);
+    await this.source.dispose?.();
+  }
+}
