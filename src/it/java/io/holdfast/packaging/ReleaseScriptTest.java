@@ -23,11 +23,12 @@ class ReleaseScriptTest {
         repository = new ScratchRepository(
                 home,
                 ".gitattributes .gitignore packages/release cli src/main/filtered"
-                        + " k8s/chart/Chart.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml");
+                        + " k8s/chart/Chart.yaml pom.xml clients/java/pom.xml clients/java/*/pom.xml"
+                        + " clients/python/pyproject.toml clients/typescript/package*.json");
         repository.output("""
                 stub() { printf '#!/usr/bin/env bash\\n%s\\n' "$2" >"$1"; chmod +x "$1"; }
                 mkdir ~/bin
-                for tool in docker helm dpkg-deb objcopy; do stub ~/bin/$tool 'echo "${0##*/} $*" >>~/calls'; done
+                for tool in docker helm dpkg-deb objcopy npm python3; do stub ~/bin/$tool 'echo "${0##*/} $*" >>~/calls'; done
                 stub ~/bin/jlink 'echo 25.0.1'
                 stub packages/build 'mkdir target/packages; touch target/packages/holdfast.{tar.gz,deb}'
                 stub mvnw 'for module in clients/java/holdfast-*; do
@@ -55,8 +56,11 @@ class ReleaseScriptTest {
                         "cd ~/holdfast-*; cat $(find . -name pom.xml -o -name Chart.yaml -o -name '*.properties')"))
                 .contains("<version>1.2.0-RC1</version>", "appVersion: 1.2.0-RC1", "archive=" + commit)
                 .doesNotContain("-SNAPSHOT");
+        assertThat(repository.output("cd ~/holdfast-*/clients; cat python/* typescript/*"))
+                .contains("version = \"1.2.0rc1\"", "\"version\": \"1.2.0-RC1\"")
+                .doesNotContain("-SNAPSHOT");
         assertThat(repository.output("cat ~/calls"))
-                .contains("REVISION=" + head)
+                .contains("REVISION=" + head, "python3 -m hatchling build", "npm pack")
                 .doesNotContain(" push ");
         assertThat(repository.output("cd target/dist/*; sha256sum -c SHA256SUMS"))
                 .contains(
