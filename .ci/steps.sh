@@ -86,7 +86,7 @@ start_clients() {
 # start_lane LANE [ARGUMENT...]: runs the process tests of a lane in sequence; see io.holdfast.fixture.Lane.
 start_lane() {
   local tags=$1
-  if [ "$1" = untagged ]; then tags='!(sources | smoke | faults | interfaces | storage | loaded | delivery | demo | kubernetes)'; fi
+  if [ "$1" = untagged ]; then tags='!(sources | smoke | conformance | faults | interfaces | storage | loaded | delivery | demo | kubernetes)'; fi
   start_maven "$1" -Pprocesses "-Dgroups=$tags" -DexcludedGroups=speed "-Dprocesses.summary=$1-summary" "-DtempDir=failsafe-$1" \
     "-Dholdfast.ports=$((10000 + 2500 * ${#steps[@]}))" "${@:2}" failsafe:integration-test@processes failsafe:verify@processes
 }

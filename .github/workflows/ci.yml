@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        stage: [static, unit, clients, system, recovery, delivery, kubernetes]
+        stage: [static, unit, clients, conformance, system, recovery, delivery, kubernetes]
     steps:
       - uses: actions/checkout@v4
         with:

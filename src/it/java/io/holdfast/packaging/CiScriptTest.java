@@ -25,7 +25,7 @@ import org.springframework.util.FileSystemUtils;
 class CiScriptTest {
 
     private static final List<String> STAGES =
-            List.of("static", "unit", "clients", "system", "recovery", "delivery", "kubernetes");
+            List.of("static", "unit", "clients", "conformance", "system", "recovery", "delivery", "kubernetes");
 
     @TempDir
     private Path home;
@@ -48,7 +48,7 @@ class CiScriptTest {
         assertThat(Path.of(".ci/stages").toFile().list()).containsExactlyInAnyOrderElementsOf(STAGES);
         assertThat(run.output())
                 .containsSubsequence(STAGES.stream().map(stage -> "] " + stage).toList())
-                .endsWith("\n14 passed, 0 failed, 7 skipped\n");
+                .endsWith("\n16 passed, 0 failed, 8 skipped\n");
         assertThat(run.exitCode()).isZero();
     }
 

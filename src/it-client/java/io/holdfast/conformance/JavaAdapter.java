@@ -1,0 +1,349 @@
+package io.holdfast.conformance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.holdfast.client.ClusterUnavailableException;
+import io.holdfast.client.Content;
+import io.holdfast.client.Election;
+import io.holdfast.client.EntryOptions;
+import io.holdfast.client.Grant;
+import io.holdfast.client.Hold;
+import io.holdfast.client.Holdfast;
+import io.holdfast.client.HoldfastException;
+import io.holdfast.client.Json;
+import io.holdfast.client.Leadership;
+import io.holdfast.client.LockMode;
+import io.holdfast.client.LockOptions;
+import io.holdfast.client.MemberGroup;
+import io.holdfast.client.Membership;
+import io.holdfast.client.Message;
+import io.holdfast.client.MessageQueue;
+import io.holdfast.client.Permits;
+import io.holdfast.client.ReceivedMessage;
+import io.holdfast.client.SharedCache;
+import io.holdfast.client.Watch;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Maps the calls of the conformance suite to the public API of the Java client. Each call runs on its own thread. */
+public final class JavaAdapter {
+
+    private static final PrintStream OUT = new PrintStream(System.out, true, UTF_8);
+    private static final long UNLIMITED_SECONDS = 86_400;
+
+    private final Holdfast client;
+    private final Map<String, AutoCloseable> handles = new ConcurrentHashMap<>();
+    private final Map<String, Thread> calls = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Call>> tasks = new ConcurrentHashMap<>();
+    private final AtomicInteger taskIds = new AtomicInteger();
+
+    private record Call(Map<?, ?> fields) {
+
+        static Call parse(String line) {
+            return new Call((Map<?, ?>) Json.read(line));
+        }
+
+        boolean has(String name) {
+            return fields.containsKey(name);
+        }
+
+        String text(String name) {
+            return Objects.toString(fields.get(name), "");
+        }
+
+        long number(String name, long otherwise) {
+            return has(name) ? Long.parseLong(text(name)) : otherwise;
+        }
+
+        Duration time(String name) {
+            return Duration.ofSeconds(number(name, UNLIMITED_SECONDS));
+        }
+
+        String[] tags() {
+            return fields.get("tags") instanceof List<?> tags ? tags.toArray(String[]::new) : new String[0];
+        }
+
+        Content body() {
+            if (has("base64")) {
+                return new Content(
+                        "application/octet-stream", Base64.getDecoder().decode(text("base64")));
+            }
+            if (has("json")) {
+                return Content.json(fields.get("json"));
+            }
+            return has("type") ? new Content(text("type"), text("text").getBytes(UTF_8)) : Content.text(text("text"));
+        }
+    }
+
+    private JavaAdapter(Call options) throws Exception {
+        var builder = Holdfast.builder()
+                .nodes(System.getenv("HOLDFAST_URL").split(","))
+                .key(System.getenv("HOLDFAST_KEY"))
+                .sessionName(options.text("sessionName"))
+                .sessionTtl(options.time("sessionTtl"))
+                .requestLimit(options.time("requestTimeout"));
+        if (options.has("keyFile")) {
+            builder.keyFile(Path.of(options.text("keyFile")));
+        }
+        if (System.getenv("HOLDFAST_CA") != null) {
+            builder.tls(trusting(Path.of(System.getenv("HOLDFAST_CA"))));
+        }
+        client = builder.build();
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        var adapter = new JavaAdapter(Call.parse(arguments[0]));
+        emit(Map.of("event", "ready"));
+        new BufferedReader(new InputStreamReader(System.in, UTF_8))
+                .lines()
+                .map(Call::parse)
+                .forEach(call -> adapter.calls.put(
+                        call.text("id"), Thread.ofPlatform().daemon().start(() -> adapter.respond(call))));
+    }
+
+    private static SSLContext trusting(Path authority) throws Exception {
+        var store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null);
+        try (var pem = Files.newInputStream(authority)) {
+            store.setCertificateEntry(
+                    "authority", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        var factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(null, factory.getTrustManagers(), null);
+        return tls;
+    }
+
+    private static void emit(Map<String, ?> line) {
+        OUT.println(Json.write(line));
+    }
+
+    private static Map<String, ?> merged(Map<String, ?> first, Map<String, ?> second) {
+        var all = new HashMap<String, Object>(first);
+        all.putAll(second);
+        return all;
+    }
+
+    private void respond(Call call) {
+        try {
+            emit(merged(perform(call), Map.of("id", call.text("id"))));
+        } catch (Exception e) {
+            var code = switch (e) {
+                case HoldfastException problem ->
+                    problem instanceof ClusterUnavailableException ? "unavailable" : problem.code();
+                case InterruptedException _ -> "cancelled";
+                case IllegalArgumentException _ -> "invalid-argument";
+                case IllegalStateException _ -> "client-closed";
+                default -> "thrown";
+            };
+            emit(Map.of("id", call.text("id"), "error", code, "message", e.toString()));
+        }
+    }
+
+    private Map<String, ?> perform(Call c) throws Exception {
+        var name = c.text("name");
+        var key = c.text("key");
+        return switch (c.text("call")) {
+            case "lock" -> granted(c, client.locks().tryAcquire(List.of(name), lockOptions(c)), Hold::token);
+            case "permits" ->
+                granted(
+                        c,
+                        client.semaphore(name).tryAcquire((int) c.number("permits", 1), c.time("wait")),
+                        Permits::token);
+            case "campaign" ->
+                granted(c, client.election(name).tryCampaign(c.text("value"), c.time("wait")), Leadership::term);
+            case "held" -> Map.of("held", ((Grant) handles.get(c.text("of"))).isHeld());
+            case "create" -> {
+                var settings = Map.of("ttl", c.text("ttl") + "s");
+                yield Map.of(
+                        "created",
+                        c.text("kind").equals("queue")
+                                ? client.queue(name).createIfMissing(settings)
+                                : client.cache(name).createIfMissing(settings));
+            }
+            case "sendAll" -> {
+                var messages = Collections.nCopies((int) c.number("count", 0), Message.of(c.body()));
+                yield Map.of("count", client.queue(name).sendAll(messages).size());
+            }
+            case "publish" ->
+                Map.of(
+                        "queues",
+                        client.topic(name).publish(c.text("subject"), c.body()).queues());
+            case "get" -> {
+                var entry = client.cache(name).get(key).orElse(null);
+                yield entry == null ? Map.of() : merged(shown(entry.value()), Map.of("version", "" + entry.version()));
+            }
+            case "set" -> Map.of("done", set(client.cache(name), key, c));
+            case "delete" -> Map.of("done", client.cache(name).delete(key, c.number("ifVersion", 0)));
+            case "increment" -> Map.of("value", "" + client.cache(name).increment(key, c.number("by", 0)));
+            case "load" -> {
+                var value = client.cache(name).get(key, EntryOptions.defaults(), this::load);
+                yield value == null ? Map.of() : shown(value);
+            }
+            default -> {
+                performWithoutResult(c, name, handles.get(c.text("of")));
+                yield Map.of();
+            }
+        };
+    }
+
+    private void performWithoutResult(Call c, String name, AutoCloseable target) throws Exception {
+        switch (c.text("call")) {
+            case "release" -> target.close();
+            case "extend" -> ((Hold) target).extend(c.time("lease"));
+            case "proclaim" -> ((Leadership) target).proclaim(c.text("value"));
+            case "update" -> ((Membership) target).update(c.text("value"));
+            case "participate" ->
+                handles.put(
+                        c.text("id"),
+                        client.election(name)
+                                .participate("", term -> task("granted", Map.of("token", "" + term.term()))));
+            case "join" -> handles.put(c.text("id"), client.group(name).join(c.text("member"), c.text("value")));
+            case "watch" -> handles.put(c.text("id"), watch(c, name));
+            case "send" -> send(client.queue(name), c);
+            case "consume" -> {
+                for (int i = 0; i < c.number("concurrency", 1); i++) {
+                    Thread.ofPlatform().daemon().start(() -> consume(client.queue(name)));
+                }
+            }
+            case "purge" -> client.cache(name).purge(c.tags());
+            case "finish" -> tasks.remove(c.text("task")).complete(c);
+            case "cancel" -> calls.get(c.text("of")).interrupt();
+            case "close" ->
+                Objects.requireNonNullElse(target, () -> client.close(c.time("timeout")))
+                        .close();
+            default -> throw new UnsupportedOperationException(c.text("call"));
+        }
+    }
+
+    private static LockOptions lockOptions(Call c) {
+        var options = LockOptions.waiting(c.time("wait")).mode(c.has("shared") ? LockMode.S : LockMode.X);
+        return c.has("lease") ? options.lease(c.time("lease")) : options;
+    }
+
+    private <G extends Grant> Map<String, ?> granted(Call c, Optional<G> grant, Function<G, Long> token) {
+        if (grant.isEmpty()) {
+            return Map.of("error", "busy");
+        }
+        handles.put(c.text("id"), grant.get());
+        grant.get().onLost(_ -> emit(Map.of("event", "lost", "of", c.text("id"))));
+        return Map.of("token", token.apply(grant.get()).toString());
+    }
+
+    private Watch watch(Call c, String name) {
+        return switch (c.text("kind")) {
+            case "election" ->
+                client.election(name).watch(leader -> report(leader.stream().map(Election.Leader::value)));
+            case "group" ->
+                client.group(name).watch(members -> report(members.stream().map(MemberGroup.Member::value)));
+            default ->
+                client.cache(name)
+                        .watch(
+                                c.text("prefix"),
+                                entries -> report(entries.values().stream()
+                                        .map(entry -> entry.value().text())));
+        };
+    }
+
+    private static void report(Stream<String> values) {
+        emit(Map.of("event", "state", "values", values.toList()));
+    }
+
+    private void send(MessageQueue queue, Call c) {
+        var message = c.has("group") ? Message.of(c.body()).group(c.text("group")) : Message.of(c.body());
+        if (c.fields().get("attributes") instanceof Map<?, ?> attributes) {
+            for (var attribute : attributes.entrySet()) {
+                message = message.attribute((String) attribute.getKey(), (String) attribute.getValue());
+            }
+        }
+        (handles.get(c.text("guard")) instanceof Hold hold ? queue.guardedBy(hold.guard()) : queue).send(message);
+    }
+
+    /** The client has no worker, so this is the consumer loop of its documentation. */
+    private void consume(MessageQueue queue) {
+        while (true) {
+            try {
+                queue.receive(1, Duration.ofSeconds(2)).forEach(this::handle);
+            } catch (HoldfastException | InterruptedException e) {
+                System.err.println(e);
+            }
+        }
+    }
+
+    private void handle(ReceivedMessage message) {
+        message.keepHidden(Thread.currentThread()::interrupt);
+        var fields = Map.of(
+                "messageId",
+                message.id(),
+                "attempt",
+                message.attempt(),
+                "fence",
+                "" + message.fence(),
+                "attributes",
+                message.attributes());
+        switch (task("message", merged(fields, shown(message.body()))).text("throw")) {
+            case "" -> message.acknowledge();
+            case "unprocessable" -> message.bury("unprocessable");
+            case "later" -> message.fail("later", Duration.ofHours(1));
+            default -> message.fail("error");
+        }
+    }
+
+    private static boolean set(SharedCache cache, String key, Call c) {
+        var options = EntryOptions.defaults().tags(c.tags());
+        if (c.has("ifVersion")) {
+            return cache.replace(key, c.number("ifVersion", 0), c.body(), options);
+        }
+        return c.has("ifAbsent") ? cache.putIfAbsent(key, c.body(), options) : cache.put(key, c.body(), options) > 0;
+    }
+
+    private Content load() throws IOException {
+        var finish = task("loading", Map.of());
+        if (finish.has("throw")) {
+            throw new IOException();
+        }
+        return finish.has("text") ? finish.body() : null;
+    }
+
+    private static Map<String, ?> shown(Content content) {
+        var fields = Map.of("base64", Base64.getEncoder().encodeToString(content.bytes()), "type", content.type());
+        return merged(fields, Map.of("value", content.type().contains("json") ? content.json() : content.text()));
+    }
+
+    /** Reports a callback and its cancellation, and stays in it until the runner finishes it. */
+    private Call task(String event, Map<String, ?> fields) {
+        var task = Integer.toString(taskIds.incrementAndGet());
+        var finished = new CompletableFuture<Call>();
+        tasks.put(task, finished);
+        emit(merged(fields, Map.of("event", event, "task", task)));
+        try {
+            return finished.get();
+        } catch (InterruptedException | ExecutionException e) {
+            emit(Map.of("event", "cancelled", "task", task));
+            return finished.join();
+        }
+    }
+}

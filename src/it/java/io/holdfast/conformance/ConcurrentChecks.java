@@ -1,0 +1,46 @@
+package io.holdfast.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DynamicTest;
+
+/** Runs checks that mostly wait at the same time, and reports each as a test. */
+final class ConcurrentChecks {
+
+    interface Check {
+        void run() throws Exception;
+    }
+
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(Integer.getInteger("holdfast.concurrency", 16));
+    private final List<DynamicTest> tests = new ArrayList<>();
+
+    void add(String name, Check check) {
+        var result = threads.submit(() -> {
+            long begun = System.nanoTime();
+            check.run();
+            System.out.printf("%s passed in %d s%n", name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
+            return null;
+        });
+        tests.add(DynamicTest.dynamicTest(name, () -> {
+            try {
+                result.get();
+            } catch (ExecutionException e) {
+                System.out.println(name + " FAILED: " + e.getCause());
+                throw new AssertionError(name + ": " + e.getCause().getMessage(), e.getCause());
+            }
+        }));
+    }
+
+    List<DynamicTest> tests() {
+        threads.shutdown();
+        assertThat(tests).as("the selected scenarios").isNotEmpty();
+        return tests;
+    }
+}

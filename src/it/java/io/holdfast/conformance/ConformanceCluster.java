@@ -1,0 +1,160 @@
+package io.holdfast.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.process.Await;
+import io.holdfast.process.ClientAccess;
+import io.holdfast.process.ClusterPlan;
+import io.holdfast.process.HttpApi;
+import io.holdfast.process.PackagedJar;
+import io.holdfast.process.ProcessCluster;
+import io.holdfast.process.Reply;
+import io.holdfast.testing.Authority;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Three nodes that require authentication. Clients get a key with the role that an application would have. */
+final class ConformanceCluster implements AutoCloseable {
+
+    static final List<String> NODES = List.of("n1", "n2", "n3");
+
+    private static final String ADMIN_KEY = "hf_00000000000000cc_" + "A".repeat(43);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+
+    private final Path directory;
+    private final ProcessCluster nodes;
+    private final Map<String, Authority> authorities = new ConcurrentHashMap<>();
+    private final Map<String, String> keys = new HashMap<>();
+    private HttpApi api;
+
+    ConformanceCluster(Path directory) {
+        this.directory = directory;
+        nodes = ProcessCluster.withoutRelays(ClusterPlan.of("conformance", NODES.size())
+                .with("holdfast.data-groups", 1)
+                .with("holdfast.raft.election-timeout-min", "1500ms")
+                .with("holdfast.raft.election-timeout-max", "3s")
+                .with("holdfast.cache.fill-lease", "60s")
+                .with("holdfast.security.authentication", "required")
+                .with("holdfast.security.cluster-secret", "c".repeat(64))
+                .with("holdfast.security.admin-key", ADMIN_KEY));
+        api = connect(ADMIN_KEY);
+    }
+
+    private HttpApi connect(String key) {
+        return new HttpApi(nodes::url, AdapterProcess.TIMEOUT, new ClientAccess(null, key));
+    }
+
+    void start() {
+        NODES.forEach(this::start);
+        NODES.forEach(this::awaitReady);
+        // This succeeds once the admin key exists and the nodes have agreed on their feature level.
+        Await.until(
+                START_TIMEOUT,
+                "the latest features",
+                () -> send("PUT", "caches/ready", Map.of("eviction", "none")),
+                reply -> reply.status() < 300);
+        // Only a session's principal may end it, so the runner shares that of the clients.
+        for (var role : List.of("writer", "admin")) {
+            keys.put(
+                    role,
+                    require("POST", "keys", Map.of("principal", "client", "role", role))
+                            .required("token")
+                            .asString());
+        }
+        api.close();
+        api = connect(key("admin"));
+    }
+
+    private void start(String node) {
+        nodes.start(node, PackagedJar.prepared(), Map.of(), Map.of());
+    }
+
+    private void awaitReady(String node) {
+        Await.until(
+                START_TIMEOUT,
+                node + " to be ready",
+                () -> {
+                    assertThat(nodes.isRunning(node)).as(() -> nodes.logs(node)).isTrue();
+                    return api.get(node, "/readyz");
+                },
+                reply -> reply instanceof Reply.Answered answered && answered.status() == 200);
+    }
+
+    void kill(String node) {
+        nodes.killIfRunning(node);
+    }
+
+    /** Kills a node, and waits until it is ready again. */
+    void crash(String node) {
+        kill(node);
+        start(node);
+        awaitReady(node);
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    List<URI> urls() {
+        return NODES.stream().map(nodes::url).toList();
+    }
+
+    /** Returns the variables with which a client connects directly. */
+    Map<String, String> environment() {
+        return Map.of(
+                "HOLDFAST_URL",
+                urls().stream().map(URI::toString).collect(Collectors.joining(",")),
+                "HOLDFAST_KEY",
+                key("writer"));
+    }
+
+    String key(String role) {
+        return keys.get(role);
+    }
+
+    Authority authority(String name) {
+        return authorities.computeIfAbsent(name, _ -> Authority.of(directory.resolve(name), "proxy,127.0.0.1"));
+    }
+
+    JsonNode require(String method, String path, Map<String, ?> body) {
+        var reply = send(method, path, body);
+        assertThat(reply.status()).as("%s %s: %s", method, path, reply).isLessThan(300);
+        return reply.body();
+    }
+
+    /** Sends a request as the administrator, until a node gives a definite response. */
+    Reply.Answered send(String method, String path, Map<String, ?> body) {
+        var key = UUID.randomUUID().toString();
+        var attempts = new AtomicInteger();
+        var target = "/api/v1/" + path;
+        return (Reply.Answered) Await.until(
+                START_TIMEOUT,
+                method + " " + path,
+                () -> {
+                    var node = NODES.get(attempts.getAndIncrement() % NODES.size());
+                    return switch (method) {
+                        case "GET" -> api.get(node, target);
+                        case "PUT" -> api.put(node, target, body, key);
+                        case "POST" -> api.post(node, target, body, key);
+                        case "DELETE" -> api.delete(node, target, key);
+                        default -> throw new IllegalArgumentException("unsupported method " + method);
+                    };
+                },
+                Reply.Answered.class::isInstance);
+    }
+
+    @Override
+    public void close() {
+        api.close();
+        nodes.close();
+    }
+}

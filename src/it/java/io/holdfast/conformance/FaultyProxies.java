@@ -1,0 +1,170 @@
+package io.holdfast.conformance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A loopback proxy for each node. Together they record the requests of one client, and apply its scenario's faults. */
+final class FaultyProxies implements AutoCloseable {
+
+    private static final Set<String> NOT_FORWARDED = Set.of(
+            "connection", "content-length", "date", "host", "keep-alive", "transfer-encoding", "accept-encoding");
+    private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
+    private static final HttpClient UPSTREAM = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(THREADS)
+            .build();
+
+    static {
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
+    /**
+     * A request of the client.
+     *
+     * @param line the method, and the path below {@code /api/v1/} with its query
+     */
+    record Recorded(String line, Headers headers, String body, long nanos) {}
+
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final List<ProxyFault> faults = new CopyOnWriteArrayList<>();
+    private final List<Recorded> requests = new CopyOnWriteArrayList<>();
+
+    FaultyProxies(List<URI> nodes, @Nullable SSLContext tls) throws IOException {
+        for (var node : nodes) {
+            var server = tls == null ? HttpServer.create() : HttpsServer.create();
+            if (server instanceof HttpsServer secure) {
+                secure.setHttpsConfigurator(new HttpsConfigurator(tls));
+            }
+            server.bind(new InetSocketAddress("127.0.0.1", 0), 512);
+            server.setExecutor(THREADS);
+            server.createContext("/", exchange -> {
+                try (exchange) {
+                    serve(node, exchange);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+            server.start();
+            servers.add(server);
+        }
+    }
+
+    String urls() {
+        return servers.stream()
+                .map(it -> (it instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                        + it.getAddress().getPort())
+                .collect(Collectors.joining(","));
+    }
+
+    void add(ProxyFault fault) {
+        faults.add(fault);
+    }
+
+    List<Recorded> requests(String expression) {
+        return requests.stream()
+                .filter(it -> JsonPatterns.finds(expression, it.line()))
+                .toList();
+    }
+
+    private void serve(URI node, HttpExchange exchange) throws IOException, InterruptedException {
+        var body = exchange.getRequestBody().readAllBytes();
+        var line = exchange.getRequestMethod() + " "
+                + exchange.getRequestURI().toString().replaceFirst("^/api/v1/", "");
+        requests.add(new Recorded(line, exchange.getRequestHeaders(), new String(body, UTF_8), System.nanoTime()));
+        for (var fault : faults) {
+            if (fault.hit(node, line, null)) {
+                if (fault.kind.equals("respond")) {
+                    imitate(exchange, fault.step);
+                    return;
+                }
+                fault.awaitHealing();
+            }
+        }
+        var content = body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
+        var request = HttpRequest.newBuilder(
+                        URI.create(node + exchange.getRequestURI().toString()))
+                .method(exchange.getRequestMethod(), content);
+        forwarded(exchange.getRequestHeaders()).forEach(request::header);
+        relay(node, line, UPSTREAM.send(request.build(), BodyHandlers.ofByteArray()), exchange);
+    }
+
+    private void relay(URI node, String line, HttpResponse<byte[]> response, HttpExchange exchange)
+            throws IOException, InterruptedException {
+        var body = response.body();
+        for (var fault : faults) {
+            var text = new String(body, UTF_8);
+            if (fault.hit(node, line, text)) {
+                switch (fault.kind) {
+                    case "drop-response" -> throw new IOException("the response is dropped");
+                    case "rewrite" ->
+                        body = text.replaceAll(
+                                        fault.step.path("find").asString(),
+                                        fault.step.path("replace").asString())
+                                .getBytes(UTF_8);
+                    default -> fault.awaitHealing();
+                }
+            }
+        }
+        forwarded(response.headers().map()).forEach(exchange.getResponseHeaders()::set);
+        respond(exchange, response.statusCode(), body);
+    }
+
+    private static Map<String, String> forwarded(Map<String, List<String>> headers) {
+        return headers.entrySet().stream()
+                .filter(it -> !NOT_FORWARDED.contains(it.getKey().toLowerCase(Locale.ROOT)))
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> String.join(", ", it.getValue())));
+    }
+
+    /** Responds with a node's problem if the step has a code, and otherwise with a proxy's own page. */
+    private static void imitate(HttpExchange exchange, JsonNode step) throws IOException {
+        var headers = exchange.getResponseHeaders();
+        step.path("headers").forEachEntry((name, value) -> headers.set(name, value.asString()));
+        int status = step.path("status").asInt();
+        var body = "<html>a proxy's page</html>";
+        headers.set("Content-Type", step.has("code") ? "application/problem+json" : "text/html");
+        if (step.has("code")) {
+            headers.set("Holdfast-Node", "imitated");
+            body = JsonPatterns.object(Map.of("status", status, "code", step.get("code"), "detail", "injected"))
+                    .toString();
+        }
+        respond(exchange, status, body.getBytes(UTF_8));
+    }
+
+    private static void respond(HttpExchange exchange, int status, byte[] body) throws IOException {
+        exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+        if (body.length > 0) {
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    @Override
+    public void close() {
+        faults.forEach(ProxyFault::heal);
+        servers.forEach(server -> server.stop(0));
+    }
+}
