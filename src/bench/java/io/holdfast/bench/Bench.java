@@ -34,6 +34,7 @@ final class Bench {
         try {
             var options = BenchOptions.parse(arguments);
             status = switch (options.workload()) {
+                case "workers" -> verdict(new WorkerBench(options, System.out).run());
                 case "backlog" -> verdict(new BacklogBench(options, System.out).run());
                 case "growth", "waiters" -> verdict(new GrowthBench(options, System.out).run());
                 case "holds" -> verdict(new HoldsBench(options, System.out).run());

@@ -17,6 +17,8 @@ final class BenchOptions {
     private static final Map<String, List<String>> PEERS = Map.of(
             "locks",
             List.of("etcd", "zookeeper", "redis"),
+            "workers",
+            List.of("rabbitmq"),
             "queue",
             List.of("rabbitmq", "nats"),
             "all",
@@ -29,6 +31,8 @@ final class BenchOptions {
 
     /** Workloads with many measurements default to shorter runs. */
     private static final Map<String, Map<String, String>> WORKLOAD_DEFAULTS = Map.of(
+            "workers",
+            Map.of("--clients", "16", "--messages", "5000", "--rounds", "3", "--burn-in", "2m"),
             "all",
             Map.of("--warmup", "2s", "--measure", "4s", "--rounds", "3"),
             "client",
@@ -51,6 +55,7 @@ final class BenchOptions {
             "queue",
             "all",
             "client",
+            "workers",
             "growth",
             "backlog",
             "waiters",
@@ -65,6 +70,9 @@ final class BenchOptions {
     /** The options that have no meaning for the workload "client". */
     private static final List<String> NOT_FOR_CLIENT =
             List.of("--floor", "--secured", "--implicit", "--separately", "--batch", "--messages", "--ttl");
+
+    private static final List<String> NOT_FOR_WORKERS = List.of(
+            "--floor --secured --implicit --separately --batch --ttl --warmup --measure --pids --out".split(" "));
 
     static final String USAGE = """
             Usage: ./holdfast bench [options]
@@ -90,7 +98,9 @@ final class BenchOptions {
                                       all peers except redis, and the idle cluster, as one table; by default with
                                       --warmup 2s --measure 4s --rounds 3), or client (locks, cache and queues through the
                                       Java client of each system; by default with --warmup 1s --measure 4s
-                                      --rounds 3 --burn-in 2m). Or, Holdfast only:
+                                      --rounds 3 --burn-in 2m),
+                                      or workers (the Python and TypeScript workers drain a queue; by default
+                                      with --clients 16 --messages 5000 --rounds 3 --burn-in 2m). Or, Holdfast only:
                                       growth (time and heap with 1, 10 and 100 times the baseline item count;
                                       by default with --warmup 1s --measure 3s --burn-in 3m), waiters (growth of
                                       waiters only), backlog (fill a long queue, restart the nodes, and
@@ -103,7 +113,7 @@ final class BenchOptions {
               --parts LIST            with --workload client, any of locks, contended, mix, mix-copies, reads,
                                       messages, batches, topics; default: all
               --batch 1               messages per request, with --workload queue, backlog, limits or regression
-              --messages 5000000      the queue length, with --workload backlog
+              --messages 5000000      the queue length, with --workload workers or backlog
               --implicit              Holdfast over raw sockets: a session per acquire instead of one per client
               --ttl 30s               the TTL of sessions, leases and keys
               --separately            only one cluster runs at a time (default: all run, one is measured)
@@ -204,6 +214,9 @@ final class BenchOptions {
         require(!parts().isEmpty(), "--parts must name at least one part");
         for (String option : NOT_FOR_CLIENT) {
             require(!usesClientLibraries() || !has(option), "--workload client does not support " + option);
+        }
+        for (String option : NOT_FOR_WORKERS) {
+            require(!workload().equals("workers") || !has(option), "--workload workers does not support " + option);
         }
         pids();
         urls().forEach(Endpoint::of);

@@ -1,0 +1,52 @@
+// Fills a new queue, drains it, and prints the messages per second: worker.mjs CLIENT NODES CONCURRENCY COUNT
+
+import { randomUUID } from "node:crypto";
+import { EventEmitter, once } from "node:events";
+import amqp from "amqplib";
+import { Holdfast } from "../../clients/typescript/dist/index.js";
+
+const nodes = process.argv[3].split(",");
+const [concurrency, count] = process.argv.slice(4).map(Number);
+const warmup = Math.floor(count / 5);
+const name = randomUUID();
+const body = Buffer.alloc(100);
+
+const progress = new EventEmitter();
+const finished = once(progress, "finished");
+const times = [];
+let handled = 0;
+
+function handle() {
+  handled++;
+  if (handled === warmup || handled === count) times.push(performance.now());
+  if (handled === count) progress.emit("finished");
+}
+
+async function typescript() {
+  const holdfast = new Holdfast({ url: nodes.map((node) => `http://${node}`) });
+  const queue = holdfast.queue(name);
+  await queue.create();
+  await queue.sendAll(Array(count).fill({ body }));
+  await queue.consume(handle, { concurrency });
+  await finished;
+  await holdfast.close();
+}
+
+async function amqplib() {
+  const connection = await amqp.connect(`amqp://${nodes[0]}`, { noDelay: true });
+  const channel = await connection.createConfirmChannel();
+  await channel.assertQueue(name, { arguments: { "x-queue-type": "quorum" } });
+  for (let sent = 0; sent < count; sent++) channel.sendToQueue(name, body, { persistent: true });
+  await channel.waitForConfirms();
+  await channel.prefetch(concurrency);
+  await channel.consume(name, (message) => {
+    handle();
+    channel.ack(message);
+  });
+  await finished;
+  await channel.close();
+  await connection.close();
+}
+
+await { typescript, amqplib }[process.argv[2]]();
+console.log((1000 * (count - warmup)) / (times[1] - times[0]));
