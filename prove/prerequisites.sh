@@ -9,7 +9,7 @@ remedy_if_missing() {
   case $1 in
     linux) [ -r /proc/net/tcp ] || echo "run on Linux, where /proc identifies the links between nodes" ;;
     redis) is_installed redis-server || echo "install Redis: apt install redis-server" ;;
-    openssl | curl) is_installed "$1" || echo "install $1: apt install $1" ;;
+    openssl | curl | npm) is_installed "$1" || echo "install $1: apt install $1" ;;
     faketime) compgen -G '/usr/lib/*-linux-gnu/faketime/libfaketimeMT.so.1' >/dev/null || echo "install libfaketime: apt install faketime" ;;
     browser) is_installed chromium || is_installed chromium-browser || is_installed google-chrome || echo "install Chromium: apt install chromium" ;;
     root) [ "$(id -u)" = 0 ] || echo "run as root, which may mount file systems" ;;

@@ -46,7 +46,7 @@ class LongRunTrial {
 
     private final List<Sample> looks = new ArrayList<>();
 
-    /** The resident megabytes of each node and owner, once a minute. */
+    /** The resident megabytes of each node and owner, at most once a minute. */
     private final Map<String, List<Long>> resident = new TreeMap<>();
 
     @Test
@@ -70,7 +70,7 @@ class LongRunTrial {
             load.conclude();
 
             resident.forEach(
-                    (part, megabytes) -> System.out.printf("%s, resident MB by minute: %s%n", part, megabytes));
+                    (part, megabytes) -> System.out.printf("%s, resident MB over time: %s%n", part, megabytes));
             for (var node : cluster.names()) {
                 System.out.printf("%s: %s%n", node, ResidentMemory.trim(NodeFootprint.pid(node)));
             }
