@@ -52,7 +52,7 @@ final class DocumentedCommands {
         reasons.put("HOLDFAST_KEY=hf_... ./holdfast lock ", KEYS);
         reasons.put("./holdfast audit verify ", KEYS);
         reasons.put("./holdfast restore", MIRROR);
-        reasons.put("./holdfast backup save --from-disk ", "needs a stopped node: DamagedReplicaIT");
+        reasons.put("./holdfast backup save --from-disk ", "needs a stopped node: DamagedReplicaTrial");
         reasons.put("java -jar holdfast.jar --holdfast.node.data-dir=new ", "starts another cluster: ClusterBackupIT");
         reasons.put("./holdfast backup restore ", "replaces the cluster of the other examples: ClusterBackupIT");
         return reasons;

@@ -3,7 +3,6 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SpeedBound;
 import io.holdfast.process.Reply.Answered;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,8 +26,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Tests faults that Raft does not tolerate: altered log entries, a rolled-back disk, and the loss of a majority. */
 @Timeout(600)
-@Tag(Lane.STORAGE)
-class DamagedReplicaIT {
+class DamagedReplicaTrial {
 
     private static final int REBUILD = 75;
     private static final int OUTDATED = 74;

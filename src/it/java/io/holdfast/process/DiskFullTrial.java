@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * empty one.
  */
 @Timeout(600)
-class DiskFullIT {
+class DiskFullTrial {
 
     private static final String QUEUE = "/api/v1/queues/jobs";
     private static final String SMALL = "100m";
