@@ -1,11 +1,7 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,29 +12,32 @@ import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
-/**
- * ZooKeeper through Curator. A session is bound to one server and serves its requests in order, so the threads are
- * spread over several sessions. As with Holdfast, a follower comes first.
- */
+/** ZooKeeper through one Curator session. The instances are spread over the servers, starting with a follower. */
 final class CuratorDriver implements Driver {
 
-    private static final int THREADS_PER_SESSION = 16;
     private static final int TIMEOUT_SECONDS = 30;
     private static final int FILLERS = 32;
     private static final String ENTRIES = "/client-entries/";
 
-    private final List<Endpoint> servers;
-    private final Optional<Duration> sessionTtl;
-    private final Map<Integer, CuratorFramework> sessions = new HashMap<>();
+    private final CuratorFramework session;
 
     CuratorDriver(Settings settings) throws IOException {
-        servers = Endpoint.withLast(ZooKeeper.leader(settings.nodes()), settings.nodes());
-        sessionTtl = settings.sessionTtl();
+        var servers = Endpoint.withLast(ZooKeeper.leader(settings.nodes()), settings.nodes());
+        var builder = CuratorFrameworkFactory.builder()
+                .connectString(servers.get(settings.instance() % servers.size()).authority())
+                .ensembleTracker(false)
+                .retryPolicy(new ExponentialBackoffRetry(100, 3));
+        settings.sessionTtl().ifPresent(ttl -> builder.sessionTimeoutMs(Math.toIntExact(ttl.toMillis())));
+        session = builder.build();
+        session.start();
+        if (!call(() -> session.blockUntilConnected(TIMEOUT_SECONDS, TimeUnit.SECONDS))) {
+            session.close();
+            throw new IOException("no connection to ZooKeeper");
+        }
     }
 
     @Override
     public Mutex mutex(String name, int thread) throws IOException {
-        var session = sessionOf(thread);
         String path = "/client-locks/" + name;
         // a persistent parent, because the sequence numbers of a container restart when it is empty
         call(() -> session.create().orSetData().creatingParentsIfNeeded().forPath(path));
@@ -47,35 +46,13 @@ final class CuratorDriver implements Driver {
 
     /** Has no copies: those of Curator's caches may be stale. */
     @Override
-    public Cache cache(boolean copies, int thread) throws IOException {
-        return new Entries(sessionOf(thread));
+    public Cache cache(boolean copies, int thread) {
+        return new Entries(session);
     }
 
     @Override
     public void close() {
-        sessions.values().forEach(CuratorFramework::close);
-    }
-
-    /** The first threads take turns over one session for each server; each further 16 threads add a session. */
-    private CuratorFramework sessionOf(int thread) throws IOException {
-        int number =
-                thread < servers.size() * THREADS_PER_SESSION ? thread % servers.size() : thread / THREADS_PER_SESSION;
-        var session = sessions.computeIfAbsent(number, this::open);
-        if (!call(() -> session.blockUntilConnected(TIMEOUT_SECONDS, TimeUnit.SECONDS))) {
-            throw new IOException("no connection to ZooKeeper");
-        }
-        return session;
-    }
-
-    private CuratorFramework open(int number) {
-        var builder = CuratorFrameworkFactory.builder()
-                .connectString(servers.get(number % servers.size()).authority())
-                .ensembleTracker(false)
-                .retryPolicy(new ExponentialBackoffRetry(100, 3));
-        sessionTtl.ifPresent(ttl -> builder.sessionTimeoutMs(Math.toIntExact(ttl.toMillis())));
-        var session = builder.build();
-        session.start();
-        return session;
+        session.close();
     }
 
     /** Curator declares {@code Exception} throughout. */

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -17,7 +16,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** RabbitMQ through amqp-client: one connection to each node, and a channel for each thread, as its guide advises. */
+/**
+ * RabbitMQ through amqp-client: one connection, and a channel for each thread, as its guide advises. The instances are
+ * spread over the nodes, and a single one is connected to the leader of its queues.
+ */
 final class RabbitMqDriver implements Driver {
 
     private static final long CONFIRM_MILLIS = 30_000;
@@ -25,55 +27,62 @@ final class RabbitMqDriver implements Driver {
     private static final String PROBE_QUEUE = "probe";
     private static final String TOPIC_EXCHANGE = "amq.topic";
 
-    private final Map<Endpoint, Connection> connections = new HashMap<>();
+    private final List<Endpoint> nodes;
+    private final Connection connection;
 
-    RabbitMqDriver(Settings settings) throws IOException, TimeoutException {
-        for (var node : settings.nodes()) {
-            var factory = new ConnectionFactory();
-            factory.setHost(node.host());
-            factory.setPort(node.port());
-            factory.setRequestedChannelMax(UNLIMITED);
-            connections.put(node, factory.newConnection());
+    RabbitMqDriver(Settings settings) throws IOException {
+        nodes = settings.nodes();
+        connection = connect(nodes.get(settings.instance() % nodes.size()));
+    }
+
+    private static Connection connect(Endpoint node) throws IOException {
+        var factory = new ConnectionFactory();
+        factory.setHost(node.host());
+        factory.setPort(node.port());
+        factory.setRequestedChannelMax(UNLIMITED);
+        try {
+            return factory.newConnection();
+        } catch (TimeoutException e) {
+            throw new IOException("no connection to " + node.authority(), e);
         }
     }
 
     @Override
     public QueueClient queue(Endpoint node, String name, int batch) throws IOException {
-        return new Messages(connections.get(node).createChannel(), node, name, batch);
+        return new Messages(connection.createChannel(), name, batch);
     }
 
     /** Declares a queue at one node, and looks it up at all of them. */
     @Override
     public String probe() throws IOException {
-        var node = connections.keySet().iterator().next();
-        try (var owner = queue(node, PROBE_QUEUE, 1)) {
+        try (var owner = queue(nodes.getFirst(), PROBE_QUEUE, 1)) {
             owner.create();
-            for (var connection : connections.values()) {
-                connection.createChannel().queueDeclarePassive(PROBE_QUEUE);
+            for (var node : nodes) {
+                try (var other = connect(node)) {
+                    other.createChannel().queueDeclarePassive(PROBE_QUEUE);
+                }
             }
             owner.delete();
         }
-        return String.valueOf(connections.get(node).getServerProperties().get("version"));
+        return String.valueOf(connection.getServerProperties().get("version"));
     }
 
     @Override
     public void close() {
-        connections.values().forEach(Connection::abort);
+        connection.abort();
     }
 
     private static final class Messages implements QueueClient {
 
         private final Channel channel;
-        private final Endpoint node;
         private final String queue;
         private final int batch;
         private final BlockingQueue<Delivery> delivered = new LinkedBlockingQueue<>();
         private final List<Delivery> held = new ArrayList<>();
         private boolean consuming;
 
-        Messages(Channel channel, Endpoint node, String queue, int batch) throws IOException {
+        Messages(Channel channel, String queue, int batch) throws IOException {
             this.channel = channel;
-            this.node = node;
             this.queue = queue;
             this.batch = batch;
             channel.confirmSelect();
@@ -86,10 +95,10 @@ final class RabbitMqDriver implements Driver {
             channel.queueDeclare(queue, true, false, false, quorum);
         }
 
-        /** A queue is led by the node at which it was declared. */
+        /** Any node will do, because each instance has its own connection. */
         @Override
         public int leaderAmong(List<Endpoint> nodes) {
-            return nodes.indexOf(node);
+            return 0;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.holdfast.bench;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -87,12 +88,13 @@ final class Bench {
             throws IOException, InterruptedException {
         var results = new LinkedHashMap<Comparison, List<Run>>();
         Optional<Overhead> overhead = Optional.empty();
-        Optional<ColdStart> coldStart = Optional.empty();
+        var coldStarts = new ArrayList<ColdStart>();
         for (var comparison : comparisons) {
             results.put(comparison, compare(campaign, comparison));
             if (comparison.coldStart()) {
-                coldStart = campaign.coldStart().map(run -> ColdStart.of(run, results.get(comparison)));
-                coldStart.ifPresent(it -> out.println(it.text()));
+                campaign.coldStarts()
+                        .forEach((cause, run) -> coldStarts.add(ColdStart.of(cause, run, results.get(comparison))));
+                coldStarts.forEach(it -> out.println(it.text()));
             }
             // after the lock workload the JIT is warm, and the cluster has no queues or caches yet
             var holdfast = campaign.running("holdfast");
@@ -102,13 +104,14 @@ final class Bench {
             }
         }
         out.println("Versions: " + campaign.versions());
-        out.println("Results: " + file.write(results, campaign.versions(), overhead, coldStart));
+        out.println("Results: " + file.write(results, campaign.versions(), overhead, coldStarts));
         overhead.ifPresent(it -> out.print("\n" + it.text()));
         if (options.hasParts() && options.measuresHoldfast()) {
             out.print("\n" + ResultTable.overview(results));
         }
         var runs = Stream.concat(
-                        results.values().stream().flatMap(List::stream), coldStart.map(ColdStart::run).stream())
+                        results.values().stream().flatMap(List::stream),
+                        coldStarts.stream().map(ColdStart::run))
                 .toList();
         long invalid = runs.stream().filter(run -> !run.isValid()).count();
         if (invalid > 0) {

@@ -75,7 +75,7 @@ final class BenchOptions {
             "--floor --secured --implicit --separately --batch --ttl --warmup --measure --pids --out".split(" "));
 
     static final String USAGE = """
-            Usage: ./holdfast bench [options]
+            Usage: ./holdfast bench [WORKLOAD] [options]
 
             Acquires and releases locks, one per client, on fresh three-node clusters on loopback, and prints
             cycles per second, latencies and the servers' CPU time. Needs nothing installed to measure Holdfast;
@@ -111,7 +111,9 @@ final class BenchOptions {
                                       among 100,000 tenants), watchers (one change to 1,000 watchers),
                                       regression (a queue and a cache against --baseline)
               --parts LIST            with --workload client, any of locks, contended, mix, mix-copies, reads,
-                                      messages, batches, topics; default: all
+                                      messages, delivery, batches, topics; default: all
+              --instances 1           with --workload client, the numbers of client instances that each system's
+                                      threads are spread over, such as 16,1; smaller thread counts are omitted
               --batch 1               messages per request, with --workload queue, backlog, limits or regression
               --messages 5000000      the queue length, with --workload workers or backlog
               --implicit              Holdfast over raw sockets: a session per acquire instead of one per client
@@ -146,6 +148,7 @@ final class BenchOptions {
             Map.entry("--peers", ""),
             Map.entry("--workload", "locks"),
             Map.entry("--parts", ""),
+            Map.entry("--instances", "1"),
             Map.entry("--batch", "1"),
             Map.entry("--messages", "5000000"),
             Map.entry("--ttl", "30s"),
@@ -171,7 +174,10 @@ final class BenchOptions {
         var given = new LinkedHashMap<String, String>();
         for (int i = 0; i < arguments.length; i++) {
             String name = arguments[i].replaceFirst("=.*", "");
-            if (FLAGS.contains(name)) {
+            require(!name.equals("--workload") || arguments[0].startsWith("-"), "the workload is named twice");
+            if (i == 0 && !name.startsWith("-")) {
+                given.put("--workload", arguments[i]);
+            } else if (FLAGS.contains(name)) {
                 given.put(name, "true");
             } else if (!DEFAULTS.containsKey(name)) {
                 throw new IllegalArgumentException("unknown option " + name);
@@ -212,6 +218,13 @@ final class BenchOptions {
                 workload().equals("regression") == has("--baseline"),
                 "--workload regression and --baseline require each other");
         require(!parts().isEmpty(), "--parts must name at least one part");
+        require(usesClientLibraries() || !has("--instances"), "--instances requires --workload client");
+        require(!instances().isEmpty(), "--instances must name at least one number");
+        for (int instances : instances()) {
+            require(
+                    instances > 0 && clients().stream().anyMatch(clients -> clients >= instances),
+                    "--instances must be from 1 to the largest of --clients");
+        }
         for (String option : NOT_FOR_CLIENT) {
             require(!usesClientLibraries() || !has(option), "--workload client does not support " + option);
         }
@@ -224,6 +237,10 @@ final class BenchOptions {
 
     List<Integer> clients() {
         return list("--clients").stream().map(BenchOptions::number).toList();
+    }
+
+    List<Integer> instances() {
+        return list("--instances").stream().map(BenchOptions::number).distinct().toList();
     }
 
     /** The client counts from the command line, or the given defaults. */

@@ -51,7 +51,17 @@ class BenchOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--parts=semaphores", "--parts=", "--peers=etcd", "--batch=10", "--implicit"})
+    @ValueSource(
+            strings = {
+                "--parts=semaphores",
+                "--parts=",
+                "--peers=etcd",
+                "--batch=10",
+                "--implicit",
+                "--instances=0",
+                "--instances=",
+                "--instances=257"
+            })
     void theClientWorkloadRefusesOptionsThatItCannotObey(String argument) {
         assertThatIllegalArgumentException().isThrownBy(() -> BenchOptions.parse("--workload=client", argument));
     }
@@ -110,9 +120,31 @@ class BenchOptionsTest {
                 "--url=https://n1",
                 "--pids=x",
                 "--parts=locks",
+                "--instances=4",
+                "semaphores",
                 "--warmup"
             })
     void invalidOptionsAreRefused(String argument) {
         assertThatIllegalArgumentException().isThrownBy(() -> BenchOptions.parse(argument));
+    }
+
+    @Test
+    void eachNumberOfInstancesIsComparedWithEnoughThreads() {
+        var options = BenchOptions.parse("client", "--parts", "locks,reads", "--instances", "16,1");
+
+        assertThat(Comparison.of(options))
+                .extracting(Comparison::clients, Comparison::coldStart)
+                .containsExactly(
+                        tuple(List.of(16, 64, 256), true),
+                        tuple(List.of(1, 16, 64, 256), false),
+                        tuple(List.of(2), false));
+    }
+
+    @Test
+    void thePeerSetsTheRateOfPacedMessages() {
+        var delivery =
+                Comparison.of(BenchOptions.parse("client", "--parts=delivery")).getFirst();
+
+        assertThat(delivery.sides()).extracting(Comparison.Side::name).containsExactly("rabbitmq", "holdfast");
     }
 }

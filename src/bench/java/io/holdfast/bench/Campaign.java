@@ -32,7 +32,7 @@ final class Campaign implements AutoCloseable {
     private final Map<String, Comparison.Load> loads = new LinkedHashMap<>();
     private final Map<String, String> failures = new LinkedHashMap<>();
     private final Map<String, String> versions = new LinkedHashMap<>();
-    private Optional<Run> coldStart = Optional.empty();
+    private final Map<ColdStart.Cause, Run> coldStarts = new LinkedHashMap<>();
     private volatile boolean closed;
 
     Campaign(BenchOptions options, Consumer<Run> progress, Consumer<String> remarks) {
@@ -63,13 +63,33 @@ final class Campaign implements AutoCloseable {
                 turn++;
             }
         }
+        if (comparison.coldStart() && loads.containsKey("holdfast")) {
+            measureLeaderChange(comparison);
+        }
         closeLoads();
         return runs;
     }
 
-    /** Holdfast's first minute, if a comparison has measured it. */
-    Optional<Run> coldStart() {
-        return coldStart;
+    private void measureLeaderChange(Comparison comparison) throws InterruptedException {
+        try {
+            LeaderChange.force(clusters.get("holdfast"), nodes.get("holdfast"));
+            measureFirstMinute(ColdStart.Cause.LEADER_CHANGE, comparison, loads.get("holdfast"));
+        } catch (IOException e) {
+            coldStarts.put(
+                    ColdStart.Cause.LEADER_CHANGE,
+                    Run.failed("holdfast", 0, comparison.burnInClients(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void measureFirstMinute(ColdStart.Cause cause, Comparison comparison, Comparison.Load load)
+            throws InterruptedException {
+        remarks.accept("measuring the first minute after " + cause.text);
+        coldStarts.put(cause, measure("holdfast", load, 0, comparison.burnInClients(), Duration.ZERO, COLD_START));
+    }
+
+    /** Holdfast's first minutes, if a comparison has measured them. */
+    Map<ColdStart.Cause, Run> coldStarts() {
+        return coldStarts;
     }
 
     Optional<Cluster> running(String name) {
@@ -118,8 +138,7 @@ final class Campaign implements AutoCloseable {
             var cluster = clusters.containsKey(system) ? clusters.get(system) : start(side.contender());
             var load = side.preparation().on(cluster);
             if (comparison.coldStart() && name.equals("holdfast")) {
-                remarks.accept("measuring the first minute of " + name);
-                coldStart = Optional.of(measure(name, load, 0, comparison.burnInClients(), Duration.ZERO, COLD_START));
+                measureFirstMinute(ColdStart.Cause.START, comparison, load);
             }
             remarks.accept("burning in " + name + " " + cluster.version());
             burnIn(load, comparison, side.contender().burnIn(options.burnIn().dividedBy(comparison.burnInDivisor())));

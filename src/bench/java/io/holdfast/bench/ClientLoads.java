@@ -65,6 +65,13 @@ record ClientLoads(Driver driver, Cluster cluster) {
         return Comparison.flow(driver::queue, cluster, batch);
     }
 
+    Comparison.Load pacedMessages(double perSecond) {
+        return (threads, warmup, measure) -> {
+            var load = new QueueFlow.Load(threads, 1, warmup, measure, perSecond);
+            return new QueueFlow(driver::queue, cluster.endpoints(), cluster.pids(), load).run();
+        };
+    }
+
     Comparison.Load publications(int subscriptions) {
         return (threads, warmup, measure) -> {
             var load = new QueueFlow.Load(threads, 1, warmup, measure);

@@ -25,6 +25,19 @@ class ClientLoadsTest {
     }
 
     @Test
+    void aFleetSpreadsItsThreadsOverAllInstances() throws IOException {
+        var instances = List.of(new FakeSystem(false), new FakeSystem(false));
+        try (var fleet = new Fleet()) {
+            instances.forEach(fleet::add);
+            for (int thread = 0; thread < 4; thread++) {
+                fleet.mutex("lock", thread).acquire();
+            }
+        }
+        assertThat(instances)
+                .allSatisfy(instance -> assertThat(instance.version).hasValue(2));
+    }
+
+    @Test
     void aRepeatedTokenFailsTheRun() {
         var system = new FakeSystem(true);
 

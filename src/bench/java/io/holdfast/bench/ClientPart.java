@@ -1,6 +1,7 @@
 package io.holdfast.bench;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -19,10 +20,12 @@ enum ClientPart {
     MIX_COPIES("cache with 90 % reads, with client copies", "calls", 8, 64),
     READS("repeated reads in thousands, with client copies", "k reads", 12, 2),
     MESSAGES("messages one by one", "messages", 2, 1, 16, 64),
+    DELIVERY("from send to consumer, at half the peer's highest rate", "messages", 8, 16),
     BATCHES("messages by 100", "messages", 8, 16),
     TOPICS("publications to ten subscriptions", "messages", 2, 16, 64);
 
     private static final int BURN_IN_THREADS = 64;
+    private static final int REPEATED_BURN_IN_DIVISOR = 16;
 
     private final String title;
     private final String unit;
@@ -48,28 +51,51 @@ enum ClientPart {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Comparison comparison(BenchOptions options) {
-        var counts = options.clientsOr(threads.toArray(Integer[]::new));
+    /** One comparison for each number of instances, with the thread counts that leave no instance idle. */
+    List<Comparison> comparisons(BenchOptions options) {
+        var comparisons = new ArrayList<Comparison>();
+        for (int instances : options.instances()) {
+            var counts = options.clientsOr(threads.toArray(Integer[]::new)).stream()
+                    .filter(count -> count >= instances)
+                    .toList();
+            if (!counts.isEmpty()) {
+                comparisons.add(comparison(options, instances, counts, comparisons.isEmpty()));
+            }
+        }
+        return comparisons;
+    }
+
+    private Comparison comparison(BenchOptions options, int instances, List<Integer> counts, boolean isFirst) {
+        var paced = new PacedMessages();
         var sides = Stream.of(DrivenSystem.holdfast(options), peer())
                 .filter(system -> options.wants(system.name()))
-                .map(system -> system.side(Optional.empty(), this::load))
+                .map(system -> system.side(Optional.empty(), instances, loads -> load(loads, paced)))
                 .toList();
         // the first minute is compared with warm runs, so the burn-in uses one of the measured thread counts
         int burnInThreads = counts.contains(BURN_IN_THREADS) ? BURN_IN_THREADS : counts.getLast();
-        boolean coldStart =
-                this == LOCKS && options.urls().isEmpty() && options.burnIn().compareTo(Campaign.COLD_START) >= 0;
-        return new Comparison(title, unit, counts, burnInThreads, burnInDivisor, coldStart, sides);
+        boolean coldStart = this == LOCKS
+                && isFirst
+                && options.urls().isEmpty()
+                && options.burnIn().compareTo(Campaign.COLD_START) >= 0;
+        return new Comparison(
+                instances == 1 ? title : title + ", " + instances + " instances",
+                unit,
+                counts,
+                burnInThreads,
+                isFirst ? burnInDivisor : Math.max(burnInDivisor, REPEATED_BURN_IN_DIVISOR),
+                coldStart,
+                this == DELIVERY ? sides.reversed() : sides);
     }
 
     private DrivenSystem peer() {
         return switch (this) {
             case LOCKS, CONTENDED, MIX, MIX_COPIES -> DrivenSystem.ZOOKEEPER;
             case READS -> DrivenSystem.HAZELCAST;
-            case MESSAGES, BATCHES, TOPICS -> DrivenSystem.RABBITMQ;
+            case MESSAGES, DELIVERY, BATCHES, TOPICS -> DrivenSystem.RABBITMQ;
         };
     }
 
-    private Comparison.Load load(ClientLoads loads) throws IOException {
+    private Comparison.Load load(ClientLoads loads, PacedMessages paced) throws IOException, InterruptedException {
         return switch (this) {
             case LOCKS -> loads.locks(false);
             case CONTENDED -> loads.locks(true);
@@ -77,6 +103,7 @@ enum ClientPart {
             case MIX_COPIES -> loads.mix(true);
             case READS -> loads.repeatedReads();
             case MESSAGES -> loads.messages(1);
+            case DELIVERY -> paced.load(loads);
             case BATCHES -> loads.messages(100);
             case TOPICS -> loads.publications(10);
         };

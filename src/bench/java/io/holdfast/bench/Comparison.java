@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param unit what is counted, in the plural
  * @param burnInDivisor by how much the burn-in is shorter than {@code --burn-in}
- * @param coldStart whether Holdfast's first minute is measured, before the burn-in
+ * @param coldStart whether Holdfast's first minutes after its start and after a leader change are measured
  */
 record Comparison(
         String name,
@@ -69,7 +69,9 @@ record Comparison(
         return switch (options.workload()) {
             case "queue" -> List.of(messages(options, options.batch(), options.clients()));
             case "client" ->
-                options.parts().stream().map(part -> part.comparison(options)).toList();
+                options.parts().stream()
+                        .flatMap(part -> part.comparisons(options).stream())
+                        .toList();
             case "all" ->
                 List.of(
                         locks(options),
@@ -143,8 +145,8 @@ record Comparison(
     /** Holdfast and a peer, both through their Java clients; empty unless the peer is to be measured. */
     private static Stream<Side> javaClients(BenchOptions options, DrivenSystem peer, DrivenSystem.LoadSelector load) {
         var ttl = Optional.of(Duration.ofSeconds(options.ttlSeconds()));
-        var holdfast = DrivenSystem.holdfast(options).side(ttl, load).named(HOLDFAST_JAVA);
-        return options.wants(peer.name()) ? wanted(options, holdfast, peer.side(ttl, load)) : Stream.empty();
+        var holdfast = DrivenSystem.holdfast(options).side(ttl, 1, load).named(HOLDFAST_JAVA);
+        return options.wants(peer.name()) ? wanted(options, holdfast, peer.side(ttl, 1, load)) : Stream.empty();
     }
 
     private static Stream<Side> wanted(BenchOptions options, Side... sides) {

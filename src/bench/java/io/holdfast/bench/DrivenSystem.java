@@ -30,12 +30,14 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
 
     /** Selects one of the loads of a connected client. */
     interface LoadSelector {
-        Comparison.Load from(ClientLoads loads) throws IOException;
+        Comparison.Load from(ClientLoads loads) throws IOException, InterruptedException;
     }
 
     static DrivenSystem holdfast(BenchOptions options) {
         return new DrivenSystem(
-                options.holdfast(), "HoldfastDriver", "one Java client with one session; a follower is listed first.");
+                options.holdfast(),
+                "HoldfastDriver",
+                "the Java client, with a session per instance; a follower is listed first.");
     }
 
     private static DrivenSystem peer(Contender server, String driver) {
@@ -74,10 +76,13 @@ record DrivenSystem(Contender server, String driver, String cycle) implements Co
         return server.start(nodes);
     }
 
-    Comparison.Side side(Optional<Duration> sessionTtl, LoadSelector load) {
+    Comparison.Side side(Optional<Duration> sessionTtl, int instances, LoadSelector load) {
         return new Comparison.Side(this, cycle, cluster -> {
-            var client = connect(new Driver.Settings(cluster.endpoints(), sessionTtl));
+            var client = new Fleet();
             try {
+                for (int instance = 0; instance < instances; instance++) {
+                    client.add(connect(new Driver.Settings(cluster.endpoints(), sessionTtl, instance)));
+                }
                 return new DriverLoad(client, load.from(new ClientLoads(client, cluster)));
             } catch (IOException | RuntimeException e) {
                 client.close();

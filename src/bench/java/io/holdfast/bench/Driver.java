@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs operations through the Java client of one system. All threads of a part share one driver.
+ * Runs operations through the Java client of one system. Each driver is one instance of that client.
  *
  * <p>The implementations are in {@code src/bench-drivers}, which only {@code bench/run} compiles, so that the build
  * does not depend on the clients. Each has a constructor that takes the {@link Settings}, and overrides the methods for
@@ -18,8 +18,9 @@ interface Driver extends AutoCloseable {
      * How a driver connects.
      *
      * @param sessionTtl the TTL of sessions, if the system has any; empty for the client's default
+     * @param instance the number of this instance, from 0
      */
-    record Settings(List<Endpoint> nodes, Optional<Duration> sessionTtl) {}
+    record Settings(List<Endpoint> nodes, Optional<Duration> sessionTtl, int instance) {}
 
     /** An exclusive lock, used by one thread. */
     interface Mutex {

@@ -23,14 +23,25 @@ final class QueueFlow {
         void send(long stampNanos) throws IOException;
     }
 
-    /** The size and duration of the load; the warm-up is not counted. */
-    record Load(int clients, int batch, Duration warmup, Duration measure) {}
+    /**
+     * The size and duration of the load; the warm-up is not counted.
+     *
+     * @param perSecond the rate of sends, whose latencies then last from their scheduled time to the consumer; 0 to send
+     *     as fast as possible
+     */
+    record Load(int clients, int batch, Duration warmup, Duration measure, double perSecond) {
+
+        Load(int clients, int batch, Duration warmup, Duration measure) {
+            this(clients, batch, warmup, measure, 0);
+        }
+    }
 
     private final QueueClient.Connector connector;
     private final List<Endpoint> endpoints;
     private final List<Long> pids;
     private final Load load;
     private final String queue = "bench-" + UUID.randomUUID().toString().substring(0, 8);
+    private final AtomicLong nextSendNanos = new AtomicLong();
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong received = new AtomicLong();
     private final AtomicLong through = new AtomicLong();
@@ -108,6 +119,7 @@ final class QueueFlow {
             ways.add(consumed);
             running.add(Thread.ofPlatform().daemon().start(() -> consume(consumer, consumed)));
         }
+        nextSendNanos.set(System.nanoTime());
         for (var producer : producers) {
             var produced = new Tally(from, until);
             sends.add(produced);
@@ -126,7 +138,10 @@ final class QueueFlow {
             throw new IOException(trouble.firstError());
         }
         var latencies = Map.of(
-                ClosedLoop.OperationKind.WRITE, Tally.sum(sends), ClosedLoop.OperationKind.DELIVERY, Tally.sum(ways));
+                ClosedLoop.OperationKind.WRITE,
+                Tally.sum(load.perSecond() == 0 ? sends : ways),
+                ClosedLoop.OperationKind.DELIVERY,
+                Tally.sum(ways));
         return new ClosedLoop.Outcome(
                 latencies, (atEnd - atStart) / copies, load.measure().toNanos() / 1e9, trouble, used);
     }
@@ -142,7 +157,7 @@ final class QueueFlow {
                     TimeUnit.MILLISECONDS.sleep(1);
                     continue;
                 }
-                long began = System.nanoTime();
+                long began = load.perSecond() == 0 ? System.nanoTime() : awaitSchedule();
                 client.send(began);
                 sent.addAndGet(load.batch());
                 tally.cycle(began, System.nanoTime());
@@ -152,6 +167,13 @@ final class QueueFlow {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns when the next send was due, so that a delay of the producers counts as latency. */
+    private long awaitSchedule() throws InterruptedException {
+        long due = nextSendNanos.getAndAdd((long) (1e9 / load.perSecond()));
+        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+        return due;
     }
 
     private void consume(QueueClient client, Tally tally) {

@@ -24,7 +24,7 @@ record RabbitMq() implements Contender {
 
     @Override
     public String cycle() {
-        return "amqp-client, with a connection to each node and a channel for each thread; a quorum queue. A send is "
+        return "amqp-client, with a connection per instance and a channel per thread; a quorum queue. A send is "
                 + "confirmed when a majority has it on disk; an ack is not confirmed.";
     }
 
@@ -70,7 +70,7 @@ record RabbitMq() implements Contender {
     }
 
     private static Driver connect(List<Endpoint> endpoints) throws IOException {
-        return DrivenSystem.RABBITMQ.connect(new Driver.Settings(endpoints, Optional.empty()));
+        return DrivenSystem.RABBITMQ.connect(new Driver.Settings(endpoints, Optional.empty(), 0));
     }
 
     private static List<String> command(Nodes nodes, int node, Endpoint endpoint, int mapperPort) throws IOException {

@@ -19,17 +19,17 @@ record ResultFile(Instant startedAt, BenchOptions options, MachineDescription ma
             Map<Comparison, List<Run>> results,
             Map<String, String> versions,
             Optional<Overhead> overhead,
-            Optional<ColdStart> coldStart)
+            List<ColdStart> coldStarts)
             throws IOException {
         var content = new LinkedHashMap<String, Object>();
         content.put("skipped", skipped);
         results.forEach((comparison, runs) -> {
             var part = content(comparison, runs, versions);
-            content.putAll(options.hasParts() ? Map.of(comparison.name(), part) : part);
+            content.putAll(options.hasParts() || results.size() > 1 ? Map.of(comparison.name(), part) : part);
         });
         overhead.ifPresent(it -> content.put("overhead", it.json()));
-        coldStart.ifPresent(
-                it -> content.put("firstMinute", Map.of("run", run(it.run()), "shareOfWarmRate", it.share())));
+        coldStarts.forEach(
+                it -> content.put(it.cause().jsonName, Map.of("run", run(it.run()), "shareOfWarmRate", it.share())));
         return write(content);
     }
 

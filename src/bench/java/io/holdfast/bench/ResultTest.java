@@ -153,7 +153,7 @@ class ResultTest {
                 Map.of(Comparison.of(options).getFirst(), TWO_ROUNDS),
                 Map.of("etcd", "3.4"),
                 Optional.empty(),
-                Optional.empty());
+                List.of());
 
         JsonNode json = JsonMapper.shared().readTree(Files.readString(written));
         assertThat(written.getParent()).isEqualTo(directory);
@@ -166,11 +166,14 @@ class ResultTest {
 
     @Test
     void theFirstMinuteIsComparedWithWarmRunsOfTheSameClientCount() {
-        assertThat(ColdStart.of(run("holdfast", 0, 16, 500, 0), TWO_ROUNDS).text())
+        assertThat(ColdStart.of(ColdStart.Cause.START, run("holdfast", 0, 16, 500, 0), TWO_ROUNDS)
+                        .text())
                 .contains("at 25% of the warm rate");
-        assertThat(ColdStart.of(run("holdfast", 0, 64, 500, 0), TWO_ROUNDS).share())
+        assertThat(ColdStart.of(ColdStart.Cause.START, run("holdfast", 0, 64, 500, 0), TWO_ROUNDS)
+                        .share())
                 .isNaN();
-        assertThat(ColdStart.of(run("holdfast", 0, 16, 500, 9), TWO_ROUNDS).share())
+        assertThat(ColdStart.of(ColdStart.Cause.START, run("holdfast", 0, 16, 500, 9), TWO_ROUNDS)
+                        .share())
                 .isNaN();
     }
 

@@ -34,7 +34,7 @@ record ZooKeeper() implements Contender {
 
     @Override
     public String cycle() {
-        return "Curator, with a session for each 16 threads but at least one for each server; InterProcessMutex, and "
+        return "Curator, with a session per instance; InterProcessMutex, and "
                 + "a sync with each read. A write is acknowledged when a majority has it on disk.";
     }
 
