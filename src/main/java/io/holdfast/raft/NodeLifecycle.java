@@ -57,14 +57,17 @@ final class NodeLifecycle implements SmartLifecycle {
     }
 
     private void check() {
-        raftNode.clusterMembership().tick();
-        raftNode.stateChangeLogs().forEach(StateChangeLog::tick);
-        if (hasEnded()) {
-            checks.finish();
-            return;
+        try {
+            raftNode.clusterMembership().tick();
+            raftNode.stateChangeLogs().forEach(StateChangeLog::tick);
+        } finally {
+            // A stopped Raft server can make any other check fail, which must not prevent the exit.
+            if (hasEnded()) {
+                checks.finish();
+            }
         }
         long now = System.nanoTime() / 1_000_000;
-        if (raftNode.ratisServer() == null) {
+        if (!checks.isRunning() || raftNode.ratisServer() == null) {
             return;
         }
         raftNode.verifier().tick();

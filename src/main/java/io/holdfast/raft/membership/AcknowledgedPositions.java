@@ -99,6 +99,7 @@ public final class AcknowledgedPositions {
     /** The term of a committed entry; 0 if unknown. */
     private static long termAt(RaftServer.@Nullable Division here, long index) {
         if (here == null
+                || here.getInfo().getLifeCycleState().isClosingOrClosed()
                 || index < 0
                 || index > here.getRaftLog().getLastCommittedIndex()
                 || index <= here.getRaftLog().getSnapshotIndex()) {
