@@ -54,6 +54,11 @@ public interface DataGroup {
         return submit(request);
     }
 
+    /** Like {@link #submit(Request)}, but never predicts the result, so that requests in flight are applied first. */
+    default DataGroupReply submitToLog(Request request) {
+        return submit(request);
+    }
+
     /** Reads linearizably, from this node's copy if it has one, otherwise from the leader's. */
     <A extends RemoteQueryResult> A ask(RemoteQuery<A> remoteQuery);
 

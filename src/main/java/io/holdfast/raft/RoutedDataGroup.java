@@ -79,12 +79,17 @@ final class RoutedDataGroup implements DataGroup {
 
     @Override
     public DataGroupReply submit(Request request, Payload note) {
-        return submit(request, note, context.leaderCalls());
+        return submit(request, note, context.leaderCalls(), false);
+    }
+
+    @Override
+    public DataGroupReply submitToLog(Request request) {
+        return submit(request, Payload.NONE, context.leaderCalls(), true);
     }
 
     @Override
     public DataGroupReply submitOwn(Request request) {
-        return submit(request, Payload.NONE, context.leaderCalls().own());
+        return submit(request, Payload.NONE, context.leaderCalls().own(), false);
     }
 
     /**
@@ -95,14 +100,14 @@ final class RoutedDataGroup implements DataGroup {
     @Nullable
     ClusterNode commitNoOp() {
         var call = new LeaderRequest(context, context.properties().requestTimeout());
-        call.run(proposal(new Request(null, 0, null, new AdvanceSequence(0)), Payload.NONE, true));
+        call.run(proposal(new Request(null, 0, null, new AdvanceSequence(0)), Payload.NONE, true, false));
         return call.responder();
     }
 
-    private DataGroupReply submit(Request request, Payload note, LeaderCalls leaderCalls) {
+    private DataGroupReply submit(Request request, Payload note, LeaderCalls leaderCalls, boolean mustLog) {
         var call =
                 new LeaderRequest(context.by(leaderCalls), context.properties().requestTimeout());
-        var reply = call.run(proposal(request, note, request.key() != null));
+        var reply = call.run(proposal(request, note, request.key() != null, mustLog));
         if (call.isUncertain() && !reply.replayed() && request.isRepeatedAfter(reply.result())) {
             // The rejection was not stored, so it does not stop a delayed attempt.
             throw new OutcomeUnknownException("an attempt was not confirmed, and its repetition was rejected for now");
@@ -110,13 +115,14 @@ final class RoutedDataGroup implements DataGroup {
         return reply;
     }
 
-    private LeaderRequest.Task<DataGroupReply> proposal(Request request, Payload note, boolean isRepeatable) {
+    private LeaderRequest.Task<DataGroupReply> proposal(
+            Request request, Payload note, boolean isRepeatable, boolean mustLog) {
         var bytes = codec.encodeRequest(request);
         return new LeaderRequest.Task<>(
                 isRepeatable,
                 bytes.length + note.bytes().length,
-                (group, repeated) -> new ReplicaExecution(group).execute(request, bytes, note, repeated),
-                repeated -> new PeerRequest.Propose(name(), new Payload(bytes), repeated, note),
+                (group, repeated) -> new ReplicaExecution(group).execute(request, bytes, note, repeated || mustLog),
+                repeated -> new PeerRequest.Propose(name(), new Payload(bytes), repeated || mustLog, note),
                 RoutedDataGroup::replyIn);
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
@@ -79,15 +80,25 @@ public final class MessageReceiver {
             return receivedMessages.size() >= receiveOptions.max() || bytes >= QueueLimits.SEND_BYTES_MAX;
         }
 
-        /** Receives from one shard after the other until the request is full. */
-        private void fill(List<Shard> from) {
+        /** Receives from one shard after the other, until the request is full or has the allowed number of messages. */
+        private void fill(List<Shard> from, long allowance) {
+            fill(from, allowance, DataGroup::submit);
+        }
+
+        /** Receives messages whose send has not been applied yet, so that the shard still looks empty. */
+        private void fillThroughLog(List<Shard> from) {
+            fill(from, WaitLine.UNLIMITED, DataGroup::submitToLog);
+        }
+
+        private void fill(List<Shard> from, long allowance, ShardRouter.Submitter submitter) {
             failure = null;
+            int max = (int) Math.min(receiveOptions.max(), allowance);
             for (var shard : from) {
-                if (isFull()) {
+                if (isFull() || receivedMessages.size() >= max) {
                     return;
                 }
                 try {
-                    add(take(shard, receiveOptions.max() - receivedMessages.size()));
+                    add(take(shard, max - receivedMessages.size(), submitter));
                 } catch (ClusterException e) {
                     failure = e;
                 } catch (ProblemException e) {
@@ -109,7 +120,8 @@ public final class MessageReceiver {
                 int found = deliveries.stream()
                         .mapToInt(one -> one.messages().size())
                         .sum();
-                notingFailure(() -> deliveries.add(take(shard, Math.max(1, receiveOptions.max() - found))));
+                notingFailure(() ->
+                        deliveries.add(take(shard, Math.max(1, receiveOptions.max() - found), DataGroup::submit)));
             }
             deliveries.sort(Comparator.comparing(Delivery::replayed).reversed());
             for (var delivery : deliveries) {
@@ -133,11 +145,12 @@ public final class MessageReceiver {
          * Receives from one shard. The idempotency keys of stored results are numbered without gaps, so that a retry finds
          * them all. An empty result that was replayed is not final, so the shard is asked again.
          */
-        private Delivery take(Shard shard, int max) {
+        private Delivery take(Shard shard, int max, ShardRouter.Submitter submitter) {
             while (true) {
                 int number = stored.getOrDefault(shard, 0) + 1;
                 var command = command(shard, receiveOptions, max, QueueLimits.SEND_BYTES_MAX - bytes, mutation);
-                var reply = shardRouter.submit(queue, mutation, "r" + shard.number() + "." + number, command);
+                var reply =
+                        shardRouter.submit(queue, mutation, "r" + shard.number() + "." + number, command, submitter);
                 if (reply.replayed()
                         || (reply.sequence() != 0 && !reply.result().isTemporary())) {
                     stored.put(shard, number);
@@ -192,19 +205,32 @@ public final class MessageReceiver {
         mutation.check();
         shardRouter.announceLeader(queue, mutation);
         var received = new Collected(queue, receiveOptions, mutation);
-        var from = receiveOptions.shard() == null
-                ? ShardRouter.of(queue)
-                : List.of(ShardRouter.of(queue, receiveOptions.shard()));
+        var groups = groups(queue, receiveOptions);
+        var from = List.copyOf(groups.keySet());
         if (receiveOptions.isRetry()) {
             received.recover(order(queue, from, false));
             return received.result();
         }
         boolean there = receiveOptions.waitMillis() == 0
-                || await(received, from, TimeUnit.MILLISECONDS.toNanos(receiveOptions.waitMillis()));
+                || await(received, groups, TimeUnit.MILLISECONDS.toNanos(receiveOptions.waitMillis()));
         if (there && received.receivedMessages.isEmpty()) {
-            received.fill(order(queue, from, false));
+            waiters.yieldToWaiters(queue.queue(), groups, receiveOptions.max());
+            received.fill(order(queue, from, false), WaitLine.UNLIMITED);
         }
         return received.result();
+    }
+
+    /** Whether a receive with these options could take a message that is due to a waiting one. */
+    boolean wouldOvertake(QueueDefinition queue, ReceiveOptions receiveOptions) {
+        return waiters.allowance(queue.queue(), groups(queue, receiveOptions)) < receiveOptions.max();
+    }
+
+    /** The shards to receive from, and their data groups. */
+    private Map<Shard, DataGroup> groups(QueueDefinition queue, ReceiveOptions receiveOptions) {
+        var shards = receiveOptions.shard() == null
+                ? ShardRouter.of(queue)
+                : List.of(ShardRouter.of(queue, receiveOptions.shard()));
+        return shards.stream().collect(Collectors.toMap(shard -> shard, shard -> shardRouter.groupOf(queue, shard)));
     }
 
     /** @throws ProblemException if a node of the cluster does not support the options */
@@ -215,25 +241,29 @@ public final class MessageReceiver {
     }
 
     /** Waits until a message was received or the timeout expires. Returns whether the client is still connected. */
-    private boolean await(Collected received, List<Shard> from, long nanos) {
+    private boolean await(Collected received, Map<Shard, DataGroup> groups, long nanos) {
         long end = System.nanoTime() + nanos;
-        received.fill(withMessages(received.queue, from));
+        var from = List.copyOf(groups.keySet());
+        received.fill(withMessages(received.queue, from), waiters.allowance(received.queue.queue(), groups));
         if (!received.receivedMessages.isEmpty()) {
             return true;
         }
-        var groups = from.stream()
-                .collect(Collectors.toMap(shard -> shard, shard -> shardRouter.groupOf(received.queue, shard)));
         try (var waiter = waiters.enter(received.queue.queue(), groups)) {
-            received.fill(withMessages(received.queue, from));
-            for (long left = nanos; received.receivedMessages.isEmpty() && left > 0; left = end - System.nanoTime()) {
-                waiter.await(Math.min(left, PROBE_NANOS));
+            boolean isInvited = false;
+            while (!waiters.isClosed()) {
+                if (isInvited) {
+                    received.fillThroughLog(from);
+                } else {
+                    received.fill(withMessages(received.queue, from), waiter.allowance());
+                }
+                long left = end - System.nanoTime();
+                if (!received.receivedMessages.isEmpty() || left <= 0) {
+                    break;
+                }
+                isInvited = waiter.await(Math.min(left, PROBE_NANOS));
                 if (!received.mutation.isClientThere()) {
                     return false;
                 }
-                if (waiters.isClosed()) {
-                    return true;
-                }
-                received.fill(withMessages(received.queue, from));
             }
         }
         return true;
@@ -253,7 +283,7 @@ public final class MessageReceiver {
         var remote = new ArrayList<Candidate>();
         var empty = new ArrayList<Candidate>();
         for (var shard : from) {
-            long claimable = shardRouter.localAvailability(queue, shard);
+            long claimable = ShardRouter.localAvailability(shardRouter.groupOf(queue, shard), shard);
             boolean leads = shardRouter.groupOf(queue, shard).leads();
             var candidate = new Candidate(shard, claimable);
             if (claimable == 0) {

@@ -53,9 +53,11 @@ public final class MessageSender {
             @Nullable ClusterException failure) {}
 
     private final ShardRouter shardRouter;
+    private final ReceiveWaiters waiters;
     private final int bodyMax;
 
-    MessageSender(ShardRouter shardRouter, QueueProperties properties) {
+    MessageSender(ShardRouter shardRouter, ReceiveWaiters waiters, QueueProperties properties) {
+        this.waiters = waiters;
         this.shardRouter = shardRouter;
         bodyMax = (int) properties.bodyMax().toBytes();
     }
@@ -75,7 +77,7 @@ public final class MessageSender {
         }
         var shard = ShardRouter.of(queue, route(outgoingMessage, mutation.key(), 0));
         var trace = MessageTraceContext.of(mutation, shardBytesMax(queue));
-        var dataGroupReply = shardRouter.submit(queue, mutation, "", new Send(shard, trace.addTo(List.of(newMessage))));
+        var dataGroupReply = submit(queue, mutation, "", new Send(shard, trace.addTo(List.of(newMessage))));
         if (dataGroupReply.replayed()) {
             mutation.replayed();
         }
@@ -165,10 +167,18 @@ public final class MessageSender {
         try {
             var name = Integer.toString(part.shard().number());
             var send = new Send(part.shard(), trace.addTo(part.messages()), shardRouter.hasOrderedBatches());
-            return new PartReply(part, shardRouter.submit(queue, mutation, name, send), null);
+            return new PartReply(part, submit(queue, mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);
         }
+    }
+
+    private DataGroupReply submit(QueueDefinition queue, DataGroupMutation mutation, String part, Send send) {
+        long immediate = send.messages().stream()
+                .filter(message -> message.delayMillis() <= 0)
+                .count();
+        waiters.invite(send.shard(), shardRouter.groupOf(queue, send.shard()), immediate);
+        return shardRouter.submit(queue, mutation, part, send);
     }
 
     private static void note(QueueDefinition queue, PartReply reply, @Nullable SendResult[] results) {

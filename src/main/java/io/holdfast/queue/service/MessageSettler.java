@@ -97,7 +97,7 @@ public final class MessageSettler {
 
     /**
      * Settles messages, and receives the next ones if requested: from the shard with the most receipts in the same log
-     * entry, or like any other receive if that returns none.
+     * entry, or like any other receive if that returns none or other receives are waiting.
      */
     public Settlements settle(
             QueueDefinition queue,
@@ -111,9 +111,11 @@ public final class MessageSettler {
         mutation.check();
         shardRouter.announceLeader(queue, mutation);
         var parts = parts(queue, decisions);
-        var receivingPart = receiveOptions == null ? null : receivingPart(parts, receiveOptions);
-        var replies = shardRouter.each(
-                parts, part -> settle(part, part.equals(receivingPart) ? receiveOptions : null, mutation));
+        var receivingPart = receiveOptions == null || messageReceiver.wouldOvertake(queue, receiveOptions)
+                ? null
+                : receivingPart(parts, receiveOptions);
+        var replies =
+                shardRouter.each(parts, part -> settle(part, receiveOptions, part.equals(receivingPart), mutation));
         var failed = replies.stream().map(PartReply::failure).toList();
         if (!failed.isEmpty() && failed.stream().allMatch(failure -> failure != null)) {
             throw failed.getFirst();
@@ -176,9 +178,11 @@ public final class MessageSettler {
                 .orElse(null);
     }
 
-    private PartReply settle(Part part, @Nullable ReceiveOptions receiveOptions, DataGroupMutation mutation) {
+    /** @param receives whether to receive in the same command; an earlier attempt may have done so in any case */
+    private PartReply settle(
+            Part part, @Nullable ReceiveOptions receiveOptions, boolean receives, DataGroupMutation mutation) {
         var settle = new Settle(part.shard(), part.settlements());
-        QueueCommand command = receiveOptions == null
+        QueueCommand command = receiveOptions == null || !receives
                 ? settle
                 : new SettleAndReceive(
                         settle,

@@ -13,15 +13,13 @@ import io.holdfast.queue.QueueQueryResult.Availability;
 import io.holdfast.queue.Shard;
 import io.holdfast.web.ProblemException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The receives that wait on this node for a message, in memory and in first-come, first-served order. While receives
@@ -58,90 +56,49 @@ public final class ReceiveWaiters implements UsageSource {
 
     private final int waitersMax;
     private final Timeouts timeouts = new Timeouts();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<WaitKey, WaitQueue> waitQueues = new HashMap<>();
-    private long tickets;
+    private final Map<WaitKey, WaitQueue> waitQueues = new ConcurrentHashMap<>();
     private int count;
-    private boolean closed;
+    private volatile boolean closed;
 
     ReceiveWaiters(int waitersMax) {
-
         this.waitersMax = waitersMax;
     }
 
-    /** The waiters for the same shards, in the order of their arrival. */
-    private static final class WaitQueue {
-        private final TreeMap<Long, Waiter> sleeping = new TreeMap<>();
+    /** The waiters for the same shards, and what is known about those. */
+    private final class WaitQueue {
+
+        private final Map<Shard, DataGroup> shards;
+        private final WaitLine line = new WaitLine(this::available, timeouts);
         private final Set<Shard> watched = new HashSet<>();
-        private int checking;
-        /** Whether a message arrived while a waiter was checking the shards, so that the waiter may have missed it. */
-        private boolean missed;
-    }
 
-    /** A waiting receive. No message is missed between its creation and {@link #close}. */
-    final class Waiter implements AutoCloseable {
+        /** The latest number of messages that the leader reported, for shards without a local replica. */
+        private final Map<Shard, Long> reported = new ConcurrentHashMap<>();
 
-        private final long ticket;
-        private final WaitQueue waitQueue;
-        private CompletableFuture<Boolean> woken = new CompletableFuture<>();
-        private boolean checking = true;
-
-        private Waiter(long ticket, WaitQueue waitQueue) {
-            this.ticket = ticket;
-            this.waitQueue = waitQueue;
-            waitQueue.checking++;
+        WaitQueue(Map<Shard, DataGroup> shards) {
+            this.shards = shards;
         }
 
-        /** Waits until there may be a message, the timeout expires, or the node stops. */
-        void await(long nanos) {
-            var signal = sleep();
-            try {
-                var unused = timeouts.await(signal, nanos);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            } finally {
-                wakeUp();
+        private long available() {
+            long sum = 0;
+            for (var shard : shards.entrySet()) {
+                long local = ShardRouter.localAvailability(shard.getValue(), shard.getKey());
+                sum += local < 0 ? reported.getOrDefault(shard.getKey(), 0L) : local;
             }
+            return sum;
         }
 
-        /** Marks the waiter as sleeping after it found no message; returns the future that wakes it. */
-        private CompletableFuture<Boolean> sleep() {
-            lock.lock();
+        /** Queries a shard: linearizably if required or if there is no local replica. */
+        private Availability query(DataGroup group, Shard shard, boolean isLinearizable) {
+            var query = new QueueQuery.CheckAvailability(shard);
+            Availability seen;
             try {
-                woken = closed ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
-                checking = false;
-                waitQueue.checking--;
-                waitQueue.sleeping.put(ticket, this);
-                recheckMissed(waitQueue);
-                return woken;
-            } finally {
-                lock.unlock();
+                var local = isLinearizable ? null : group.askLocal(query);
+                seen = local == null ? group.ask(query) : local;
+            } catch (ClusterException _) {
+                seen = NOTHING;
             }
-        }
-
-        private void wakeUp() {
-            lock.lock();
-            try {
-                if (!checking) {
-                    waitQueue.sleeping.remove(ticket);
-                    checking = true;
-                    waitQueue.checking++;
-                }
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        @Override
-        public void close() {
-            lock.lock();
-            try {
-                waitQueue.checking--;
-                count--;
-                recheckMissed(waitQueue);
-            } finally {
-                lock.unlock();
-            }
+            reported.put(shard, seen.claimable());
+            return seen;
         }
     }
 
@@ -150,23 +107,45 @@ public final class ReceiveWaiters implements UsageSource {
      *
      * @throws ProblemException if the limit of waiters is reached
      */
-    Waiter enter(QueueName queue, Map<Shard, DataGroup> shards) {
-        lock.lock();
-        try {
-            if (count >= waitersMax) {
-                throw new ProblemException(QueueProblems.waitersExhausted(waitersMax));
+    synchronized WaitLine.Waiter enter(QueueName queue, Map<Shard, DataGroup> shards) {
+        if (count >= waitersMax) {
+            throw new ProblemException(QueueProblems.waitersExhausted(waitersMax));
+        }
+        count++;
+        var key = new WaitKey(queue, shards);
+        var waitQueue = waitQueues.computeIfAbsent(key, _ -> new WaitQueue(shards));
+        for (var shard : shards.keySet()) {
+            if (!closed && waitQueue.watched.add(shard)) {
+                Thread.ofVirtual().name("queue-watch-" + shard).start(() -> watch(key, waitQueue, shard));
             }
-            count++;
-            var key = new WaitKey(queue, shards);
-            var waitQueue = waitQueues.computeIfAbsent(key, _ -> new WaitQueue());
-            for (var shard : shards.keySet()) {
-                if (!closed && waitQueue.watched.add(shard)) {
-                    Thread.ofVirtual().name("queue-watch-" + shard).start(() -> watch(key, waitQueue, shard));
-                }
-            }
-            return new Waiter(++tickets, waitQueue);
-        } finally {
-            lock.unlock();
+        }
+        return waitQueue.line.enter(this::leave);
+    }
+
+    private synchronized void leave() {
+        count--;
+    }
+
+    /** The number of messages that a new receive may take without overtaking a waiter. */
+    long allowance(QueueName queue, Map<Shard, DataGroup> shards) {
+        var waitQueue = waitQueues.get(new WaitKey(queue, shards));
+        return waitQueue == null ? WaitLine.UNLIMITED : waitQueue.line.allowance();
+    }
+
+    /** Lets the waiters take the messages that were sent before this call, unless enough remain for the caller. */
+    void yieldToWaiters(QueueName queue, Map<Shard, DataGroup> shards, int wanted) {
+        var waitQueue = waitQueues.get(new WaitKey(queue, shards));
+        if (waitQueue != null && waitQueue.line.allowance() < wanted) {
+            shards.forEach((shard, group) -> waitQueue.query(group, shard, !group.leads() && group.leader() != null));
+            waitQueue.line.yieldToWaiters();
+        }
+    }
+
+    /** {@linkplain WaitLine#invite Invites} the waiters for this shard alone, if this node leads it. */
+    void invite(Shard shard, DataGroup group, long messages) {
+        var waitQueue = waitQueues.get(new WaitKey(shard.queue(), Map.of(shard, group)));
+        if (waitQueue != null && group.leads()) {
+            waitQueue.line.invite(messages);
         }
     }
 
@@ -208,110 +187,41 @@ public final class ReceiveWaiters implements UsageSource {
      * Whether the watcher has to continue. It outlives the last waiter for a moment, because most consumers receive
      * again.
      */
-    private boolean isWatcherNeeded(WaitKey key, WaitQueue waitQueue, Shard shard, boolean heard) {
-        lock.lock();
-        try {
-            if (!closed && (heard || !waitQueue.sleeping.isEmpty() || waitQueue.checking > 0)) {
-                return true;
-            }
-            waitQueue.watched.remove(shard);
-            if (waitQueue.watched.isEmpty()) {
-                waitQueues.remove(key, waitQueue);
-            }
-            return false;
-        } finally {
-            lock.unlock();
+    private synchronized boolean isWatcherNeeded(WaitKey key, WaitQueue waitQueue, Shard shard, boolean heard) {
+        if (!closed && (heard || waitQueue.line.size() > 0)) {
+            return true;
         }
+        waitQueue.watched.remove(shard);
+        if (waitQueue.watched.isEmpty()) {
+            waitQueues.remove(key, waitQueue);
+        }
+        return false;
     }
 
-    /** Wakes as many waiters as there are messages. */
-    private Availability check(WaitQueue waitQueue, DataGroup group, Shard shard) throws InterruptedException {
-        if (!isNeeded(waitQueue)) {
+    /** Wakes as many waiters as there are messages. Without a replica, it asks the leader once for all of them. */
+    private static Availability check(WaitQueue waitQueue, DataGroup group, Shard shard) throws InterruptedException {
+        if (waitQueue.line.size() == 0) {
             return NOTHING;
         }
-        var ready = ready(group, shard);
+        var ready = waitQueue.query(group, shard, false);
         if (ready.claimable() > 0 && !group.leads()) {
             Thread.sleep(ThreadLocalRandom.current().nextInt(LEADER_FIRST_MILLIS_MIN, LEADER_FIRST_MILLIS_MAX));
-            ready = ready(group, shard);
+            ready = waitQueue.query(group, shard, false);
         }
         if (ready.claimable() > 0) {
-            wake(waitQueue, ready.claimable());
+            waitQueue.line.wake();
         }
         return ready;
     }
 
-    private boolean isNeeded(WaitQueue waitQueue) {
-        lock.lock();
-        try {
-            return !waitQueue.sleeping.isEmpty() || waitQueue.checking > 0;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
-     * The number of messages that can be received, according to the local replica. Without a replica, the watcher asks
-     * the leader once for all waiters, each of which would otherwise ask for every shard.
-     */
-    private static Availability ready(DataGroup group, Shard shard) {
-        try {
-            var localAvailability = new QueueQuery.CheckAvailability(shard);
-            var seen = group.askLocal(localAvailability);
-            return seen == null ? group.ask(localAvailability) : seen;
-        } catch (ClusterException _) {
-            return NOTHING;
-        }
-    }
-
-    /**
-     * Wakes waiters until there is one active waiter per message. Waiters that are already checking the shards count
-     * as active.
-     */
-    private void wake(WaitQueue waitQueue, long ready) {
-        lock.lock();
-        try {
-            waitQueue.missed |= waitQueue.checking > 0;
-            for (long missing = ready - waitQueue.checking; missing > 0 && !waitQueue.sleeping.isEmpty(); missing--) {
-                signal(waitQueue);
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Wakes the first sleeping waiter if another one may have missed a message because it checked too early. */
-    private static void recheckMissed(WaitQueue waitQueue) {
-        if (waitQueue.missed && !waitQueue.sleeping.isEmpty()) {
-            waitQueue.missed = false;
-            signal(waitQueue);
-        }
-    }
-
-    private static void signal(WaitQueue waitQueue) {
-        var first = waitQueue.sleeping.pollFirstEntry().getValue();
-        first.checking = true;
-        waitQueue.checking++;
-        first.woken.complete(true);
-    }
-
     /** Whether the node is stopping. */
     boolean isClosed() {
-        lock.lock();
-        try {
-            return closed || Thread.currentThread().isInterrupted();
-        } finally {
-            lock.unlock();
-        }
+        return closed || Thread.currentThread().isInterrupted();
     }
 
     /** Number of waiters, whether they sleep or check the shards. */
-    public int count() {
-        lock.lock();
-        try {
-            return count;
-        } finally {
-            lock.unlock();
-        }
+    public synchronized int count() {
+        return count;
     }
 
     @Override
@@ -321,50 +231,21 @@ public final class ReceiveWaiters implements UsageSource {
 
     /** Number of sleeping waiters. */
     public int sleeping() {
-        lock.lock();
-        try {
-            return waitQueues.values().stream()
-                    .mapToInt(waitQueue -> waitQueue.sleeping.size())
-                    .sum();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Whether a waiter of the queue may have missed a message. */
-    boolean hasMissed(QueueName queue) {
-        lock.lock();
-        try {
-            return waitQueues.entrySet().stream()
-                    .anyMatch(each -> each.getKey().queue().equals(queue) && each.getValue().missed);
-        } finally {
-            lock.unlock();
-        }
+        return waitQueues.values().stream()
+                .mapToInt(waitQueue -> waitQueue.line.sleeping())
+                .sum();
     }
 
     /** Number of waiters on this node by queue. */
     public Map<QueueName, Integer> waiting() {
-        lock.lock();
-        try {
-            var counts = new TreeMap<QueueName, Integer>();
-            waitQueues.forEach((key, waitQueue) ->
-                    counts.merge(key.queue(), waitQueue.sleeping.size() + waitQueue.checking, Integer::sum));
-            return counts;
-        } finally {
-            lock.unlock();
-        }
+        var counts = new TreeMap<QueueName, Integer>();
+        waitQueues.forEach((key, waitQueue) -> counts.merge(key.queue(), waitQueue.line.size(), Integer::sum));
+        return counts;
     }
 
     /** Ends all waits, because the node is stopping. */
-    public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            waitQueues
-                    .values()
-                    .forEach(waitQueue -> waitQueue.sleeping.values().forEach(waiter -> waiter.woken.complete(true)));
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void close() {
+        closed = true;
+        waitQueues.values().forEach(waitQueue -> waitQueue.line.wake(WaitLine.UNLIMITED));
     }
 }

@@ -41,6 +41,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ShardRouter {
 
+    /** One of the ways to submit a request to a group. */
+    interface Submitter {
+        DataGroupReply submit(DataGroup group, Request request);
+    }
+
     private final CoordinationGroup coordinationGroup;
     private final DataGroups groups;
     private final @Nullable SlotTable table;
@@ -190,9 +195,9 @@ public final class ShardRouter {
      * Number of messages that can be received from the shard, according to the local replica; negative if this node
      * has no replica.
      */
-    long localAvailability(QueueDefinition queue, Shard shard) {
+    static long localAvailability(DataGroup group, Shard shard) {
         try {
-            var seen = groupOf(queue, shard).askLocal(new QueueQuery.CheckAvailability(shard));
+            var seen = group.askLocal(new QueueQuery.CheckAvailability(shard));
             return seen == null ? -1 : seen.claimable();
         } catch (ClusterException _) {
             return -1;
@@ -206,8 +211,14 @@ public final class ShardRouter {
      * @param part the part of the request; see {@link DataGroupMutation#submit}
      */
     public DataGroupReply submit(QueueDefinition queue, DataGroupMutation mutation, String part, QueueCommand command) {
+        return submit(queue, mutation, part, command, DataGroup::submit);
+    }
+
+    DataGroupReply submit(
+            QueueDefinition queue, DataGroupMutation mutation, String part, QueueCommand command, Submitter submitter) {
         var shard = command.shard();
-        var dataGroupReply = mutation.submit(groupOf(queue, shard), part, command);
+        var known = groupOf(queue, shard);
+        var dataGroupReply = mutation.submit(known.name(), request -> submitter.submit(known, request), part, command);
         if (!isUnknownShard(dataGroupReply)) {
             return dataGroupReply;
         }

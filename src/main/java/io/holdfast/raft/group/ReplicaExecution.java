@@ -24,10 +24,10 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
      *
      * @param bytes the request as it is encoded in the log
      * @param note for the group's gate; empty if there is none
-     * @param repeated whether an earlier attempt may be in flight: a result predicted without it may be wrong
+     * @param mustLog whether the result may depend on a request in flight, such as an earlier attempt
      */
-    public DataGroupReply execute(Request request, byte[] bytes, Payload note, boolean repeated) {
-        var predicted = repeated ? null : answerWithoutLog(request);
+    public DataGroupReply execute(Request request, byte[] bytes, Payload note, boolean mustLog) {
+        var predicted = mustLog ? null : answerWithoutLog(request);
         if (predicted != null) {
             return new DataGroupReply(predicted, 0, false, null);
         }

@@ -34,7 +34,8 @@ class MessageSenderTest {
 
         try (var parallelCalls = new ParallelCalls()) {
             var router = new ShardRouter(node.group(), groups, parallelCalls, () -> FeatureBound.CURRENT);
-            var sender = new MessageSender(router, new QueueProperties(DataSize.ofKilobytes(256), 1));
+            var sender =
+                    new MessageSender(router, new ReceiveWaiters(1), new QueueProperties(DataSize.ofKilobytes(256), 1));
 
             assertThatThrownBy(() -> sender.send(router.queue("jobs"), message, mock(DataGroupMutation.class)))
                     .isInstanceOfSatisfying(

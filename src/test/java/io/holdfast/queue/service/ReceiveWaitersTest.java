@@ -59,12 +59,12 @@ class ReceiveWaitersTest {
         }
     }
 
-    private ReceiveWaiters.Waiter enter() {
+    private WaitLine.Waiter enter() {
         return room.enter(JOBS, Map.of(SHARD, groups.group(0)));
     }
 
     /** How long the waiter slept, in milliseconds. */
-    private static CompletableFuture<Long> asleep(ReceiveWaiters.Waiter waiter) {
+    private static CompletableFuture<Long> asleep(WaitLine.Waiter waiter) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     long start = System.nanoTime();
@@ -146,10 +146,10 @@ class ReceiveWaitersTest {
 
             // The first waiter is checking the queue, and may have just missed this message.
             send(1);
-            awaitMissed();
             var one = asleep(first);
 
-            assertThat(CompletableFuture.anyOf(one, other).join()).isNotNull();
+            assertThat(one.join()).isLessThan(10_000);
+            assertThat(other).isNotDone();
         }
     }
 
@@ -185,9 +185,5 @@ class ReceiveWaitersTest {
 
     private void awaitSleepers(int count) {
         Eventually.until(() -> room.sleeping() == count);
-    }
-
-    private void awaitMissed() {
-        Eventually.until(() -> room.hasMissed(JOBS));
     }
 }

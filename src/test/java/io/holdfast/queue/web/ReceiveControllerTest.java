@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -96,9 +97,7 @@ class ReceiveControllerTest {
         return answer;
     }
 
-    /**
-     * Starts a receive and waits until it sleeps: before that, it may find a message that belongs to an earlier waiter.
-     */
+    /** Starts a receive and waits until it sleeps. */
     private CompletableFuture<Http.Answer> sleeping(String body) {
         var answer = receiving(body);
         Eventually.until(() -> room.sleeping() == room.count() || answer.isDone());
@@ -126,6 +125,30 @@ class ReceiveControllerTest {
         assertThat(receive("{\"max\": 3}").json().path("messages").size()).isEqualTo(3);
         assertThat(receive("{\"max\": 3}").json().path("messages").size()).isEqualTo(2);
         assertThat(receive("{\"max\": 3}").status()).isEqualTo(204);
+    }
+
+    /** A follower wakes its waiters after a delay, during which the later receive arrives. */
+    @ParameterizedTest
+    @CsvSource({"false, 0s", "false, 20ms", "true, 0s", "true, 20ms"})
+    void aLaterReceiveDoesNotOvertakeAWaitingOne(boolean settles, String wait) {
+        IntStream.range(0, groups.count()).forEach(i -> groups.group(i).lead(false));
+        var options = "{\"wait\": \"" + wait + "\"}";
+        send(1);
+        var held = receive("{}");
+        for (int round = 0; round < 10; round++) {
+            var waiting = sleeping("{\"wait\": \"20s\"}");
+            send(1);
+
+            var later = settles
+                    ? http.post(
+                            queue + "/settle", "{\"acks\": [\"" + receipt(held) + "\"], \"receive\": " + options + "}")
+                    : receive(options);
+
+            assertThat(later.status()).isEqualTo(settles ? 200 : 204);
+            assertThat(later.text()).doesNotContain("\"body\"");
+            held = waiting.join();
+            assertThat(held.text()).contains("\"body\"");
+        }
     }
 
     @Test
