@@ -1,6 +1,8 @@
 package io.holdfast.lock.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.holdfast.cluster.ClusterException;
+import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.lock.web.LockBatchResults.BatchView;
 import io.holdfast.web.Api;
 import io.holdfast.web.routing.CoordinationMutation;
@@ -33,11 +35,12 @@ class LockBatchController {
     @PostMapping(path = "/batch", consumes = MediaType.APPLICATION_JSON_VALUE)
     @Operation(operationId = "batchLocks", summary = "Acquire, release and cancel in one request", description = """
             The operations are independent: each has its own result, access check and idempotency key, and one that \
-            fails does not affect the others. The request is never held. An acquisition needs a `session`; if it has \
-            to wait, it returns a ticket, and the session's event feed announces the grant. That grant needs no claim, \
+            fails does not affect the others. An acquisition needs a `session`; if it has to wait longer than \
+            `poll`, it returns a ticket, and the session's event feed announces the grant. That grant needs no claim, \
             so a client that stops waiting must cancel its ticket.""")
     BatchView batch(@RequestBody LockBatchRequest body, CoordinationMutation mutation) {
         long startNanos = System.nanoTime();
+        var timeout = body.pollTimeout();
         var caller = mutation.caller();
         var batch = mutation.batch();
         for (var operation : body.checked()) {
@@ -48,8 +51,14 @@ class LockBatchController {
                     CANONICAL.writeValueAsBytes(operation),
                     () -> operation.parse(caller));
         }
-        var view = results.of(batch.submit(), startNanos);
-        batch.audit();
-        return view;
+        var items = batch.submit();
+        try {
+            results.await(items, timeout);
+            return results.of(items, startNanos);
+        } catch (ClusterException e) {
+            throw new OutcomeUnknownException("the results of the operations could not be read: " + e.getMessage());
+        } finally {
+            batch.audit();
+        }
     }
 }

@@ -7,10 +7,12 @@ import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.web.LockRequests.ReleaseLockRequest;
 import io.holdfast.web.Caller;
+import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,17 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "LockBatchRequest")
 record LockBatchRequest(
         @Schema(description = "1 to 256 operations, which are applied in this order", requiredMode = REQUIRED) @Nullable
-        List<OperationRequest> operations)
+        List<OperationRequest> operations,
+
+        @Schema(description = "How long to hold the request while an acquisition waits: 0s (the default) to 1s")
+        @Nullable
+        String poll)
         implements JsonInput.Itemized {
 
     static final int OPERATIONS_MAX = 256;
+
+    /** Short enough for the ordinary timeout of a forwarded request. Longer waits use the event feed. */
+    private static final Duration POLL_MAX = Duration.ofSeconds(1);
 
     /** Names are cut to this length in the audit trail, because invalid ones are recorded too. */
     private static final int AUDITED_LENGTH_MAX = 255;
@@ -104,5 +113,9 @@ record LockBatchRequest(
                     "a batch must have 1 to " + OPERATIONS_MAX + " operations, but has " + all.size());
         }
         return all;
+    }
+
+    Duration pollTimeout() {
+        return poll == null ? Duration.ZERO : Duration.ofMillis(Durations.millis("poll", poll, POLL_MAX));
     }
 }

@@ -4,10 +4,12 @@ import static io.holdfast.lock.LockPrimitive.LOCKS;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.StateReader;
 import io.holdfast.core.TicketId;
 import io.holdfast.lock.LockCommand.Acquire;
 import io.holdfast.lock.LockCommand.Cancel;
 import io.holdfast.lock.LockCommand.Release;
+import io.holdfast.lock.LockMachine;
 import io.holdfast.lock.LockResult;
 import io.holdfast.lock.LockResult.Busy;
 import io.holdfast.lock.LockResult.Cancelled;
@@ -28,8 +30,10 @@ import io.holdfast.web.Api;
 import io.holdfast.web.Problem;
 import io.holdfast.web.Results;
 import io.holdfast.web.WaitProblems;
+import io.holdfast.web.event.PolledTickets;
 import io.holdfast.web.routing.CoordinationBatch;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,13 +86,38 @@ final class LockBatchResults {
     private final LockProblems problems;
     private final LockTickets tickets;
     private final AcquireTimer timer;
+    private final PolledTickets polled;
 
     LockBatchResults(
-            CoordinationGroup coordinationGroup, LockProblems problems, LockTickets tickets, AcquireTimer timer) {
+            CoordinationGroup coordinationGroup,
+            LockProblems problems,
+            LockTickets tickets,
+            AcquireTimer timer,
+            PolledTickets polled) {
+        this.polled = polled;
         this.coordinationGroup = coordinationGroup;
         this.problems = problems;
         this.tickets = tickets;
         this.timer = timer;
+    }
+
+    /** Returns when the waits of all items have ended, or after the timeout. */
+    void await(List<CoordinationBatch.Item> items, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
+        for (var item : items) {
+            long left = end - System.nanoTime();
+            if (left > 0 && item.problem() == null && item.result() instanceof Waiting(var id)) {
+                polled.poll(id, () -> awaitEnd(id, Duration.ofNanos(left)));
+            }
+        }
+    }
+
+    private boolean awaitEnd(TicketId id, Duration timeout) {
+        StateReader<LockMachine, Boolean> hasEnded = (locks, _) -> {
+            var ticket = locks.queries().ticket(id);
+            return ticket == null || ticket.state() != LockTicketState.WAITING;
+        };
+        return coordinationGroup.await(LOCKS, hasEnded, ended -> ended, id, timeout);
     }
 
     /** @param startNanos when the request began */

@@ -52,7 +52,10 @@ class SessionEventController {
                     @RequestParam(required = false)
                     @Nullable
                     String types,
-            @Parameter(description = "Whether to omit locks and permits that were granted without a wait")
+            @Parameter(
+                            description =
+                                    "Whether to omit locks and permits that were granted without a wait, and waits that ended"
+                                            + " during the `poll` of a batch")
                     @RequestParam(defaultValue = "false")
                     boolean waited,
             @Parameter(description = "The event id to resume after, or `oldest` for the oldest retained event")

@@ -43,4 +43,13 @@ public final class ApiEvent {
     Map<String, Object> fields() {
         return fields;
     }
+
+    boolean isOfSessionItself() {
+        return type.startsWith("session.");
+    }
+
+    /** The session that the event concerns; empty if there is none. */
+    String session() {
+        return isOfSessionItself() ? name : fields.getOrDefault("session", "").toString();
+    }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.web.event;
 
+import io.holdfast.cluster.EventFeed;
 import io.holdfast.core.SessionId;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.event.EventReader.EventView;
@@ -19,7 +20,6 @@ import org.springframework.stereotype.Component;
 public final class SessionEvents {
 
     private static final int EVENTS_AT_ONCE = 100;
-    private static final String OF_SESSIONS = "session.";
 
     /** A node applies a change a moment before its events are in the feed. */
     private static final Duration FEED_LAG = Duration.ofMillis(200);
@@ -28,46 +28,80 @@ public final class SessionEvents {
      * The events to return in addition to those of the session itself.
      *
      * @param types the comma-separated event types; null for all
-     * @param waited whether to omit grants without a wait, which their client learns of from its own request
+     * @param waited whether to omit the outcomes that a client learns of from its own request
      */
     public record Selection(@Nullable String types, boolean waited) {}
 
     /** A cursor that ends with the session, after its last events. */
-    private record EndingCursor(EventCursor events, Supplier<@Nullable ProblemException> end) implements EventCursor {
+    private final class SessionCursor implements EventCursor {
+
+        private final String session;
+        private final EventReader.Choice choice;
+        private final Supplier<@Nullable ProblemException> end;
+        private EventFeed.EventId position;
+
+        SessionCursor(
+                String session,
+                EventReader.Choice choice,
+                Supplier<@Nullable ProblemException> end,
+                @Nullable String since) {
+            this.session = session;
+            this.choice = choice;
+            this.end = end;
+            this.position = coordination.since(since);
+        }
 
         @Override
         public List<EventView> next(int max, Duration timeout) {
             var ended = end.get();
-            if (ended == null) {
-                return events.next(max, timeout);
-            }
-            var rest = events.next(max, FEED_LAG);
-            if (rest.isEmpty()) {
+            var events = await(max, ended == null ? timeout : FEED_LAG);
+            if (ended != null && events.isEmpty()) {
                 throw ended;
             }
-            return rest;
+            return events;
+        }
+
+        private List<EventView> await(int max, Duration timeout) {
+            long startNanos = System.nanoTime();
+            try (var subscription = dispatcher().subscribe(session, choice, position)) {
+                var events = read(max, Duration.ZERO);
+                if (!events.isEmpty()) {
+                    return events;
+                }
+                position = subscription.await(position, timeout);
+            }
+            return read(max, timeout.minusNanos(System.nanoTime() - startNanos));
+        }
+
+        private List<EventView> read(int max, Duration timeout) {
+            var page = coordination.next(position, choice, max, timeout);
+            position = page.last();
+            return page.events();
         }
 
         @Override
         public String last() {
-            return events.last();
+            return position.toString();
         }
 
         @Override
         public @Nullable Long nowMillis() {
-            return events.nowMillis();
+            return coordination.nowMillis();
         }
 
         @Override
         public boolean isClosed() {
-            return events.isClosed();
+            return coordination.feed().isClosed();
         }
     }
 
     private final EventReader coordination;
     private final EventStreams streams;
+    private final PolledTickets polled;
+    private @Nullable SessionEventDispatcher dispatcher;
 
-    public SessionEvents(EventReader coordination, EventStreams streams) {
+    public SessionEvents(EventReader coordination, EventStreams streams, PolledTickets polled) {
+        this.polled = polled;
         this.coordination = coordination;
         this.streams = streams;
     }
@@ -90,15 +124,19 @@ public final class SessionEvents {
             throws IOException {
         var id = session.toString();
         var chosen = coordination.types(selection.types());
-        EventReader.Choice choice =
-                form -> concerns(form, id, chosen) && !(selection.waited() && isImmediateGrant(form));
+        EventReader.Choice choice = form -> concerns(form, id, chosen)
+                && !(selection.waited() && (isImmediateGrant(form) || polled.includes(form)));
         return streams.answer(
-                from -> new EndingCursor(new GroupEventCursor(coordination, choice, from), end),
-                since,
-                wait,
-                EVENTS_AT_ONCE,
-                request,
-                response);
+                from -> new SessionCursor(id, choice, end, from), since, wait, EVENTS_AT_ONCE, request, response);
+    }
+
+    /** A rebuilt replica has a new feed. */
+    private synchronized SessionEventDispatcher dispatcher() {
+        var feed = coordination.feed();
+        if (dispatcher == null || !dispatcher.feed().equals(feed)) {
+            dispatcher = new SessionEventDispatcher(feed, coordination::form);
+        }
+        return dispatcher;
     }
 
     private static boolean isImmediateGrant(ApiEvent event) {
@@ -106,7 +144,7 @@ public final class SessionEvents {
     }
 
     private static boolean concerns(ApiEvent event, String session, Set<String> types) {
-        return (event.type().startsWith(OF_SESSIONS) && event.name().equals(session))
-                || (session.equals(event.fields().get("session")) && (types.isEmpty() || types.contains(event.type())));
+        return event.session().equals(session)
+                && (event.isOfSessionItself() || types.isEmpty() || types.contains(event.type()));
     }
 }

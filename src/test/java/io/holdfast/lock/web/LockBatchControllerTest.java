@@ -7,6 +7,7 @@ import io.holdfast.cluster.OverloadedException;
 import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -69,6 +70,55 @@ class LockBatchControllerTest {
         assertThat(events.getFirst().path("ticket")).isEqualTo(results.at("/1/waiting/ticket"));
         assertThat(state().path("token")).isEqualTo(events.getFirst().path("token"));
         assertThat(consensus.submitted()).hasSize(before + 1);
+    }
+
+    @Test
+    void grantAfterThePollIsAnnouncedOnTheFeed() {
+        var token = send(acquire("alice", "0s")).at("/0/held/token").asString();
+        var bob = keyed("b", acquire("bob", "1m"));
+        long start = System.nanoTime();
+
+        assertThat(poll("100ms", bob).json().at("/results/0/status").asInt()).isEqualTo(202);
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+        send(release("alice", token));
+
+        assertThat(announcedGrants("&waited")).isEqualTo(1);
+        assertThat(send(bob).at("/0/held/owner").asString()).isEqualTo("bob");
+    }
+
+    @Test
+    void grantThatAPollReturnsIsOmittedFromTheFeedOfWaits() {
+        var token = send(acquire("alice", "0s")).at("/0/held/token").asString();
+
+        var answer = poll("1s", acquire("bob", "1m"), release("alice", token));
+
+        assertThat(answer.json().at("/results/0/held/owner").asString()).isEqualTo("bob");
+        assertThat(announcedGrants("&waited")).isZero();
+        assertThat(announcedGrants("")).isEqualTo(2);
+    }
+
+    @Test
+    void invalidPollChangesNothing() {
+        for (var time : List.of("2s", "-1s", "soon")) {
+            var answer = poll(time, acquire("alice", "0s"));
+            assertThat(answer.status()).isEqualTo(400);
+            assertThat(answer.string("detail")).contains("poll");
+        }
+        assertThat(state().path("state").asString()).isEqualTo("FREE");
+    }
+
+    private Http.Answer poll(String time, String... operations) {
+        return http.post(
+                BATCH, "{\"poll\": \"" + time + "\", " + body(operations).substring(1));
+    }
+
+    private long announcedGrants(String query) {
+        return http.get("/api/v1/sessions/" + session + "/events?since=oldest&types=lock.granted" + query)
+                .json()
+                .path("events")
+                .valueStream()
+                .filter(event -> event.path("name").asString().equals(lock))
+                .count();
     }
 
     @Test
