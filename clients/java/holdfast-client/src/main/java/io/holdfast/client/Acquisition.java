@@ -218,7 +218,7 @@ final class Acquisition {
         Granted run(Map<String, ?> body) throws InterruptedException {
             long sent = System.nanoTime();
             try {
-                var response = send(tickets.enqueue(body));
+                var response = send(tickets.enqueue(session, body));
                 if (!isWaiting(response)) {
                     return new Granted(session, owner, response, sent);
                 }

@@ -6,7 +6,7 @@ import java.util.Map;
 record ClaimedTickets(ClusterClient cluster, Acquisition.Endpoints endpoints) implements TicketProtocol {
 
     @Override
-    public Change enqueue(Map<String, ?> body) {
+    public Change enqueue(ClientSession session, Map<String, ?> body) {
         return Change.of(cluster, Request.post(endpoints.acquire() + "?poll=0s", body));
     }
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The client's view of a session. The session is alive if a confirmed keepalive was <em>sent</em> within four fifths of
@@ -17,6 +18,9 @@ final class ClientSession {
 
     /** The feature level from which every node has lock batches, and can limit a session's feed to ended waits. */
     private static final int LOCK_BATCH_LEVEL = 4;
+
+    /** The feature level from which a batch can wait for its grant. */
+    private static final int BATCH_POLL_LEVEL = 6;
 
     /** Why a session has ended. */
     record End(GrantLoss.Reason reason, String detail) {}
@@ -30,7 +34,7 @@ final class ClientSession {
     private final long usableNanos;
     private final Set<Grant> grants = ConcurrentHashMap.newKeySet();
     private volatile long confirmedNanos;
-    private volatile boolean hasLockBatches;
+    private final AtomicLong featureLevel = new AtomicLong();
 
     /** @param sentNanos when the request that opened the session was sent */
     ClientSession(String id, Duration ttl, long sentNanos) {
@@ -43,13 +47,15 @@ final class ClientSession {
 
     /** Adopts the cluster's feature level from the response to the opening or to a keepalive. It never decreases. */
     void learnFeatures(JsonObject response) {
-        if (response.number("featureLevel", 0) >= LOCK_BATCH_LEVEL) {
-            hasLockBatches = true;
-        }
+        featureLevel.accumulateAndGet(response.number("featureLevel", 0), Math::max);
     }
 
     boolean hasLockBatches() {
-        return hasLockBatches;
+        return featureLevel.get() >= LOCK_BATCH_LEVEL;
+    }
+
+    boolean hasBatchPolls() {
+        return featureLevel.get() >= BATCH_POLL_LEVEL;
     }
 
     long nanosUntilKeepalive() {

@@ -18,6 +18,9 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
 
     private static final int KEYS_MAX = 256;
 
+    /** With up to this many concurrent reads, plain requests are faster: a batch returns with its slowest key. */
+    private static final int UNSHARED_READS_MAX = 8;
+
     /** How long a kind of request is not tried again after a node has refused it. */
     private static final Duration SUSPENSION = Duration.ofSeconds(10);
 
@@ -26,6 +29,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     private final CopyLease lease;
     private final String normalizedName;
     private final Coalescer<String, CacheLookup> coalescer;
+    private final AtomicInteger reads = new AtomicInteger();
     private volatile Wait batchesSuspended = Wait.NONE;
     private volatile Wait copiesSuspended = Wait.NONE;
 
@@ -59,9 +63,14 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
         if (copy != null) {
             return copy;
         }
-        return CacheRequests.isPlain(key) && batchesSuspended.isOver()
-                ? coalescer.call(key, wait)
-                : lookup(key, requests.send(key, requests.get(key), wait));
+        try {
+            boolean isBatched = reads.incrementAndGet() > UNSHARED_READS_MAX || keepsCopies();
+            return isBatched && CacheRequests.isPlain(key) && batchesSuspended.isOver()
+                    ? coalescer.call(key, wait)
+                    : lookup(key, requests.send(key, requests.get(key), wait));
+        } finally {
+            reads.decrementAndGet();
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,20 +23,35 @@ final class LockBatches {
     /** A shared request gets only the grace period of a deadline. Then each caller continues until its own deadline. */
     private static final Duration SHARED_WAIT = Duration.ofMillis(1);
 
+    /** How long an acquisition waits in its own request, before it continues on the session's feed. */
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** Each poll occupies a connection. */
+    private static final int POLLS_MAX = 16;
+
+    private final Semaphore polls = new Semaphore(POLLS_MAX);
     private final ClusterClient cluster;
+    private final Sender sender = new Sender();
     private final Coalescer<Operation, JsonObject> coalescer;
 
     private final String keyPrefix = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), 36) + "-";
     private final AtomicLong keyCount = new AtomicLong();
 
+    /** The last lock that an acquisition had to wait for, unless its queue was too long for polls. */
+    private volatile String contended = "";
+
     LockBatches(ClusterClient cluster, BackgroundTasks background) {
         this.cluster = cluster;
-        coalescer = new Coalescer<>(new Sender(), background);
+        coalescer = new Coalescer<>(sender, background);
     }
 
-    /** Returns an acquisition whose grant needs no claim. */
-    Change acquire(String lock, Map<String, ?> body) {
-        return new Operation(Map.of("lock", lock, "acquire", body));
+    /**
+     * Returns an acquisition whose grant needs no claim.
+     *
+     * @param mayPoll whether it may wait for a contended lock in its own request, which saves a request to the feed
+     */
+    Change acquire(String lock, Map<String, ?> body, boolean mayPoll) {
+        return new Acquire(lock, body, mayPoll);
     }
 
     Change release(String lock, Map<String, ?> body) {
@@ -46,9 +62,12 @@ final class LockBatches {
         return new Operation(Map.of("cancel", Map.of("session", session.id, "ticket", ticket)));
     }
 
-    private static Request request(List<Operation> operations) {
+    private static Request request(List<Operation> operations, Duration poll) {
         var members = operations.stream().map(operation -> operation.members).toList();
-        return Request.post(PATH, Map.of("operations", members)).withoutIdempotencyKey();
+        var body = poll.isZero()
+                ? Map.of("operations", members)
+                : Map.of("operations", members, "poll", Request.duration(poll));
+        return Request.post(PATH, body).held(poll).withoutIdempotencyKey();
     }
 
     /** Returns the body that a single request would have returned, or throws its problem. */
@@ -70,7 +89,7 @@ final class LockBatches {
         };
     }
 
-    private final class Operation implements Change {
+    private class Operation implements Change {
 
         private final Map<String, Object> members;
 
@@ -102,12 +121,43 @@ final class LockBatches {
         }
     }
 
+    private final class Acquire extends Operation {
+
+        private final String lock;
+        private final boolean mayPoll;
+
+        Acquire(String lock, Map<String, ?> body, boolean mayPoll) {
+            super(Map.of("lock", lock, "acquire", body));
+            this.lock = lock;
+            this.mayPoll = mayPoll;
+        }
+
+        @Override
+        public JsonObject send(Wait wait) throws InterruptedException {
+            // A wait that times out needs the holders from its ticket, and a repetition only has to learn the outcome.
+            boolean isWorthPolling =
+                    lock.equals(contended) && wait.remainingNanos() > 2 * POLL.toNanos() && !mayHaveTakenEffect();
+            if (mayPoll && isWorthPolling && polls.tryAcquire()) {
+                try {
+                    return unwrap(sender.send(List.of(this), wait, POLL).get(0));
+                } finally {
+                    polls.release();
+                }
+            }
+            var response = super.send(wait);
+            if (response.text("state").equals("WAITING")) {
+                contended = response.number("position", 0) <= POLLS_MAX ? lock : "";
+            }
+            return response;
+        }
+    }
+
     private final class Sender implements Coalescer.Operation<Operation, JsonObject> {
 
         @Override
         public JsonObject sendAlone(Operation operation, Wait wait) throws InterruptedException {
             try {
-                return send(List.of(operation), wait).get(0);
+                return send(List.of(operation), wait, Duration.ZERO).get(0);
             } catch (ClusterUnavailableException e) {
                 if (operation.mayHaveArrived) {
                     var unknown = new OutcomeUnknownException(
@@ -123,7 +173,7 @@ final class LockBatches {
         public void sendTogether(List<Coalescer.Call<Operation, JsonObject>> calls) throws InterruptedException {
             List<JsonObject> results;
             try {
-                results = send(calls.stream().map(call -> call.item).toList(), Wait.of(SHARED_WAIT));
+                results = send(calls.stream().map(call -> call.item).toList(), Wait.of(SHARED_WAIT), Duration.ZERO);
             } catch (HoldfastException e) {
                 LOG.log(Level.DEBUG, "repeating the operations of a batch one by one: {0}", e.getMessage());
                 return;
@@ -136,8 +186,9 @@ final class LockBatches {
             }
         }
 
-        private List<JsonObject> send(List<Operation> operations, Wait wait) throws InterruptedException {
-            var request = request(operations);
+        private List<JsonObject> send(List<Operation> operations, Wait wait, Duration poll)
+                throws InterruptedException {
+            var request = request(operations, poll);
             try {
                 var results = cluster.send(request, wait).json().objects("results");
                 if (results.size() != operations.size()) {

@@ -6,7 +6,7 @@ import java.util.Map;
 interface TicketProtocol {
 
     /** Returns a request that is not held, so that its ticket is known from the start and can be cancelled. */
-    Change enqueue(Map<String, ?> body);
+    Change enqueue(ClientSession session, Map<String, ?> body);
 
     Change cancel(ClientSession session, String ticket);
 

@@ -109,6 +109,34 @@ class BatchedLocksTest extends FakeNodeFixture {
     }
 
     @Test
+    void contendedLockIsPolledAndTheWaitContinuesOnTheFeed() throws Exception {
+        node.on(
+                "POST /api/v1/sessions",
+                call -> Answer.json(201, Map.of("session", "s", "ttlMillis", 300_000, "featureLevel", 6)));
+
+        assertEquals(List.of("", "", "250ms", ""), pollsOfTwoContendedCycles());
+    }
+
+    @Test
+    void clusterOfAnEarlierVersionIsNotPolled() throws Exception {
+        assertEquals(List.of("", "", "", ""), pollsOfTwoContendedCycles());
+    }
+
+    private List<String> pollsOfTwoContendedCycles() throws Exception {
+        acquisitions = operation -> {
+            publish(events(event("lock.granted", "7")));
+            return WAITING;
+        };
+        for (int cycle = 0; cycle < 2; cycle++) {
+            operations.clear();
+            acquireAsync().get().close();
+        }
+        return node.calls("/locks/batch").stream()
+                .map(call -> call.json().text("poll"))
+                .toList();
+    }
+
+    @Test
     void grantIsTakenFromTheFeedEvenIfItPrecedesTheResponse() throws Exception {
         acquisitions = operation -> {
             publish(events(event("lock.granted", "6"), event("lock.granted", "7")));

@@ -139,6 +139,25 @@ class SharedCacheTest {
         }
     }
 
+    @Test
+    void aFewConcurrentReadsDoNotShareARequest() throws Exception {
+        var arrived = new CountDownLatch(8);
+        node.on(GET, call -> {
+            arrived.countDown();
+            Waits.await(arrived);
+            return FOUND;
+        });
+
+        var reads = Stream.generate(() -> Waits.async(() -> cache.get("a/b")))
+                .limit(8)
+                .toList();
+
+        for (var read : reads) {
+            assertTrue(read.get().isPresent());
+        }
+        assertEquals(List.of(), node.calls("/batch-get"));
+    }
+
     private long polls() {
         return node.calls(GET).stream()
                 .filter(call -> !call.header("Prefer").isEmpty())
