@@ -129,11 +129,11 @@ final class BenchOptions {
               --out FILE              the results as JSON, default a new file below --dir
             """;
 
-    /** The same collector as the image, and the same heap size as ZooKeeper. */
+    /** The same collector and compiler options as the image, and the same heap size as ZooKeeper. */
     private static final String NODE_JAVA_OPTIONS =
             "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "
                     + String.join(" ", JvmTuning.G1)
-                    + " -Xmx1000m "
+                    + " -Xmx1000m " + String.join(" ", JvmTuning.INLINING) + " "
                     + String.join(" ", JvmTuning.options());
 
     private static final Set<String> FLAGS =

@@ -12,6 +12,9 @@ public final class JvmTuning {
     /** The garbage collector options of the container image and the packages. */
     public static final List<String> G1 = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=30");
 
+    /** The compiler options of the container image and the packages. */
+    public static final List<String> INLINING = List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500");
+
     private JvmTuning() {}
 
     public static List<String> options() {
