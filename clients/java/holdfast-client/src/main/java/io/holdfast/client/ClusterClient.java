@@ -93,6 +93,11 @@ final class ClusterClient implements AutoCloseable {
         return nodes.haveAllFailed();
     }
 
+    /** Returns whether the latest response showed that the queue has a single shard. */
+    boolean hasOneShard(String queue) {
+        return nodes.knowsLeaderOf(Request.path("queues", queue));
+    }
+
     /** Sleeps, but no longer than until the deadline or until the client is closed. */
     void pause(long nanos, Wait wait) throws InterruptedException {
         wait.await(closed, wait.cap(nanos, 0));

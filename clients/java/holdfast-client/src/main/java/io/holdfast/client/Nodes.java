@@ -95,6 +95,11 @@ final class Nodes {
         return request.prefersLeader() ? leader : queueLeaders.getOrDefault(request.queue(), request.preferredNode());
     }
 
+    /** Nodes name the leader only of a queue with one shard. */
+    boolean knowsLeaderOf(String queue) {
+        return queueLeaders.containsKey(queue);
+    }
+
     boolean haveAllFailed() {
         return all.stream().allMatch(Node::hasFailed);
     }

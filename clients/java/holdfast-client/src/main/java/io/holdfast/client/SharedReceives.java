@@ -38,7 +38,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
      * acknowledged messages for that receive, so an occasional plain receive must give the other shards their turn.
      */
     boolean mayCombine() {
-        return acknowledgements.incrementAndGet() % 32 != 0;
+        return endpoint.cluster().hasOneShard(endpoint.name()) || acknowledgements.incrementAndGet() % 32 != 0;
     }
 
     List<JsonObject> receive(Receiver receiver) throws InterruptedException {

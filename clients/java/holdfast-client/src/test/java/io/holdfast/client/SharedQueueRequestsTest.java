@@ -243,6 +243,21 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
                 1, node.calls("DELETE /api/v1/queues/jobs/receipts/unknown").size());
     }
 
+    /** A consumer that needs more commits per message than its producer falls behind. */
+    @Test
+    void plainReceivesAreInterspersedOnlyIfThereAreOtherShards() throws Exception {
+        var next = Answer.json(
+                200, Map.of("outcomes", List.of(Map.of("outcome", "done")), "messages", List.of(message("next"))));
+        node.on("/receive", call -> next);
+        for (boolean hasOneShard : List.of(true, false)) {
+            node.on("/settle", call -> hasOneShard ? next.with("Holdfast-Queue-Leader", "n1") : next);
+            for (int i = 0; i < 40; i++) {
+                queue().acknowledgeAndReceive(List.of(received("r")), 1, Duration.ofSeconds(10));
+            }
+            assertEquals(hasOneShard, node.calls("/receive").isEmpty());
+        }
+    }
+
     @Test
     void failedReceiveIsReportedAfterTheAcknowledgement() {
         node.on(
