@@ -1,30 +1,30 @@
 package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
-import io.holdfast.testing.Eventually;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.holdfast.raft.config.ConfigurationRefusedException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class NodeLifecycleTest {
 
-    /** Ratis closes itself after a pause of a minute, and its logs then refuse to be read. */
+    /** Ratis closes a log after a failed write or a pause of a minute, and the checks that read it then fail. */
     @Test
-    void nodeExitsWhenItsRaftServerHasClosed(@TempDir Path root) throws IOException {
-        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-            cluster.awaitLeader();
-            var follower = cluster.followers().getFirst();
-            var node = cluster.raftNode(follower);
-            var log = node.group().division().getRaftLog();
-            Eventually.until(() -> log.getLastCommittedIndex() > 0);
+    void nodeExitsAlthoughItsOtherChecksFail() {
+        var node = mock(RaftNode.class);
+        when(node.clusterMembership()).thenThrow(new IllegalStateException("the log is closed"));
+        when(node.refusal()).thenReturn("this node must stop");
+        var exit = new CompletableFuture<Integer>();
+        var lifecycle = new NodeLifecycle(node, exit::complete);
 
-            log.close();
-            node.ratisServer().close();
-
-            Eventually.until(() -> cluster.exitCode(follower) != null);
-            assertThat(cluster.exitCode(follower)).isEqualTo(NodeLifecycle.RAFT_STOPPED);
+        lifecycle.start();
+        try {
+            assertThat(exit).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(ConfigurationRefusedException.EXIT_CODE);
+        } finally {
+            lifecycle.stop();
         }
     }
 }
