@@ -148,7 +148,8 @@ record DefineQueueRequest(
 
     private @Nullable Subscription subscription() {
         if (topic == null) {
-            if (match != null || whenFull != null) {
+            // Generated clients send an empty list for one that was not set.
+            if ((match != null && !match.isEmpty()) || whenFull != null) {
                 throw ProblemException.badRequest(
                         "\"match\" and \"whenFull\" apply to a subscription; add \"topic\", or omit them");
             }

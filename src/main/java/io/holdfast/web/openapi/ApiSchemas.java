@@ -134,8 +134,10 @@ final class ApiSchemas {
 
     private static void describe(Schema<?> schema, RecordComponent component, Schema<?> form) {
         boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        boolean always = component.getAccessor().isAnnotationPresent(JsonInclude.class)
-                || !component.getDeclaringRecord().isAnnotationPresent(JsonInclude.class);
+        var inclusion = component.getAccessor().getAnnotation(JsonInclude.class);
+        boolean always = inclusion != null
+                ? inclusion.value() == JsonInclude.Include.ALWAYS
+                : !component.getDeclaringRecord().isAnnotationPresent(JsonInclude.class);
         if (nullable && always) {
             schema.getProperties().put(component.getName(), orNull(form));
         }
