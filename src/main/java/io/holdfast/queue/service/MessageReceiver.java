@@ -87,7 +87,11 @@ public final class MessageReceiver {
 
         /** Receives messages whose send has not been applied yet, so that the shard still looks empty. */
         private void fillThroughLog(List<Shard> from) {
-            fill(from, WaitLine.UNLIMITED, DataGroup::submitToLog);
+            try {
+                fill(from, WaitLine.UNLIMITED, DataGroup::submitToLog);
+            } catch (ProblemException e) {
+                failure = e; // The wait continues, since a pause may end before it does.
+            }
         }
 
         private void fill(List<Shard> from, long allowance, ShardRouter.Submitter submitter) {

@@ -240,6 +240,18 @@ class ReceiveControllerTest {
     }
 
     @Test
+    void aWaiterOutlastsAPauseDuringWhichAMessageArrives() {
+        http.post(queue + "/pause", "{\"receive\": true}");
+        var answer = sleeping("{\"wait\": \"20s\"}");
+        send(1);
+        assertThat(receive("{}").code()).isEqualTo("queue-paused");
+
+        http.post(queue + "/resume", "{}");
+
+        assertThat(answer.join().status()).isEqualTo(200);
+    }
+
+    @Test
     void aDelayedMessageWakesAWaiter() {
         var answer = receiving("{\"wait\": \"10s\"}");
 

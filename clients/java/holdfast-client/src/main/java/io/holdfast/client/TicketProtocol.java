@@ -5,7 +5,7 @@ import java.util.Map;
 /** The requests with which an {@link Acquisition} joins and leaves a wait queue. */
 interface TicketProtocol {
 
-    /** Returns a request that is not held, so that its ticket is known from the start and can be cancelled. */
+    /** Returns a request that is held at most briefly, so that its ticket is known and can be cancelled. */
     Change enqueue(ClientSession session, Map<String, ?> body);
 
     Change cancel(ClientSession session, String ticket);
