@@ -20,7 +20,7 @@ enum ClientPart {
     MIX_COPIES("cache with 90 % reads, with client copies", "calls", 8, 64),
     READS("repeated reads in thousands, with client copies", "k reads", 12, 2),
     MESSAGES("messages one by one", "messages", 2, 1, 16, 64),
-    DELIVERY("from send to consumer, at half the peer's highest rate", "messages", 8, 16),
+    DELIVERY("from send to consumer, at half the peer's highest rate", "messages", 8, 64),
     BATCHES("messages by 100", "messages", 8, 16),
     TOPICS("publications to ten subscriptions", "messages", 2, 16, 64);
 
