@@ -87,11 +87,8 @@ public final class MessageReceiver {
 
         /** Receives messages whose send has not been applied yet, so that the shard still looks empty. */
         private void fillThroughLog(List<Shard> from) {
-            try {
-                fill(from, WaitLine.UNLIMITED, DataGroup::submitToLog);
-            } catch (ProblemException e) {
-                failure = e; // The wait continues, since a pause may end before it does.
-            }
+            // A refusal does not end the wait, since a pause may end before it does.
+            notingFailure(() -> fill(from, WaitLine.UNLIMITED, DataGroup::submitToLog));
         }
 
         private void fill(List<Shard> from, long allowance, ShardRouter.Submitter submitter) {
@@ -287,8 +284,9 @@ public final class MessageReceiver {
         var remote = new ArrayList<Candidate>();
         var empty = new ArrayList<Candidate>();
         for (var shard : from) {
-            long claimable = ShardRouter.localAvailability(shardRouter.groupOf(queue, shard), shard);
-            boolean leads = shardRouter.groupOf(queue, shard).leads();
+            var group = shardRouter.groupOf(queue, shard);
+            long claimable = ShardRouter.localAvailability(group, shard);
+            boolean leads = group.leads();
             var candidate = new Candidate(shard, claimable);
             if (claimable == 0) {
                 empty.add(candidate);

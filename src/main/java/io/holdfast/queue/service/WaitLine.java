@@ -101,7 +101,7 @@ final class WaitLine {
 
     /** The number of messages that a new receive may take now. */
     long allowance() {
-        return allowanceOf(null);
+        return size() == 0 ? UNLIMITED : allowanceOf(null);
     }
 
     private long allowanceOf(@Nullable Waiter receive) {
