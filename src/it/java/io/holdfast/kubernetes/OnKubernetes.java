@@ -3,6 +3,7 @@ package io.holdfast.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.process.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,8 +48,9 @@ abstract class OnKubernetes {
     };
 
     @BeforeEach
-    void prepare(@TempDir Path directory) throws IOException {
+    void prepare(@TempDir Path directory, TestInfo test) throws IOException {
         assumeTrue(System.getProperty(OperatorShell.KUBECONFIG) != null, "no cluster was given: run prove/kubernetes");
+        Progress.report(test.getDisplayName());
         shell = new OperatorShell(directory);
         for (var path : List.of("holdfast", "cli", "docker/grafana", "src/test/resources/kubernetes")) {
             FileSystemUtils.copyRecursively(Path.of(path), directory.resolve(path.replace("src/test/resources/", "")));

@@ -1,5 +1,6 @@
 package io.holdfast.life;
 
+import static io.holdfast.process.Progress.report;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -81,10 +82,5 @@ class LifeTrial {
             report(failure + "\n" + e);
             throw new AssertionError(failure, e);
         }
-    }
-
-    /** {@code prove} shows lines with this prefix on the terminal. */
-    private static void report(String progress) {
-        System.out.printf("PROGRESS %tT %s%n", System.currentTimeMillis(), progress);
     }
 }

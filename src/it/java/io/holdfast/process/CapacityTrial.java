@@ -47,6 +47,7 @@ class CapacityTrial {
     void newNamesOfOnePrincipalDoNotStopAnother() throws Exception {
         var cluster = ARTIFACTS.of(ProcessCluster.withoutRelays(ClusterPlan.of("capacity", NODES)
                 .withJvmOption("-Xmx512m")
+                .withJvmOption("-XX:TieredStopAtLevel=4")
                 .withJvmOption(ResidentMemory.JVM_OPTION)
                 .withJvmOption("-XX:+ExitOnOutOfMemoryError")
                 .with("holdfast.verify.interval", "10m")
@@ -66,8 +67,10 @@ class CapacityTrial {
             System.out.println("resident bytes before: " + ResidentMemory.byOwner(NodeFootprint.pid(node)));
             long begun = System.nanoTime();
             var work = new ArrayList<Future<?>>();
-            work.addAll(repeat(threads, LOCK_THREADS, LOCKS / LOCKS_PER_BATCH, batch -> useLocks(bulk, batch)));
-            work.addAll(repeat(threads, CACHE_THREADS, KEYS / KEYS_PER_BATCH, batch -> putEntries(bulk, batch)));
+            work.addAll(repeat(
+                    "lock names", threads, LOCK_THREADS, LOCKS / LOCKS_PER_BATCH, batch -> useLocks(bulk, batch)));
+            work.addAll(repeat(
+                    "cache keys", threads, CACHE_THREADS, KEYS / KEYS_PER_BATCH, batch -> putEntries(bulk, batch)));
             int rounds;
             try {
                 rounds = billUntilDone(billing, work);
@@ -96,11 +99,15 @@ class CapacityTrial {
         }
     }
 
-    private static List<Future<?>> repeat(ExecutorService threads, int count, int batches, IntConsumer work) {
+    private static List<Future<?>> repeat(
+            String what, ExecutorService threads, int count, int batches, IntConsumer work) {
         var next = new AtomicInteger();
         return Stream.<Future<?>>generate(() -> threads.submit(() -> {
                     for (int batch = next.getAndIncrement(); batch < batches; batch = next.getAndIncrement()) {
                         work.accept(batch);
+                        if ((batch + 1) % Math.ceilDiv(batches, 20) == 0) {
+                            Progress.report("%d %% of the %s".formatted(100L * (batch + 1) / batches, what));
+                        }
                     }
                 }))
                 .limit(count)
