@@ -23,6 +23,7 @@ public enum Limit {
     RAFT_LOG(Unit.BYTES, WhenFull.RECYCLES, "snapshots"),
     AUDIT_TRAIL(Unit.BYTES, WhenFull.RECYCLES, "deleting the oldest file"),
     EVENTS(WhenFull.RECYCLES, "dropping the oldest"),
+    POLLED_TICKETS(WhenFull.RECYCLES, "expiry"),
     EVENT_STREAMS(WhenFull.REJECTS, "closing streams"),
     REQUESTS(WhenFull.REJECTS, "completing requests"),
     REQUEST_BODIES(Unit.BYTES, WhenFull.REJECTS, "completing requests"),

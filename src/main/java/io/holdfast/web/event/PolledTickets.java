@@ -3,7 +3,10 @@ package io.holdfast.web.event;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.holdfast.cluster.EventFeed;
+import io.holdfast.core.Limit;
 import io.holdfast.core.TicketId;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.springframework.stereotype.Component;
@@ -13,7 +16,7 @@ import org.springframework.stereotype.Component;
  * ticket that is evicted here costs only a redundant event.
  */
 @Component
-public final class PolledTickets {
+public final class PolledTickets implements UsageSource {
 
     private final Cache<String, Boolean> tickets = Caffeine.newBuilder()
             .maximumSize(EventFeed.KEPT_MAX)
@@ -41,5 +44,11 @@ public final class PolledTickets {
 
     boolean includes(ApiEvent event) {
         return event.fields().get("ticket") instanceof String ticket && tickets.getIfPresent(ticket) != null;
+    }
+
+    @Override
+    public void reportUsage(UsageReport report) {
+        tickets.cleanUp();
+        report.add(Limit.POLLED_TICKETS, tickets.estimatedSize(), EventFeed.KEPT_MAX);
     }
 }
