@@ -1,9 +1,7 @@
 package io.holdfast.core;
 
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +33,7 @@ public abstract class CatalogMachine<
     private static final int ROW_HEAP_BYTES = 300;
 
     private final NavigableMap<K, D> definitions = new TreeMap<>();
+    private final CreatorCounts creators = new CreatorCounts();
     private final Class<D> type;
     private final Function<D, K> nameOf;
     private final Function<String, K> newName;
@@ -53,12 +52,7 @@ public abstract class CatalogMachine<
 
     /** Whether the quota forbids another definition. */
     protected final boolean isExhausted(@Nullable Quota quota) {
-        return quota != null
-                && count() >= quota.max()
-                && definitions.values().stream()
-                                .filter(definition -> quota.principal().equals(definition.creator()))
-                                .count()
-                        >= quota.max();
+        return creators.isExhausted(quota);
     }
 
     /** The creator of the definition that replaces {@code old}: changing the settings does not transfer it. */
@@ -71,12 +65,22 @@ public abstract class CatalogMachine<
 
     /** Adds the definition, or replaces the one of this name. */
     protected final void put(Stamp at, D definition) {
-        definitions.put(nameOf.apply(definition), definition);
+        store(definition);
         changed = at.sequence();
     }
 
+    private void store(D definition) {
+        // A replacement has the same creator.
+        if (definitions.put(nameOf.apply(definition), definition) == null) {
+            creators.add(definition.creator());
+        }
+    }
+
     protected final void remove(Stamp at, K name) {
-        definitions.remove(name);
+        var removed = definitions.remove(name);
+        if (removed != null) {
+            creators.remove(removed.creator());
+        }
         changed = at.sequence();
     }
 
@@ -95,13 +99,7 @@ public abstract class CatalogMachine<
 
     /** Reports the size of the catalog, and attributes it to the principal that has created the most definitions. */
     protected final void reportCount(UsageReport report, Limit limit, int max) {
-        var counts = new TreeMap<String, Integer>();
-        definitions
-                .values()
-                .forEach(definition ->
-                        counts.merge(Objects.requireNonNullElse(definition.creator(), ""), 1, Integer::sum));
-        var largest = counts.entrySet().stream().max(Map.Entry.comparingByValue());
-        report.add(limit, LimitConsumer.principal(largest.map(Map.Entry::getKey).orElse("")), count(), max);
+        report.add(limit, creators.largest(), count(), max);
     }
 
     /** The log sequence of the last command that changed the catalog; 0 if none did. */
@@ -131,8 +129,7 @@ public abstract class CatalogMachine<
     protected final void loadDefinitions(RowSource rows, long changedAt, int count) {
         changed = changedAt;
         for (int left = count; left > 0; left--) {
-            var definition = rows.take(type);
-            definitions.put(nameOf.apply(definition), definition);
+            store(rows.take(type));
         }
     }
 }

@@ -38,7 +38,9 @@ final class OperationAccess {
             .row(READER, LISTED, "listSemaphores")
             .row(WRITER, NAMED, "defineSemaphore", "acquirePermits", "releasePermits", "extendPermits")
             .row(WRITER, NAMED, "cancelPermitTicket")
-            .row(OPERATOR, NAMED, "deleteSemaphore", "drainSemaphore", "undrainSemaphore")
+            // Also requires an operator, or the creator of the semaphore.
+            .row(WRITER, NAMED, "deleteSemaphore")
+            .row(OPERATOR, NAMED, "drainSemaphore", "undrainSemaphore")
             .kind("election")
             .row(READER, NAMED, "getElection", "getCandidacy")
             .row(READER, LISTED, "listElections")

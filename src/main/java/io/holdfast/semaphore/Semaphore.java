@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class Semaphore {
 
     final SemaphoreName name;
+
+    /** The principal whose quota the semaphore counts towards; null if there is none. */
+    final @Nullable String creator;
+
     int permits;
     boolean drained;
     private int held;
@@ -27,10 +31,11 @@ final class Semaphore {
 
     private final Map<Owner, TicketId> tickets = new LinkedHashMap<>();
 
-    Semaphore(SemaphoreName name, int permits, boolean drained) {
+    Semaphore(SemaphoreName name, int permits, boolean drained, @Nullable String creator) {
         this.name = name;
         this.permits = permits;
         this.drained = drained;
+        this.creator = creator;
     }
 
     Collection<SemaphoreHold> holds() {

@@ -5,6 +5,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.Owner;
+import io.holdfast.core.Quota;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Since;
 import io.holdfast.core.TicketId;
@@ -22,10 +23,12 @@ public sealed interface SemaphoreCommand extends Command {
     record Define(
             SemaphoreName semaphore,
             int permits,
-            @Since(FeatureBound.REVISED_RULES) boolean onlyIfAbsent) implements SemaphoreCommand {
+            @Since(FeatureBound.REVISED_RULES) boolean onlyIfAbsent,
+            @Since(FeatureBound.RECLAMATION) @Nullable Quota quota)
+            implements SemaphoreCommand {
 
         public Define(SemaphoreName semaphore, int permits) {
-            this(semaphore, permits, false);
+            this(semaphore, permits, false, null);
         }
 
         public Define {
@@ -49,6 +52,15 @@ public sealed interface SemaphoreCommand extends Command {
 
     /** Deletes a semaphore that has no holders and no waiters. */
     record Delete(SemaphoreName semaphore) implements SemaphoreCommand {}
+
+    /** Like {@link Delete}, but only if this principal has created the semaphore. */
+    record DeleteOwn(SemaphoreName semaphore, String creator) implements SemaphoreCommand, FeatureBound {
+
+        @Override
+        public int featureLevel() {
+            return RECLAMATION;
+        }
+    }
 
     /**
      * Acquires permits, or joins the queue. Each grant is a hold of its own, even if the owner already has others.

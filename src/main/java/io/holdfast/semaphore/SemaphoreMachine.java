@@ -19,6 +19,7 @@ import io.holdfast.semaphore.SemaphoreCommand.Cancel;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
 import io.holdfast.semaphore.SemaphoreCommand.Define;
 import io.holdfast.semaphore.SemaphoreCommand.Delete;
+import io.holdfast.semaphore.SemaphoreCommand.DeleteOwn;
 import io.holdfast.semaphore.SemaphoreCommand.Drain;
 import io.holdfast.semaphore.SemaphoreCommand.Extend;
 import io.holdfast.semaphore.SemaphoreCommand.Release;
@@ -59,7 +60,8 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand>, Shared
             case Define define -> define(at, define);
             case Drain(var name) -> drain(name);
             case Undrain(var name) -> undrain(at, name);
-            case Delete(var name) -> delete(name);
+            case Delete(var name) -> delete(name, null);
+            case DeleteOwn(var name, var creator) -> delete(name, creator);
             case Acquire acquire -> acquire(at, acquire);
             case Release release -> release(at, release);
             case Extend extend -> extend(at, extend);
@@ -74,7 +76,12 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand>, Shared
             if (table.semaphores.size() >= SemaphoreLimits.SEMAPHORES_MAX) {
                 return refused(Reason.SEMAPHORES_MAX);
             }
-            table.semaphores.put(command.semaphore(), new Semaphore(command.semaphore(), command.permits(), false));
+            var quota = command.quota();
+            if (table.creators.isExhausted(quota)) {
+                return refused(Reason.QUOTA);
+            }
+            var creator = quota == null ? null : quota.principal();
+            table.create(new Semaphore(command.semaphore(), command.permits(), false, creator));
             return CommandOutcome.of(
                     new SemaphoreResult.Defined(command.permits(), 0),
                     new SemaphoreEvent.Defined(command.semaphore(), command.permits()));
@@ -129,15 +136,18 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand>, Shared
         return new CommandOutcome<>(new SemaphoreResult.Undrained(), events);
     }
 
-    private CommandOutcome<SemaphoreResult> delete(SemaphoreName name) {
+    private CommandOutcome<SemaphoreResult> delete(SemaphoreName name, @Nullable String ifCreator) {
         var semaphore = table.semaphores.get(name);
         if (semaphore == null) {
             return refused(Reason.UNKNOWN_SEMAPHORE);
         }
+        if (ifCreator != null && !ifCreator.equals(semaphore.creator)) {
+            return refused(Reason.NOT_CREATOR);
+        }
         if (!semaphore.isUnused()) {
             return refused(Reason.IN_USE);
         }
-        table.semaphores.remove(name);
+        table.delete(semaphore);
         return CommandOutcome.of(new SemaphoreResult.Deleted(), new SemaphoreEvent.Deleted(name));
     }
 
@@ -375,7 +385,7 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand>, Shared
 
     @Override
     public void reportUsage(UsageReport report) {
-        report.add(Limit.SEMAPHORES, table.semaphores.size(), SemaphoreLimits.SEMAPHORES_MAX);
+        report.add(Limit.SEMAPHORES, table.creators.largest(), table.semaphores.size(), SemaphoreLimits.SEMAPHORES_MAX);
         report.add(Limit.COMPLETED_TICKETS, table.tickets.ended().size(), SemaphoreLimits.ENDED_TICKETS_MAX);
         table.sessionIndex.reportUsage(report, SemaphoreLimits.SESSION_ROWS_MAX, table.sessionHeapBytes());
     }

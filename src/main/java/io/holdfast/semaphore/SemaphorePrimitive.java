@@ -34,7 +34,8 @@ public final class SemaphorePrimitive extends Primitive<SemaphoreCommand, Semaph
                 new TypeTag<>(6, 1, SemaphoreCommand.Release.class),
                 new TypeTag<>(7, 1, SemaphoreCommand.Extend.class),
                 new TypeTag<>(8, 1, SemaphoreCommand.Cancel.class),
-                new TypeTag<>(9, 1, SemaphoreCommand.Claim.class));
+                new TypeTag<>(9, 1, SemaphoreCommand.Claim.class),
+                new TypeTag<>(10, 1, SemaphoreCommand.DeleteOwn.class));
     }
 
     @Override

@@ -56,7 +56,10 @@ public sealed interface SemaphoreResult extends Result {
 
         @Override
         public boolean isTemporary() {
-            return reason == Reason.WAITERS_MAX || reason == Reason.SESSION_ROWS_MAX || reason == Reason.SEMAPHORES_MAX;
+            return switch (reason) {
+                case WAITERS_MAX, SESSION_ROWS_MAX, SEMAPHORES_MAX, QUOTA -> true;
+                default -> false;
+            };
         }
     }
 
@@ -80,6 +83,9 @@ public sealed interface SemaphoreResult extends Result {
         SESSION_ROWS_MAX,
         SEMAPHORES_MAX,
         /** The command was create-only, and the semaphore already exists. */
-        EXISTS
+        EXISTS,
+        /** The principal has created as many semaphores as it may. */
+        QUOTA,
+        NOT_CREATOR
     }
 }

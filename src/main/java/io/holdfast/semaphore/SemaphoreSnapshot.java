@@ -1,8 +1,11 @@
 package io.holdfast.semaphore;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
+import io.holdfast.core.Since;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads snapshots of the semaphore state machine: a count of semaphores, the semaphores in order of name,
@@ -17,7 +20,8 @@ final class SemaphoreSnapshot {
             int permits,
             boolean drained,
             List<SemaphoreHolder> holders,
-            List<SemaphoreWaiter> waiters) {}
+            List<SemaphoreWaiter> waiters,
+            @Since(FeatureBound.RECLAMATION) @Nullable String creator) {}
 
     private SemaphoreSnapshot() {}
 
@@ -29,7 +33,8 @@ final class SemaphoreSnapshot {
                     semaphore.permits,
                     semaphore.drained,
                     semaphore.holds().stream().map(SemaphoreHold::view).toList(),
-                    List.copyOf(semaphore.queue())));
+                    List.copyOf(semaphore.queue()),
+                    semaphore.creator));
         }
         table.tickets.ended().forEach(sink::put);
     }
@@ -37,8 +42,8 @@ final class SemaphoreSnapshot {
     static void load(SemaphoreTable table, RowSource source) {
         for (int left = source.take(Count.class).semaphores(); left > 0; left--) {
             var row = source.take(SemaphoreRow.class);
-            var semaphore = new Semaphore(row.semaphore(), row.permits(), row.drained());
-            table.semaphores.put(semaphore.name, semaphore);
+            var semaphore = new Semaphore(row.semaphore(), row.permits(), row.drained(), row.creator());
+            table.create(semaphore);
             row.holders().forEach(holder -> table.add(semaphore, new SemaphoreHold(row.semaphore(), holder)));
             row.waiters().forEach(waiter -> table.add(semaphore, waiter));
         }

@@ -1,5 +1,6 @@
 package io.holdfast.semaphore;
 
+import io.holdfast.core.CreatorCounts;
 import io.holdfast.core.Deadlines;
 import io.holdfast.core.Event;
 import io.holdfast.core.FencingToken;
@@ -27,6 +28,7 @@ final class SemaphoreTable {
     private static final int ENDED_HEAP_BYTES = 300;
 
     final TreeMap<SemaphoreName, Semaphore> semaphores = new TreeMap<>();
+    final CreatorCounts creators = new CreatorCounts();
     /** Waiting tickets with the semaphores that they wait for, unclaimed holds, and ended tickets. */
     final TicketTable<SemaphoreName, SemaphoreHold, EndedSemaphoreTicket> tickets =
             new TicketTable<>(SemaphoreLimits.ENDED_TICKETS_MAX);
@@ -51,6 +53,16 @@ final class SemaphoreTable {
     /** The heap size of the holds and waits. */
     long sessionHeapBytes() {
         return (long) holds * HOLD_HEAP_BYTES + (long) tickets.waiting().size() * WAIT_HEAP_BYTES;
+    }
+
+    void create(Semaphore semaphore) {
+        semaphores.put(semaphore.name, semaphore);
+        creators.add(semaphore.creator);
+    }
+
+    void delete(Semaphore semaphore) {
+        semaphores.remove(semaphore.name);
+        creators.remove(semaphore.creator);
     }
 
     SemaphoreName nameOf(TicketId ticket) {

@@ -81,13 +81,18 @@ public record Caller(String principal, String keyId, Access access, String addre
     /** Rejects the request unless the caller has this role for the resource of this name; an empty name means all of them. */
     public void require(AccessRole needed, String kind, String name) {
         if (!access.allows(needed, kind, name)) {
-            var detail = name.isEmpty()
-                    ? "this reads or changes every " + kind + ", for which " + principal + " is not " + needed.word()
-                            + "; if the operation accepts a \"prefix\", pass one that its rules allow"
-                    : principal + " may not act as " + needed.word() + " on the " + kind + " " + shown(name)
-                            + "; its key has neither the role nor a rule that allows it";
-            throw new ProblemException(forbidden(needed, detail));
+            throw new ProblemException(missingRole(needed, kind, name));
         }
+    }
+
+    /** The problem of a caller that lacks this role for the resource. */
+    public Problem missingRole(AccessRole needed, String kind, String name) {
+        var detail = name.isEmpty()
+                ? "this reads or changes every " + kind + ", for which " + principal + " is not " + needed.word()
+                        + "; if the operation accepts a \"prefix\", pass one that its rules allow"
+                : principal + " may not act as " + needed.word() + " on the " + kind + " " + shown(name)
+                        + "; its key has neither the role nor a rule that allows it";
+        return forbidden(needed, detail);
     }
 
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.stereotype.Component;
 
-/** Limits the caches and queues that the caller creates, and lets it delete them again. */
+/** Limits the caches, queues and semaphores that the caller creates, and lets it delete them again. */
 @Component
 @EnableConfigurationProperties(QuotaProperties.class)
 public final class CatalogQuotas {
@@ -32,6 +32,10 @@ public final class CatalogQuotas {
         return quota("queue", properties.queuesMax());
     }
 
+    public @Nullable Quota forSemaphores() {
+        return quota("semaphore", properties.semaphoresMax());
+    }
+
     /** Null without authentication, and during an upgrade. A caller that may delete all definitions has no limit. */
     private @Nullable Quota quota(String kind, int max) {
         var caller = Caller.current();
@@ -42,7 +46,7 @@ public final class CatalogQuotas {
                 caller.principal(), caller.access().allows(AccessRole.OPERATOR, kind, "") ? Integer.MAX_VALUE : max);
     }
 
-    /** @param kind cache or queue */
+    /** @param kind cache, queue or semaphore */
     public static Problem exhausted(ProblemType type, String kind) {
         return Problem.of(
                 type,
@@ -71,5 +75,19 @@ public final class CatalogQuotas {
         return definition != null && (ifVersion == Command.ANY_VERSION || ifVersion == definition.version())
                 ? definition.version()
                 : Long.MAX_VALUE;
+    }
+
+    /**
+     * Authorizes the deletion of a definition that has no version.
+     *
+     * @return the creator that the definition must have; null for an operator
+     * @throws ProblemException unless the caller is an operator, while an upgrade keeps creators from being recorded
+     */
+    public @Nullable String creatorToDelete(String kind, String name) {
+        var caller = Caller.current();
+        if (featureLevel.agreed() < FeatureBound.RECLAMATION) {
+            caller.require(AccessRole.OPERATOR, kind, name);
+        }
+        return caller.access().allows(AccessRole.OPERATOR, kind, name) ? null : caller.principal();
     }
 }

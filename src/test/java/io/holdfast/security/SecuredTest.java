@@ -21,6 +21,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
             "holdfast.security.cluster-secret=" + Tenant.SECRET,
             "holdfast.audit.directory=target/audit-of-tests/${PID}",
             "holdfast.security.sessions-max=20",
+            "holdfast.security.semaphores-max=10",
             "holdfast.audit.file-max=200KB"
         })
 @AutoConfigureMetrics

@@ -50,13 +50,14 @@ final class NaiveSemaphores {
     CommandOutcome<SemaphoreResult> apply(Stamp at, SemaphoreCommand command) {
         var events = new ArrayList<Event>();
         var result = switch (command) {
-            case SemaphoreCommand.Define(var name, int permits, boolean onlyIfAbsent) ->
+            case SemaphoreCommand.Define(var name, int permits, boolean onlyIfAbsent, var _) ->
                 onlyIfAbsent && sizes.containsKey(name)
                         ? new SemaphoreResult.Refused(SemaphoreResult.Reason.EXISTS)
                         : define(name, permits, events);
             case SemaphoreCommand.Drain(var name) -> drain(name, true, events);
             case SemaphoreCommand.Undrain(var name) -> drain(name, false, events);
             case SemaphoreCommand.Delete(var name) -> delete(name, events);
+            case SemaphoreCommand.DeleteOwn _ -> throw new IllegalArgumentException("the model has no principals");
             case SemaphoreCommand.Acquire wanted -> acquire(at, wanted, events);
             case SemaphoreCommand.Release asked -> release(asked, events);
             case SemaphoreCommand.Extend asked -> extend(at, asked);

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.holdfast.core.FencingToken;
 import io.holdfast.core.NameSyntax;
 import io.holdfast.core.Owner;
+import io.holdfast.core.Quota;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.TicketId;
@@ -24,6 +25,7 @@ import io.holdfast.semaphore.SemaphoreCommand.Cancel;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
 import io.holdfast.semaphore.SemaphoreCommand.Define;
 import io.holdfast.semaphore.SemaphoreCommand.Delete;
+import io.holdfast.semaphore.SemaphoreCommand.DeleteOwn;
 import io.holdfast.semaphore.SemaphoreCommand.Extend;
 import io.holdfast.semaphore.SemaphoreCommand.Release;
 import io.holdfast.semaphore.SemaphoreResult.Claimed;
@@ -31,6 +33,7 @@ import io.holdfast.semaphore.SemaphoreResult.Granted;
 import io.holdfast.semaphore.SemaphoreResult.Reason;
 import io.holdfast.semaphore.SemaphoreResult.Refused;
 import io.holdfast.semaphore.SemaphoreResult.Waiting;
+import io.holdfast.testing.Rows;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +68,22 @@ class SemaphoreLimitsTest {
         assertThat(ask(new Define(new SemaphoreName("s0"), 2))).isEqualTo(new SemaphoreResult.Defined(2, 1));
         ask(new Delete(new SemaphoreName("s1")));
         assertThat(ask(new Define(DB, 1))).isEqualTo(new SemaphoreResult.Defined(1, 0));
+    }
+
+    @Test
+    void creatorsAndTheirCountsSurviveASnapshot() {
+        var quota = new Quota("alice", 1);
+        var earlier = new SemaphoreMachine();
+        earlier.apply(new Stamp(++sequence, 0), new Define(DB, 1, false, quota));
+        var rows = new Rows();
+        earlier.save(rows);
+        machine.load(rows.source(), SemaphorePrimitive.SEMAPHORES.snapshotVersion());
+        var second = new Define(new SemaphoreName("second"), 1, false, quota);
+
+        assertThat(ask(second)).isEqualTo(new Refused(Reason.QUOTA));
+        assertThat(ask(new DeleteOwn(DB, "bob"))).isEqualTo(new Refused(Reason.NOT_CREATOR));
+        assertThat(ask(new DeleteOwn(DB, "alice"))).isEqualTo(new SemaphoreResult.Deleted());
+        assertThat(ask(second)).isEqualTo(new SemaphoreResult.Defined(1, 0));
     }
 
     @Test

@@ -42,7 +42,7 @@ final class SemaphoreRun {
     private void play(SemaphoreMove move) {
         switch (move) {
             case SemaphoreMove.DefineMove(var name, int permits) ->
-                compare(new Define(name, permits, permits % 4 == 0));
+                compare(new Define(name, permits, permits % 4 == 0, null));
             case SemaphoreMove.DrainMove(var name) -> compare(new Drain(name));
             case SemaphoreMove.UndrainMove(var name) -> compare(new Undrain(name));
             case SemaphoreMove.DeleteMove(var name) -> compare(new Delete(name));

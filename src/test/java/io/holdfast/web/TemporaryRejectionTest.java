@@ -53,7 +53,11 @@ class TemporaryRejectionTest {
                     List.of(
                             new LockResult.Refused(LockResult.Reason.WAITERS_MAX),
                             sent(QueueResult.SendOutcome.QUEUE_FULL))),
-            Map.entry("semaphore-limit", List.of(new SemaphoreResult.Refused(SemaphoreResult.Reason.SEMAPHORES_MAX))),
+            Map.entry(
+                    "semaphore-limit",
+                    List.of(
+                            new SemaphoreResult.Refused(SemaphoreResult.Reason.SEMAPHORES_MAX),
+                            new SemaphoreResult.Refused(SemaphoreResult.Reason.QUOTA))),
             Map.entry(
                     "session-permit-limit",
                     List.of(new SemaphoreResult.Refused(SemaphoreResult.Reason.SESSION_ROWS_MAX))),

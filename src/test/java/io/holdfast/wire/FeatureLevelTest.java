@@ -94,7 +94,7 @@ class FeatureLevelTest {
     @Test
     void appendedComponentNeedsTheFeatureLevelUnlessDefault() {
         var name = new SemaphoreName("db");
-        var conditional = new Request(null, 0, null, new SemaphoreCommand.Define(name, 2, true));
+        var conditional = new Request(null, 0, null, new SemaphoreCommand.Define(name, 2, true, null));
         var current = new Codec(WireTypes.PRIMITIVES);
 
         assertThatCode(() -> codec.encodeRequest(new Request(null, 0, null, new SemaphoreCommand.Define(name, 2))))

@@ -8,6 +8,7 @@ import io.holdfast.core.TicketId;
 import io.holdfast.semaphore.SemaphoreCommand;
 import io.holdfast.semaphore.SemaphoreCommand.Claim;
 import io.holdfast.semaphore.SemaphoreCommand.Delete;
+import io.holdfast.semaphore.SemaphoreCommand.DeleteOwn;
 import io.holdfast.semaphore.SemaphoreCommand.Drain;
 import io.holdfast.semaphore.SemaphoreCommand.Release;
 import io.holdfast.semaphore.SemaphoreCommand.Undrain;
@@ -38,6 +39,7 @@ import io.holdfast.semaphore.web.SemaphoreResponses.ReleasedView;
 import io.holdfast.semaphore.web.SemaphoreResponses.StateView;
 import io.holdfast.semaphore.web.SemaphoreResponses.SwitchedView;
 import io.holdfast.web.Api;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
@@ -78,16 +80,19 @@ class SemaphoreController {
     private final RandomIds randomIds;
     private final SemaphoreTickets tickets;
     private final SemaphoreProblems problems;
+    private final CatalogQuotas quotas;
 
     SemaphoreController(
             CoordinationGroup coordinationGroup,
             RandomIds randomIds,
             SemaphoreTickets tickets,
-            SemaphoreProblems problems) {
+            SemaphoreProblems problems,
+            CatalogQuotas quotas) {
         this.coordinationGroup = coordinationGroup;
         this.randomIds = randomIds;
         this.tickets = tickets;
         this.problems = problems;
+        this.quotas = quotas;
     }
 
     @PutMapping(path = "/{name}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -109,7 +114,8 @@ class SemaphoreController {
         if (onlyIfAbsent) {
             mutation.addToFingerprint(HttpHeaders.IF_NONE_MATCH);
         }
-        var command = new SemaphoreCommand.Define(asked.semaphore(), asked.permits(), onlyIfAbsent);
+        var command =
+                new SemaphoreCommand.Define(asked.semaphore(), asked.permits(), onlyIfAbsent, quotas.forSemaphores());
         return switch (mutation.submit(command, SemaphoreResult.class)) {
             case Defined(int permits, int before)
             when before == 0 ->
@@ -233,9 +239,12 @@ class SemaphoreController {
 
     @DeleteMapping("/{name}")
     @Operation(operationId = "deleteSemaphore", summary = "Delete a semaphore", description = """
-            Refused while the semaphore has holders or waiters.""")
+            Refused while the semaphore has holders or waiters. A writer can delete only the semaphores that its \
+            principal has created.""")
     ResponseEntity<Object> delete(@PathVariable String name, CoordinationMutation mutation) {
-        return switched(new Delete(semaphore(name)), mutation);
+        var semaphore = semaphore(name);
+        var creator = quotas.creatorToDelete("semaphore", name);
+        return switched(creator == null ? new Delete(semaphore) : new DeleteOwn(semaphore, creator), mutation);
     }
 
     private ResponseEntity<Object> switched(SemaphoreCommand command, CoordinationMutation mutation) {
@@ -243,6 +252,7 @@ class SemaphoreController {
             case Drain(var name) -> name;
             case Undrain(var name) -> name;
             case Delete(var name) -> name;
+            case DeleteOwn own -> own.semaphore();
             default -> throw new IllegalStateException("no switch: " + command);
         };
         var name = semaphore.value();

@@ -3,12 +3,15 @@ package io.holdfast.semaphore.web;
 import static io.holdfast.semaphore.SemaphorePrimitive.SEMAPHORES;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.AccessRole;
 import io.holdfast.core.Owner;
 import io.holdfast.semaphore.SemaphoreLimits;
 import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.semaphore.SemaphoreResult.Reason;
 import io.holdfast.semaphore.SemaphoreView;
 import io.holdfast.semaphore.web.SemaphoreResponses.HolderView;
+import io.holdfast.web.Caller;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.WaitProblems;
@@ -121,6 +124,8 @@ final class SemaphoreProblems {
                                 "the session has " + SemaphoreLimits.SESSION_ROWS_MAX
                                         + " grants and tickets, which is the limit; release some or use another session")
                         .with("limit", SemaphoreLimits.SESSION_ROWS_MAX);
+            case QUOTA -> CatalogQuotas.exhausted(SEMAPHORE_LIMIT, "semaphore");
+            case NOT_CREATOR -> Caller.current().missingRole(AccessRole.OPERATOR, "semaphore", name.value());
             case SEMAPHORES_MAX ->
                 Problem.of(
                                 SEMAPHORE_LIMIT,
