@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -163,6 +164,34 @@ class OutdatedDiskTest {
 
             cluster.awaitReady("n1");
             assertThat(back.view().coordination().peer()).startsWith("n1.");
+            assertThat(sessionsOn(back)).isEqualTo(sessions);
+        }
+    }
+
+    /** Such a disk needs no vote to lead, no leader replicates to its peer id, and its positions are forgotten. */
+    @Test
+    void diskFromBeforeTheClusterGrewDoesNotLeadAlone() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+            openSessions(cluster);
+            cluster.stop("n1");
+            save(cluster, "n1");
+            cluster.start("n1");
+            cluster.awaitReady("n1");
+            cluster.grow("n2", "n3");
+            cluster.discover("n2");
+            cluster.stop("n1");
+            cluster.wipe("n1");
+            cluster.start("n1");
+            cluster.awaitReady("n1");
+            List.of("n1", "n2", "n3").forEach(cluster::stop);
+            List.of("n2", "n3").forEach(cluster::join);
+            cluster.running().forEach(cluster::awaitReady);
+            openSessions(cluster);
+
+            putBack(cluster, "n1");
+            var back = cluster.start("n1");
+            cluster.awaitReady("n1");
+
             assertThat(sessionsOn(back)).isEqualTo(sessions);
         }
     }

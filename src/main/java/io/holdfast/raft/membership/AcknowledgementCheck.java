@@ -1,6 +1,7 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.nodes.NodeRecord;
+import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that cannot be reached then is asked until it answers. The log has grown by then, so what that node knew
  * <em>before the start</em> is compared with the disk <em>at the start</em>.
+ *
+ * <p>A disk on which this node is the only member of the coordination group needs no vote to lead. It must have every
+ * committed entry of that group, so it is also compared with the positions of all registered peers.
  */
 final class AcknowledgementCheck {
 
@@ -46,6 +50,7 @@ final class AcknowledgementCheck {
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
     private final String peer;
+    private final String clusterId;
     private final PeerRequest.Introduce introduce;
 
     /** The addresses of the other members of the groups on disk, by node. */
@@ -64,6 +69,7 @@ final class AcknowledgementCheck {
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
         this.peer = self.peer();
+        this.clusterId = self.clusterId();
         this.introduce = new PeerRequest.Introduce(setup.cluster().name(), self.node(), self.birth());
         for (var prepared : groups) {
             // Groups that the node has left need no check, because it rejoins them as a non-voter.
@@ -169,19 +175,52 @@ final class AcknowledgementCheck {
     private @Nullable String missing(Acknowledgement known) {
         var disk = atStart.get(known.group());
         if (disk != null && disk.lastIndex() < known.index()) {
-            return "the log of " + known.group() + " ended at index " + disk.lastIndex()
-                    + " at the start, but this node has acknowledged index " + known.index();
+            return "the log of " + known.group() + " ended at index " + disk.lastIndex() + " at the start, but index "
+                    + known.index() + " was acknowledged";
         }
         if (disk != null && disk.term() < known.term()) {
-            return known.group() + " was in term " + disk.term()
-                    + " at the start, but this node has acknowledged an entry of term " + known.term();
+            return known.group() + " was in term " + disk.term() + " at the start, but an entry of term " + known.term()
+                    + " was acknowledged";
         }
         return null;
     }
 
     private CompletableFuture<List<Acknowledgement>> ask(String address) {
+        var own = positionsOf(peer, address);
+        return isSoleMember() ? concat(own, coordinationPositions(address)) : own;
+    }
+
+    private boolean isSoleMember() {
+        var disk = atStart.get(LocalGroups.COORDINATION);
+        return disk != null
+                && disk.members().size() == 1
+                && disk.members().getFirst().getId().toString().equals(peer);
+    }
+
+    /** The positions of all registered peers in the coordination group; none if the node is in another cluster. */
+    private CompletableFuture<List<Acknowledgement>> coordinationPositions(String address) {
         return peerClients
-                .ask(address, new PeerRequest.AskAcknowledged(peer), RPC_TIMEOUT_MILLIS)
+                .ask(address, introduce, RPC_TIMEOUT_MILLIS)
+                .thenApply(answer -> expect(PeerResponse.Introduction.class, answer))
+                .thenApply(other -> other.clusterId().equals(clusterId) ? other.knownNodes() : List.<NodeRecord>of())
+                .thenCompose(rows -> rows.stream()
+                        .map(row -> positionsOf(row.peer(), address))
+                        .reduce(CompletableFuture.completedFuture(List.of()), AcknowledgementCheck::concat))
+                .thenApply(all -> all.stream()
+                        .filter(one -> one.group().equals(LocalGroups.COORDINATION))
+                        .toList());
+    }
+
+    private static CompletableFuture<List<Acknowledgement>> concat(
+            CompletableFuture<List<Acknowledgement>> first, CompletableFuture<List<Acknowledgement>> second) {
+        return first.thenCombine(
+                second,
+                (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+    }
+
+    private CompletableFuture<List<Acknowledgement>> positionsOf(String whose, String address) {
+        return peerClients
+                .ask(address, new PeerRequest.AskAcknowledged(whose), RPC_TIMEOUT_MILLIS)
                 .thenApply(answer -> expect(Acknowledged.class, answer).acknowledgements());
     }
 
