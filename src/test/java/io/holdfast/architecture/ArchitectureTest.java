@@ -1,7 +1,10 @@
 package io.holdfast.architecture;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import io.holdfast.cluster.CircuitBreakers;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -16,6 +19,16 @@ class ArchitectureTest {
         return new ArchitectureRules(Product.PACKAGES)
                 .all().stream()
                         .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(Product.CLASSES)));
+    }
+
+    @Test
+    void everyCircuitBreakerUsesTheMonotonicClock() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(CircuitBreakers.class)
+                .should()
+                .callMethod(CircuitBreakerConfig.class, "custom")
+                .check(Product.CLASSES);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.core.IntervalFunction;
 import io.holdfast.cache.access.VictimSelection;
+import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.PeriodicTask;
@@ -38,7 +39,7 @@ class WriteBackConfiguration {
     }
 
     static CircuitBreakerConfig breaker() {
-        return CircuitBreakerConfig.custom()
+        return CircuitBreakers.config()
                 .slidingWindowSize(CALLS)
                 .minimumNumberOfCalls(CALLS)
                 .permittedNumberOfCallsInHalfOpenState(1)

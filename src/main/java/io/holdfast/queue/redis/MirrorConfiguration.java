@@ -1,8 +1,8 @@
 package io.holdfast.queue.redis;
 
-import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.core.IntervalFunction;
+import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.PeriodicTask;
@@ -34,7 +34,7 @@ class MirrorConfiguration {
     @Bean
     MirrorStore mirrorStore(
             RedisConnectionFactory factory, CircuitBreakerRegistry breakers, MirrorProperties properties) {
-        var config = CircuitBreakerConfig.custom()
+        var config = CircuitBreakers.config()
                 // An open breaker would also stop the removals that free memory.
                 .ignoreException(MirrorStore::isOutOfMemory)
                 .slidingWindowSize(CALLS)

@@ -6,6 +6,7 @@ import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.PeerNames;
 import io.holdfast.web.Api;
@@ -99,7 +100,7 @@ public final class Forwarder implements AutoCloseable {
         this.breakers = guards.breakers();
         this.forwardSignature = identity.signature();
         var limits = properties.forward();
-        breakerConfig = CircuitBreakerConfig.custom()
+        breakerConfig = CircuitBreakers.config()
                 .slidingWindowSize(20)
                 .minimumNumberOfCalls(10)
                 .failureRateThreshold(50)
