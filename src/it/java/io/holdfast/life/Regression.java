@@ -12,7 +12,8 @@ enum Regression {
             "set:verify.await-all-nodes:true,found:1,idle,add:n2:auto,add:n3:auto,kill:n3,copy-disk:n1,wait:6,pause:n2,roll-back:n1,restart:n3,wait:90",
             "contradicts the acknowledged /locks|mutual exclusion"),
     BLOCKED_REBUILD("found:3,idle,add:n4:edge,kill:n4,alter-log:n3:0,repair:n3", "on n3 is DIVERGED"),
-    ISSUER_OUTAGE("found:1,idle,stop-issuer,wait:300", "for service.*lock with a token");
+    ISSUER_OUTAGE("found:1,idle,stop-issuer,wait:300", "for service.*lock with a token"),
+    OPEN_BREAKER("found:3,idle,stop-redis,skew-clock:n1,heal", "the mirror to be keeping");
 
     final String actions;
     final String symptom;
