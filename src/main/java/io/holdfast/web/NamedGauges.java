@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,28 @@ public final class NamedGauges<V> {
 
     private record Series<V>(Tags tags, ToDoubleFunction<List<V>> value) {}
 
-    private record Meter<V>(MultiGauge gauge, List<Series<V>> series) {}
+    /** Keeps the gauge of a series across updates, because a scrape can fail while a gauge is being replaced. */
+    private static final class Meter<V> {
+
+        private final MultiGauge gauge;
+        private final List<Series<V>> series;
+        private volatile Map<Tags, Double> values = Map.of();
+
+        Meter(MultiGauge gauge, List<Series<V>> series) {
+            this.gauge = gauge;
+            this.series = series;
+        }
+
+        void update(String nameTag, Map<String, List<V>> parts) {
+            var next = new HashMap<Tags, Double>();
+            parts.forEach((name, some) -> series.forEach(
+                    one -> next.put(one.tags().and(nameTag, name), one.value().applyAsDouble(some))));
+            values = next;
+            gauge.register(next.keySet().stream()
+                    .map(tags -> Row.of(tags, () -> values.getOrDefault(tags, 0.0)))
+                    .toList());
+        }
+    }
 
     private final MeterRegistry registry;
     private final String nameTag;
@@ -78,12 +100,6 @@ public final class NamedGauges<V> {
                         .addAll(some);
             }
         });
-        for (var meter : meters) {
-            var rows = new ArrayList<Row<?>>();
-            parts.forEach((name, some) -> meter.series()
-                    .forEach(series -> rows.add(Row.of(
-                            series.tags().and(nameTag, name), series.value().applyAsDouble(some)))));
-            meter.gauge().register(rows, true);
-        }
+        meters.forEach(meter -> meter.update(nameTag, parts));
     }
 }

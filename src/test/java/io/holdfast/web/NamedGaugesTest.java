@@ -45,6 +45,19 @@ class NamedGaugesTest {
         assertThat(value("age", "queue", "jobs")).isEqualTo(1.5);
     }
 
+    /** A scrape during a replacement would miss the series, or fail because it sees the series twice. */
+    @Test
+    void updateChangesTheValueWithoutReplacingTheGauge() {
+        gauges.sum("size", "Size", "bytes", Integer::doubleValue);
+        gauges.update(Map.of("jobs", List.of(1)));
+        var gauge = registry.get("size").gauge();
+
+        gauges.update(Map.of("jobs", List.of(2)));
+
+        assertThat(registry.get("size").gauge()).isSameAs(gauge);
+        assertThat(gauge.value()).isEqualTo(2);
+    }
+
     @Test
     void deletedResourceHasNoGauge() {
         gauges.sum("size", "Size", "bytes", Integer::doubleValue);
