@@ -226,7 +226,8 @@ class SemaphoreController {
             may join the queue. When `held` has reached 0, nobody uses what the semaphore protects. It grants permits \
             again when it is undrained or resized.""")
     ResponseEntity<Object> drain(@PathVariable String name, CoordinationMutation mutation) {
-        return switched(new Drain(semaphore(name)), mutation);
+        var semaphore = semaphore(name);
+        return switched(semaphore, new Drain(semaphore), mutation);
     }
 
     @PostMapping("/{name}/undrain")
@@ -234,7 +235,8 @@ class SemaphoreController {
             The free permits are granted to the waiters, in their order. If the semaphore is not drained, nothing \
             changes.""")
     ResponseEntity<Object> undrain(@PathVariable String name, CoordinationMutation mutation) {
-        return switched(new Undrain(semaphore(name)), mutation);
+        var semaphore = semaphore(name);
+        return switched(semaphore, new Undrain(semaphore), mutation);
     }
 
     @DeleteMapping("/{name}")
@@ -244,17 +246,12 @@ class SemaphoreController {
     ResponseEntity<Object> delete(@PathVariable String name, CoordinationMutation mutation) {
         var semaphore = semaphore(name);
         var creator = quotas.creatorToDelete("semaphore", name);
-        return switched(creator == null ? new Delete(semaphore) : new DeleteOwn(semaphore, creator), mutation);
+        var command = creator == null ? new Delete(semaphore) : new DeleteOwn(semaphore, creator);
+        return switched(semaphore, command, mutation);
     }
 
-    private ResponseEntity<Object> switched(SemaphoreCommand command, CoordinationMutation mutation) {
-        var semaphore = switch (command) {
-            case Drain(var name) -> name;
-            case Undrain(var name) -> name;
-            case Delete(var name) -> name;
-            case DeleteOwn own -> own.semaphore();
-            default -> throw new IllegalStateException("no switch: " + command);
-        };
+    private ResponseEntity<Object> switched(
+            SemaphoreName semaphore, SemaphoreCommand command, CoordinationMutation mutation) {
         var name = semaphore.value();
         return switch (mutation.submit(command, SemaphoreResult.class)) {
             case Drained(int held) -> ResponseEntity.ok(new SwitchedView(name, "DRAINED", held));
