@@ -7,6 +7,7 @@ package io.holdfast.core;
  */
 public enum Limit {
     STATE_MEMORY(Unit.BYTES, WhenFull.REJECTS, "cache eviction, and consuming, releasing or deleting"),
+    STORE_MEMORY(Unit.BYTES, WhenFull.RECYCLES, "flushing write buffers, and dropping cached blocks"),
     DISK(Unit.BYTES, WhenFull.REJECTS, "log compaction, and consuming or deleting"),
     IDEMPOTENCY_KEYS(WhenFull.RECYCLES, "expiry"),
     FENCING_TOKENS(WhenFull.RECYCLES, "dropping the lowest token"),

@@ -123,6 +123,12 @@ class RaftBeans {
     }
 
     @Bean
+    UsageSource storeMemoryUsage(RaftNode raftNode) {
+        // Not the object itself, which Spring would close before the databases.
+        return raftNode.sharedStorage().memory()::reportUsage;
+    }
+
+    @Bean
     MeterBinder idempotencyMeters(RaftNode raftNode) {
         return meters -> Gauge.builder(
                         "holdfast.idempotency.window",

@@ -1,5 +1,8 @@
 package io.holdfast.store;
 
+import io.holdfast.core.Limit;
+import io.holdfast.core.UsageReport;
+import io.holdfast.core.UsageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +22,7 @@ import org.rocksdb.WriteBufferManager;
  * <p>On the heap, a group needs up to {@link InsertBuffer#BYTES_MAX} for new rows. While a snapshot of it is written, it
  * needs that twice, and up to {@link WriteOverlay#BYTES_MAX} for changes.
  */
-public final class StoreMemory implements AutoCloseable {
+public final class StoreMemory implements AutoCloseable, UsageSource {
 
     /** The bound for write buffers and block cache together: write buffers are charged to the cache. */
     private static final long BYTES = 80L << 20;
@@ -57,6 +60,11 @@ public final class StoreMemory implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("the native library of RocksDB cannot be unpacked to java.io.tmpdir", e);
         }
+    }
+
+    @Override
+    public synchronized void reportUsage(UsageReport report) {
+        report.add(Limit.STORE_MEMORY, cache == null ? 0 : cache.getUsage(), BYTES);
     }
 
     @Override

@@ -39,6 +39,10 @@ public final class SharedStorage {
                 : GroupStorage.onDisk(group -> new StoreDirectory(group, dataDir, memory, this::failed), tolerance);
     }
 
+    public StoreMemory memory() {
+        return memory;
+    }
+
     /** Records a disk stall. */
     public void stalled() {
         stalledNanos = System.nanoTime();
