@@ -43,10 +43,8 @@ final class ClientPod {
     void assertDataIsIntact() {
         assertThat(request("holdfast-0.holdfast-peers", "locks/payroll", "").at("token"))
                 .isEqualTo(token);
-        assertThat(get("queues?prefix=stored&stats=true")
-                        .at("queues[0].stats.ready")
-                        .number())
-                .isOne();
+        var stats = get("queues/stored/stats");
+        assertThat(stats.at("ready").number()).as("%s", stats).isOne();
     }
 
     /** Asserts that during the action every message is stored exactly once, and no other owner acquires the lock. */
