@@ -37,6 +37,9 @@ class LongRunTrial {
     /** The tolerance for allocator and JIT memory, which grows slightly even in a steady state. */
     private static final long NOISE_BYTES = 16 << 20;
 
+    /** The tolerance for native allocations, which exclude the memory that the allocator keeps. */
+    private static final long LEAK_BYTES = 4 << 20;
+
     private static final long NOISE_COUNT = 10;
 
     @RegisterExtension
@@ -45,9 +48,6 @@ class LongRunTrial {
     private record Sample(long atNanos, Map<String, NodeFootprint> nodes) {}
 
     private final List<Sample> looks = new ArrayList<>();
-
-    /** The resident megabytes of each node and owner, at most once a minute. */
-    private final Map<String, List<Long>> resident = new TreeMap<>();
 
     @Test
     void resourceUseAndLatencyStayFlat() throws IOException, InterruptedException {
@@ -69,9 +69,8 @@ class LongRunTrial {
             lives.stop();
             load.conclude();
 
-            resident.forEach(
-                    (part, megabytes) -> System.out.printf("%s, resident MB over time: %s%n", part, megabytes));
             for (var node : cluster.names()) {
+                printOwners(node);
                 System.out.printf("%s: %s%n", node, ResidentMemory.trim(NodeFootprint.pid(node)));
             }
             long warm = begun + WARM_UP.toNanos();
@@ -83,6 +82,7 @@ class LongRunTrial {
             for (var node : cluster.names()) {
                 level(node, "heap", NodeFootprint::heap, NOISE_BYTES, warm, middle);
                 level(node, "direct memory", NodeFootprint::direct, NOISE_BYTES, warm, middle);
+                level(node, "native libraries", NodeFootprint::libraries, LEAK_BYTES, warm, middle);
                 level(node, "resident memory", NodeFootprint::resident, NOISE_BYTES, warm, middle);
                 level(node, "threads", NodeFootprint::threads, NOISE_COUNT, warm, middle);
                 level(node, "open files", NodeFootprint::files, NOISE_COUNT, warm, middle);
@@ -96,13 +96,18 @@ class LongRunTrial {
         var nodes = new TreeMap<String, NodeFootprint>();
         for (var node : cluster.names()) {
             nodes.put(node, NodeFootprint.of(cluster, http, node));
-            if (looks.size() % Duration.ofMinutes(1).dividedBy(POLL_INTERVAL) == 0) {
-                ResidentMemory.byOwner(NodeFootprint.pid(node))
-                        .forEach((owner, bytes) -> resident.computeIfAbsent(node + ": " + owner, _ -> new ArrayList<>())
-                                .add(bytes >> 20));
-            }
         }
         looks.add(new Sample(System.nanoTime(), nodes));
+    }
+
+    private void printOwners(String node) {
+        var footprints = looks.stream().map(look -> look.nodes().get(node)).toList();
+        for (var owner : footprints.getFirst().owners().keySet()) {
+            var megabytes = footprints.stream()
+                    .map(footprint -> footprint.owners().getOrDefault(owner, 0L) >> 20)
+                    .toList();
+            System.out.printf("%s: %s, resident MB over time: %s%n", node, owner, megabytes);
+        }
     }
 
     private void level(

@@ -5,10 +5,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.NoSuchElementException;
 
-/** A node's resource use; the heap is measured right after a garbage collection. */
-record NodeFootprint(long heap, long direct, long resident, long threads, long files, long disk) {
+/**
+ * A node's resource use; the heap is measured right after a garbage collection.
+ *
+ * @param store RocksDB's write buffers and block cache
+ * @param owners the resident memory by {@linkplain ResidentMemory#byOwner owner}
+ */
+record NodeFootprint(
+        long heap,
+        long direct,
+        long store,
+        long resident,
+        long threads,
+        long files,
+        long disk,
+        Map<String, Long> owners) {
+
+    /** The native allocations of libraries that no declared limit bounds. */
+    long libraries() {
+        return owners.get(ResidentMemory.LIBRARIES) - store;
+    }
 
     static NodeFootprint of(ProcessCluster cluster, HttpApi http, String node)
             throws IOException, InterruptedException {
@@ -18,10 +37,12 @@ record NodeFootprint(long heap, long direct, long resident, long threads, long f
         return new NodeFootprint(
                 metric(http, node, "jvm.memory.used?tag=area:heap"),
                 metric(http, node, "jvm.buffer.memory.used?tag=id:direct"),
+                metric(http, node, "holdfast.limit.used?tag=limit:store-memory"),
                 1_024 * status(process, "VmRSS"),
                 status(process, "Threads"),
                 count(process.resolve("fd")),
-                size(cluster.dataDirectory(node)));
+                size(cluster.dataDirectory(node)),
+                ResidentMemory.byOwner(pid));
     }
 
     static long pid(String node) {
