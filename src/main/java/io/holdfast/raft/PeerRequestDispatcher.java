@@ -24,6 +24,7 @@ import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.membership.AcknowledgedPositions;
 import io.holdfast.raft.membership.FounderGuard;
 import io.holdfast.raft.membership.MetadataSource;
+import io.holdfast.raft.membership.PeerLogs;
 import io.holdfast.raft.membership.Registrar;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerMessenger;
@@ -89,6 +90,7 @@ final class PeerRequestDispatcher {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.ClusterNotice notice -> self.founderGuard().receive(notice);
             case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
+            case PeerRequest.AskLogEnd asked -> PeerLogs.answer(groups.apply(asked.group()));
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->
                 inGroup(asked.group(), group -> new PeerResponse.Confirmed(group.confirmIndex(null)));

@@ -136,6 +136,62 @@ class OutdatedDiskTest {
         }
     }
 
+    /**
+     * Leaves n2 with an outdated disk and n3 lagging, both running. Only n1 has the latest entries; it has answered n2
+     * after a restart, so it recalled no positions, and has stopped again.
+     */
+    private void rollBackWithRestartedWitness(LocalCluster cluster) throws IOException {
+        cluster.verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, true);
+        openSessions(cluster);
+        cluster.stop("n2");
+        save(cluster, "n2");
+        cluster.start("n2");
+        cluster.awaitReady("n2");
+        cluster.stop("n3");
+        openSessions(cluster);
+        List.of("n1", "n2").forEach(cluster::stop);
+        putBack(cluster, "n2");
+
+        List.of("n1", "n2").forEach(cluster::start);
+        cluster.stop("n1");
+        cluster.verifying(Duration.ZERO, VerifyProperties.DivergenceAction.REPORT, false);
+        cluster.start("n3");
+        Eventually.until(
+                () -> cluster.raftNode("n2").group().ownTermConfirmation() != null,
+                () -> "n2 still waits for an answer");
+    }
+
+    @Test
+    void nothingAcknowledgedIsLostWhenItsOnlyWitnessHasRestarted() throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            rollBackWithRestartedWitness(cluster);
+
+            for (int attempt = 0; attempt < 30; attempt++) {
+                assertThat(cluster.running())
+                        .noneMatch(node -> cluster.node(node).leads());
+                Thread.sleep(100);
+            }
+            cluster.start("n1");
+
+            cluster.running().forEach(cluster::awaitReady);
+            assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
+        }
+    }
+
+    /** Two disks have failed then. To the waiting node, the lost entries may just as well have been uncommitted. */
+    @Test
+    void aLongerLogIsNoLongerAwaitedOnceItsDiskIsLost() throws Exception {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            rollBackWithRestartedWitness(cluster);
+
+            cluster.wipe("n1");
+            cluster.start("n1");
+
+            cluster.running().forEach(cluster::awaitReady);
+            assertThat(sessionsOn(cluster.leader())).isEqualTo(SESSIONS_EACH);
+        }
+    }
+
     /** The configuration of n1 names no other node, and that of n3 names only n1. */
     @Test
     void nodesOfAGrownClusterAskTheStoredMembers() throws IOException {

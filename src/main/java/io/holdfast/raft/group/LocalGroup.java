@@ -159,6 +159,13 @@ public final class LocalGroup implements AutoCloseable {
         return division() != null;
     }
 
+    /** Whether this node has a replica that it cannot use right now, because Ratis is opening or closing it. */
+    public boolean isInTransition() {
+        var here = division();
+        return ratisServer != null
+                && (here == null || here.getInfo().getLifeCycleState().isClosingOrClosed());
+    }
+
     /** Whether this node is in the group's configuration; a new peer catches up before it is added. */
     public boolean isMember() {
         var here = division();

@@ -1,11 +1,13 @@
 package io.holdfast.raft.membership;
 
+import static io.holdfast.raft.peer.PeerClients.expect;
+import static io.holdfast.raft.peer.PeerClients.isUnknownRequest;
+
 import io.holdfast.nodes.NodeRecord;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
-import io.holdfast.raft.peer.PeerClients.NoAnswerException;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -49,6 +51,7 @@ final class AcknowledgementCheck {
 
     private final PeerDirectory peerDirectory;
     private final PeerClients peerClients;
+    private final PeerLogs peerLogs;
     private final String peer;
     private final String clusterId;
     private final PeerRequest.Introduce introduce;
@@ -68,6 +71,11 @@ final class AcknowledgementCheck {
     AcknowledgementCheck(NodeSetup setup, PeerClients peerClients, Identity self, List<Prepared> groups) {
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
+        this.peerLogs = new PeerLogs(
+                peerClients,
+                setup.verify().awaitAllNodes()
+                        ? groups.stream().map(Prepared::group).toList()
+                        : List.of());
         this.peer = self.peer();
         this.clusterId = self.clusterId();
         this.introduce = new PeerRequest.Introduce(setup.cluster().name(), self.node(), self.birth());
@@ -120,6 +128,11 @@ final class AcknowledgementCheck {
         return unanswered(members.values().stream());
     }
 
+    /** Covers no group unless the node waits for all others. A node has answered only once it has reported its logs. */
+    PeerLogs peerLogs() {
+        return peerLogs;
+    }
+
     /** Whether no further answer is expected. The disk of a node without peers may predate them. */
     boolean isComplete() {
         return !answered.isEmpty() && unansweredMembers().isEmpty();
@@ -154,7 +167,8 @@ final class AcknowledgementCheck {
     private @Nullable String missing(Function<String, CompletableFuture<List<Acknowledgement>>> ask) {
         var asked = new LinkedHashMap<String, CompletableFuture<List<Acknowledgement>>>();
         unanswered(Stream.concat(members.values().stream(), peerDirectory.contactAddresses().stream()))
-                .forEach(address -> asked.put(address, ask.apply(address)));
+                .forEach(address ->
+                        asked.put(address, ask.apply(address).thenCombine(peerLogs.ask(address), (known, _) -> known)));
         for (var entry : asked.entrySet()) {
             var known = entry.getValue()
                     .handle((value, _) -> Optional.ofNullable(value))
@@ -233,18 +247,6 @@ final class AcknowledgementCheck {
                 .thenApply(answer -> expect(Positions.class, answer).positions().stream()
                         .map(one -> new Acknowledgement(one.group(), one.index(), 0, 0))
                         .toList());
-    }
-
-    /** A node that declines, such as one of another cluster, has not answered. */
-    private static <T> T expect(Class<T> type, PeerResponse answer) {
-        if (!type.isInstance(answer)) {
-            throw new IllegalStateException("unexpected response " + answer);
-        }
-        return type.cast(answer);
-    }
-
-    private static boolean isUnknownRequest(Throwable failure) {
-        return failure instanceof NoAnswerException || failure.getCause() instanceof NoAnswerException;
     }
 
     /**

@@ -10,7 +10,6 @@ import io.holdfast.store.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +26,12 @@ public final class OutdatedDisk {
     /** A node that is waiting for other nodes repeats its warning after this many polls. */
     private static final int POLLS_PER_WARNING = 60;
 
+    /** Other nodes usually start, and a replica catches up, within this many polls. */
+    private static final int POLLS_BEFORE_WARNING = 10;
+
+    private static final String REMEDY =
+            "to continue without them, restart it with holdfast.verify.await-all-nodes=false";
+
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedDisk.class);
 
     private final DataDirectory data;
@@ -36,7 +41,7 @@ public final class OutdatedDisk {
     private final SharedStorage sharedStorage;
     private final boolean awaitsAllNodes;
 
-    /** The check run at startup; null if the disk was empty. */
+    /** The check run at startup; null if the disk was empty, or the check has ended. */
     private @Nullable AcknowledgementCheck check;
 
     public OutdatedDisk(
@@ -82,10 +87,11 @@ public final class OutdatedDisk {
      */
     public void watch(BooleanSupplier isReady) {
         try {
-            boolean isAsking = check != null;
-            for (int polls = 0; isAsking || data.outdated().exists(); polls++) {
+            for (int polls = 0; check != null || data.outdated().exists(); polls++) {
                 Thread.sleep(POLL_MILLIS);
-                isAsking = isAsking && askAgain(Objects.requireNonNull(check), polls % POLLS_PER_WARNING == 0);
+                if (check != null && !askAgain(check, isReady, polls % POLLS_PER_WARNING == POLLS_BEFORE_WARNING)) {
+                    check = null;
+                }
                 if (sharedStorage.failure() == null && data.outdated().exists() && isReady.getAsBoolean()) {
                     data.outdated().delete();
                     LOG.info("deleted the outdated data in {}", data.outdated().directory());
@@ -96,8 +102,8 @@ public final class OutdatedDisk {
         }
     }
 
-    /** Returns whether any node has yet to respond. */
-    private boolean askAgain(AcknowledgementCheck asked, boolean mayWarn) {
+    /** Returns whether any node has yet to respond, or may have a more recent log. */
+    private boolean askAgain(AcknowledgementCheck asked, BooleanSupplier isReady, boolean mayWarn) {
         var missing = asked.missingLater();
         if (missing != null) {
             holdBack(true);
@@ -115,11 +121,13 @@ public final class OutdatedDisk {
         if (unanswered.isEmpty()) {
             holdBack(false);
         } else if (awaitsAllNodes && mayWarn) {
-            LOG.warn(
-                    "this node waits for {} before it votes; to continue without them, restart it with"
-                            + " holdfast.verify.await-all-nodes=false",
-                    unanswered);
+            LOG.warn("this node waits for {} before it votes; {}", unanswered, REMEDY);
         }
-        return !asked.isComplete();
+        var ahead = asked.peerLogs().askThoseAhead();
+        if (mayWarn && !ahead.isEmpty()) {
+            LOG.warn("this node votes only for a log as recent as that of {}; {}", ahead, REMEDY);
+        }
+        // No log is known to be ahead of a replica that is not open yet.
+        return !asked.isComplete() || !ahead.isEmpty() || (awaitsAllNodes && !isReady.getAsBoolean());
     }
 }

@@ -147,6 +147,19 @@ public final class PeerClients implements AutoCloseable {
         throw new NoAnswerException();
     }
 
+    /** Whether a request failed because the node is of a version that does not support it. */
+    public static boolean isUnknownRequest(Throwable failure) {
+        return failure instanceof NoAnswerException || failure.getCause() instanceof NoAnswerException;
+    }
+
+    /** Casts a response. Throws if it is of another type, as when the node declines or belongs to another cluster. */
+    public static <T> T expect(Class<T> type, PeerResponse answer) {
+        if (!type.isInstance(answer)) {
+            throw new IllegalStateException("unexpected response " + answer);
+        }
+        return type.cast(answer);
+    }
+
     /** Closes the connection, because another node has answered on it. The next one resolves the address again. */
     public void renew(String address) {
         var stream = streams.remove(address);

@@ -68,7 +68,9 @@ public final class PeerMessages {
             PeerResponse.Commit.class,
             PeerRequest.ClusterNotice.class,
             PeerRequest.AskTime.class,
-            PeerResponse.Time.class);
+            PeerResponse.Time.class,
+            PeerRequest.AskLogEnd.class,
+            PeerResponse.LogEnd.class);
 
     private final Codec codec;
 

@@ -177,7 +177,8 @@ public sealed interface PeerRequest {
     record CheckGuard(int primitive, Guard guard) implements PeerRequest {}
 
     /**
-     * Notifies a sole founder that its cluster exists. Releases up to 0.1.0-M3 do not support this request, nor the next.
+     * Notifies a sole founder that its cluster exists. Releases up to 0.1.0-M3 do not support this request, nor those
+     * that follow.
      *
      * @param node the recipient
      * @param address the recipient's registered address
@@ -189,4 +190,7 @@ public sealed interface PeerRequest {
 
     /** Asks a member of a data group for the group's time. */
     record AskTime(String group) implements PeerRequest {}
+
+    /** Asks where the node's log of a group ends. */
+    record AskLogEnd(String group) implements PeerRequest {}
 }

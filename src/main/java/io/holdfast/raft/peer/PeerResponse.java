@@ -233,4 +233,7 @@ public sealed interface PeerResponse {
      * @param isMeasured whether it was counted since a leader's reading, rather than estimated by the wall clock
      */
     record Time(long millis, boolean isMeasured) implements PeerResponse {}
+
+    /** The last entry of a log; index -1 if the node has no replica that could be elected. */
+    record LogEnd(long term, long index) implements PeerResponse {}
 }

@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.function.CheckedFunction;
@@ -50,7 +51,7 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
     }
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        var unused = replicaFor(Duty.VOTE, server, request.getServerRequest());
+        requireEligible(Duty.VOTE, server, request);
         var reply = server.requestVote(request);
         tieBreak.answered(request, reply, System.nanoTime());
         return reply;
@@ -104,6 +105,15 @@ final class ConsensusMethods extends RaftServerProtocolServiceImplBase {
             throw new IOException("this replica is currently " + machine.trust().level());
         }
         return group;
+    }
+
+    /** Throws unless the local replica may perform the duty, and may give its vote to the candidate, even to itself. */
+    static void requireEligible(Duty duty, RaftServer server, RequestVoteRequestProto request) throws IOException {
+        if (replicaFor(duty, server, request.getServerRequest()).getStateMachine()
+                        instanceof ReplicaStateMachine machine
+                && !machine.trust().mayVoteFor(TermIndex.valueOf(request.getCandidateLastEntry()))) {
+            throw new IOException("another node has a more recent log than the candidate");
+        }
     }
 
     private static <Q, A> void answerOnce(

@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
@@ -154,11 +155,7 @@ public final class RatisServer implements AutoCloseable {
      */
     public void standForElection(RaftServer.Division division, RaftPeerId leader, long term) {
         var group = division.getGroup().getGroupId();
-        var last = division.getRaftLog().getLastEntryTermIndex();
-        var snapshot = division.getStateMachine().getLatestSnapshot();
-        if (last == null && snapshot != null) {
-            last = snapshot.getTermIndex();
-        }
+        var last = lastEntry(division);
         if (last == null || last.getTerm() != term) {
             return;
         }
@@ -170,6 +167,13 @@ public final class RatisServer implements AutoCloseable {
                 .setLeaderLastEntry(last.toProto())
                 .build();
         interceptor.inTurn(group.toByteString(), () -> call(() -> server.startLeaderElection(request)));
+    }
+
+    /** The entry by which elections compare this replica; null if it has neither a log nor a snapshot. */
+    public static @Nullable TermIndex lastEntry(RaftServer.Division division) {
+        var last = division.getRaftLog().getLastEntryTermIndex();
+        var snapshot = division.getStateMachine().getLatestSnapshot();
+        return last == null && snapshot != null ? snapshot.getTermIndex() : last;
     }
 
     private interface Call<T> {

@@ -74,7 +74,7 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        var unused = ConsensusMethods.replicaFor(Duty.LEAD, server, request.getServerRequest());
+        ConsensusMethods.requireEligible(Duty.LEAD, server, request);
         var address = addressOf(request.getServerRequest());
         try {
             var reply = voteStreams.request(address, request);
