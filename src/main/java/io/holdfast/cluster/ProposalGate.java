@@ -2,8 +2,11 @@ package io.holdfast.cluster;
 
 import io.holdfast.core.Event;
 import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Holds back proposals to a data group's log on its leader until they may be appended. */
@@ -30,8 +33,10 @@ public interface ProposalGate {
     /**
      * Called on the applying thread when this node has applied all entries of earlier terms, before it proposes
      * anything as the leader of this term.
+     *
+     * @param replica reads the local replica, even if it has been taken out of service since the election
      */
-    default void leading(long term) {}
+    default void leading(long term, Function<RemoteQuery<?>, RemoteQueryResult> replica) {}
 
     /** Called when this node loses leadership; all passes issued earlier become invalid. */
     default void steppedDown() {}

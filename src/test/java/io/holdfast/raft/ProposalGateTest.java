@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.ProposalGate;
+import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.core.Event;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import io.holdfast.lock.LockPrimitive;
+import io.holdfast.raft.storage.Divergence;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +45,8 @@ class ProposalGateTest {
         private final List<Long> terms = new CopyOnWriteArrayList<>();
         private final AtomicInteger closed = new AtomicInteger();
         private final AtomicInteger voided = new AtomicInteger();
+        private final List<RemoteQueryResult> values = new CopyOnWriteArrayList<>();
+        private volatile Runnable beforeLeading = () -> {};
 
         @Override
         public @Nullable Pass admit(Request request, Payload note) {
@@ -72,7 +79,9 @@ class ProposalGateTest {
         }
 
         @Override
-        public void leading(long term) {
+        public void leading(long term, Function<RemoteQuery<?>, RemoteQueryResult> replica) {
+            beforeLeading.run();
+            values.add(replica.apply(new ValueOf(COUNTER)));
             terms.add(term);
         }
 
@@ -139,6 +148,27 @@ class ProposalGateTest {
         assertThat(gate.calls).containsExactly("admitted", "withdrawn", "admitted", "events", "applied");
         assertThat(group.ask(new ValueOf(COUNTER))).isEqualTo(new Value(1));
         assertThat(group.leads()).isTrue();
+    }
+
+    /** A damaged entry is found only when it is applied, which may be after the election. */
+    @Test
+    void gateReadsAReplicaThatWasTakenOutOfServiceSinceItsElection() {
+        group.submit(add("one"));
+        cluster.stop("n1");
+        cluster.prepare((_, raftNode) -> {
+            raftNode.gates().install("data-0", gate);
+            gate.beforeLeading = () -> raftNode.groups()
+                    .getLast()
+                    .state()
+                    .trust()
+                    .revoke(new Divergence(ReplicaVerdict.DIVERGED, "damaged"));
+        });
+
+        cluster.start("n1");
+
+        Eventually.until(() -> gate.terms.size() == 2, gate.terms::toString);
+        assertThat(gate.values.getLast()).isEqualTo(new Value(1));
+        assertThat(cluster.group("n1", 0).leads()).isFalse();
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.ProposalGate;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockPrimitive;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +64,7 @@ class SlowStartTest {
         }
 
         @Override
-        public void leading(long term) {
+        public void leading(long term, Function<RemoteQuery<?>, RemoteQueryResult> replica) {
             var port = node.ports().group(Integer.parseInt(group.substring("data-".length())));
             terms.put(group, (term > 0 ? "a term" : "no term") + (port.isHere() ? "" : ", and is not here"));
         }

@@ -5,6 +5,7 @@ import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheQuery;
 import io.holdfast.cache.CacheQueryResult.Kind;
+import io.holdfast.cache.CacheQueryResult.NodeLeases;
 import io.holdfast.cache.partition.NodeLeaseEvent;
 import io.holdfast.cache.protocol.CopyGrant;
 import io.holdfast.cache.protocol.HomeCopyView;
@@ -20,6 +21,8 @@ import io.holdfast.cluster.Timeouts;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Payload;
+import io.holdfast.core.RemoteQuery;
+import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import java.time.Duration;
 import java.util.List;
@@ -146,14 +149,10 @@ final class HomeGate implements ProposalGate {
     }
 
     @Override
-    public void leading(long term) {
+    public void leading(long term, Function<RemoteQuery<?>, RemoteQueryResult> replica) {
         var next = new Leadership(
                 term, group, settings, copyPolicy, output, meters, (node, grant) -> hinted(node, List.of(grant)));
-        var known = group.askLocal(new CacheQuery.Nodes());
-        if (known == null) {
-            // Without the existing leases, this home would assume that no node has copies.
-            throw new IllegalStateException("this node leads " + group.name() + " but has no replica of it");
-        }
+        var known = (NodeLeases) replica.apply(new CacheQuery.Nodes());
         lock.lock();
         try {
             known.nodes()

@@ -59,7 +59,7 @@ final class GroupListener implements ReplicaStateMachine.Listener {
         if (position == null || current == null || current.term() != position.term()) {
             return; // deposed since the entry was committed
         }
-        gates.of(group.name()).leading(position.term());
+        gates.of(group.name()).leading(position.term(), new ReplicaExecution(group)::answerLocal);
         group.leaderTasks().begin();
         onChange.run();
     }

@@ -7,7 +7,6 @@ import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheLimits;
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheQuery;
 import io.holdfast.cache.CacheQueryResult;
 import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.CacheQueryResult.Kind;
@@ -111,11 +110,8 @@ class HomeGateTest {
         @Override
         @SuppressWarnings("unchecked") // the query determines the type of its result
         public <A extends RemoteQueryResult> A askLocal(RemoteQuery<A> remoteQuery) {
-            if (remoteQuery instanceof CacheQuery.OfEntry || remoteQuery instanceof CacheQuery.UseEntry) {
-                looked++;
-                return (A) entryLookup;
-            }
-            return (A) new CacheQueryResult.NodeLeases(List.of());
+            looked++;
+            return (A) entryLookup;
         }
 
         @Override
@@ -159,7 +155,7 @@ class HomeGateTest {
 
     @BeforeEach
     void leads() {
-        home.leading(1);
+        home.leading(1, _ -> new CacheQueryResult.NodeLeases(List.of()));
         home.applied(List.of(new NodeLeaseEvent.Opened("n2", LEASE, 60_000)));
     }
 
