@@ -45,6 +45,8 @@ test_outcomes() {
       sub(/.*(Assumption failed|TestAbortedException): /, "", why)
       sub(/^(&#10;)*/, "", why)
       sub(/&#10;.*/, "", why)
+      gsub(/&apos;/, "\047", why); gsub(/&quot;/, "\"", why); gsub(/&lt;/, "<", why); gsub(/&gt;/, ">", why)
+      gsub(/&amp;/, "\\&", why)
     }
     /<testcase .*\/>$|<\/testcase>/ { print outcome, test, why }' {} + 2>/dev/null
 }

@@ -97,6 +97,13 @@ class ProveScriptTest {
                 .hasContent("--check -Dholdfast.kubeconfig=/kind\n-Dholdfast.kubeconfig=/kind");
     }
 
+    @Test
+    void messagesAreShownWithoutXmlEscapes() throws Exception {
+        var report = SKIPPED.replace("System property", "Can&apos;t read &quot;&lt;a&amp;lt;&gt;&quot;");
+
+        assertThat(prove("faults", report).output()).contains("Can't read \"<a&lt;>\"");
+    }
+
     private ScratchRepository.Outcome prove(String arguments, String report) throws Exception {
         Files.writeString(home.resolve("report"), report);
         return repository.run("JAVA_HOME=~ prove/run " + arguments);
