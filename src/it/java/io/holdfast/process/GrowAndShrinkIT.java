@@ -220,9 +220,10 @@ class GrowAndShrinkIT {
         return standings;
     }
 
-    /** The leader's view of the cluster; empty if no node claims leadership. */
+    /** The leader's view of the cluster; empty if no node claims leadership. A joining node may be the leader. */
     private List<JsonNode> clusters() {
-        return active.stream()
+        return cluster.names().stream()
+                .filter(cluster::isRunning)
                 .map(node -> http.get(node, CLUSTER) instanceof Answered answered
                                 && answered.body().path("leader").asString("").equals(node)
                         ? answered.body()
