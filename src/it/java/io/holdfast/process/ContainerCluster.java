@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports.Binding;
+import io.holdfast.fixture.Tool;
 import io.holdfast.process.Reply.Answered;
 import io.holdfast.testing.Ports;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.Wait;
-import org.testcontainers.images.builder.ImageFromDockerfile;
 import org.testcontainers.lifecycle.Startables;
 
 /**
@@ -33,7 +33,7 @@ import org.testcontainers.lifecycle.Startables;
  */
 final class ContainerCluster implements AutoCloseable {
 
-    private static final String IMAGE = System.getProperty("holdfast.image", "");
+    private static final String BUILT_IMAGE = "holdfast-tested";
     private static final String REDIS = "redis:8-alpine";
     private static final Path FAILURES = Path.of("target", "process-failures", "containers");
     private static final String CLIENTS_NETWORK = "bridge";
@@ -42,6 +42,7 @@ final class ContainerCluster implements AutoCloseable {
     /** The length of a container's short id, which is its host name. */
     private static final int SHORT_ID = 12;
 
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -50,10 +51,12 @@ final class ContainerCluster implements AutoCloseable {
     private final Map<String, Integer> ports = new LinkedHashMap<>();
     private final Map<String, GenericContainer<?>> nodes = new LinkedHashMap<>();
     private final GenericContainer<?> redis;
+    private final String image;
     private final String founders;
     private final HttpApi looks = new HttpApi(this::url, PROBE_TIMEOUT);
 
-    private ContainerCluster(int size) {
+    private ContainerCluster(String image, int size) {
+        this.image = image;
         redis = new GenericContainer<>(REDIS)
                 .withNetwork(peers)
                 .withNetworkAliases("redis")
@@ -72,7 +75,7 @@ final class ContainerCluster implements AutoCloseable {
      * Dockerfile.
      */
     static ContainerCluster open(int size) {
-        var cluster = new ContainerCluster(size);
+        var cluster = new ContainerCluster(image(), size);
         try {
             cluster.redis.start();
             Startables.deepStart(cluster.nodes.values()).join();
@@ -83,6 +86,16 @@ final class ContainerCluster implements AutoCloseable {
             cluster.close();
             throw e;
         }
+    }
+
+    /** Builds with the command line: Testcontainers would take the Dockerfile's stage names for images to pull. */
+    private static String image() {
+        var given = System.getProperty("holdfast.image", "");
+        if (!given.isEmpty()) {
+            return given;
+        }
+        new Tool("docker").run(BUILD_TIMEOUT, "build", "--tag", BUILT_IMAGE, ".");
+        return BUILT_IMAGE;
     }
 
     /** Starts additional nodes concurrently, configured only with the founding members; returns their names. */
@@ -112,12 +125,7 @@ final class ContainerCluster implements AutoCloseable {
     }
 
     private GenericContainer<?> node(int port) {
-        var container = IMAGE.isEmpty()
-                ? new GenericContainer<>(new ImageFromDockerfile("holdfast-tested", false)
-                        .withFileFromPath(".", Path.of(""))
-                        .withDockerfile(Path.of("Dockerfile")))
-                : new GenericContainer<>(IMAGE);
-        return container
+        return new GenericContainer<>(image)
                 .withNetwork(peers)
                 .withEnv("HOLDFAST_CLUSTER_MEMBERS", founders)
                 // Clients reach a joining node through its published port, not its advertised name.
