@@ -388,13 +388,16 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Keeps the logs and data for failure analysis. */
+    /** Keeps the logs, data and thread dumps for failure analysis. */
     public void keepArtifacts() {
         evidenceKept = true;
     }
 
     @Override
     public void close() {
+        if (evidenceKept) {
+            nodes.values().forEach(Node::dumpThreads);
+        }
         killAll();
         relays.values().forEach(Relay::close);
         looks.close();
