@@ -64,7 +64,7 @@ class CapacityTrial {
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bulk.define("caches/users");
             billing.define("queues/invoices");
-            System.out.println("resident bytes before: " + ResidentMemory.byOwner(NodeFootprint.pid(node)));
+            System.out.println("resident bytes before: " + ResidentMemory.byOwner(cluster.pid(node)));
             long begun = System.nanoTime();
             var work = new ArrayList<Future<?>>();
             work.addAll(repeat(
@@ -87,8 +87,8 @@ class CapacityTrial {
                     bulk.retries,
                     rounds,
                     billing.retries);
-            System.out.println("resident bytes after: " + ResidentMemory.byOwner(NodeFootprint.pid(node)));
-            System.out.println(ResidentMemory.trim(NodeFootprint.pid(node)));
+            System.out.println("resident bytes after: " + ResidentMemory.byOwner(cluster.pid(node)));
+            System.out.println(ResidentMemory.trim(cluster.pid(node)));
             report.path("limits").forEach(System.out::println);
             // A leader change is not a rejection.
             assertThat(billing.retries.keySet())

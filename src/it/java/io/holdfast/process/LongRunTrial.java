@@ -71,7 +71,7 @@ class LongRunTrial {
 
             for (var node : cluster.names()) {
                 printOwners(node);
-                System.out.printf("%s: %s%n", node, ResidentMemory.trim(NodeFootprint.pid(node)));
+                System.out.printf("%s: %s%n", node, ResidentMemory.trim(cluster.pid(node)));
             }
             long warm = begun + WARM_UP.toNanos();
             var before = lives.p99(warm, middle);
@@ -92,7 +92,7 @@ class LongRunTrial {
         }
     }
 
-    private void look(ProcessCluster cluster, HttpApi http) throws IOException, InterruptedException {
+    private void look(ProcessCluster cluster, HttpApi http) throws IOException {
         var nodes = new TreeMap<String, NodeFootprint>();
         for (var node : cluster.names()) {
             nodes.put(node, NodeFootprint.of(cluster, http, node));

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class Node {
 
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(15);
 
     private final String name;
     private final Path directory;
@@ -206,21 +205,11 @@ final class Node {
         if (process == null || !process.isAlive() || paused) {
             return;
         }
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        var file = directory.toAbsolutePath().resolve("threads.txt").toString();
+        var file = directory.toAbsolutePath().resolve("threads.txt");
         try {
-            var tool = new ProcessBuilder(jcmd, "" + process.pid(), "Thread.dump_to_file", "-overwrite", file)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!tool.waitFor(DUMP_TIMEOUT) || tool.exitValue() != 0) {
-                tool.destroyForcibly();
-                System.err.println("cannot dump the threads of " + name);
-            }
-        } catch (IOException e) {
-            System.err.println("cannot dump the threads of " + name + ": " + e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Jcmd.run(process.pid(), "Thread.dump_to_file -overwrite '%s'".formatted(file));
+        } catch (AssertionError e) {
+            System.err.println("cannot dump the threads of " + name + ": " + e.getMessage());
         }
     }
 

@@ -29,10 +29,9 @@ record NodeFootprint(
         return owners.get(ResidentMemory.LIBRARIES) - store;
     }
 
-    static NodeFootprint of(ProcessCluster cluster, HttpApi http, String node)
-            throws IOException, InterruptedException {
-        long pid = pid(node);
-        ResidentMemory.jcmd(pid, "GC.run");
+    static NodeFootprint of(ProcessCluster cluster, HttpApi http, String node) throws IOException {
+        long pid = cluster.pid(node);
+        Jcmd.run(pid, "GC.run");
         var process = Path.of("/proc", "" + pid);
         return new NodeFootprint(
                 metric(http, node, "jvm.memory.used?tag=area:heap"),
@@ -43,15 +42,6 @@ record NodeFootprint(
                 count(process.resolve("fd")),
                 size(cluster.dataDirectory(node)),
                 ResidentMemory.byOwner(pid));
-    }
-
-    static long pid(String node) {
-        return ProcessHandle.current()
-                .descendants()
-                .filter(process -> process.info().commandLine().orElse("").contains("--holdfast.node.id=" + node + " "))
-                .findFirst()
-                .orElseThrow(() -> new NoSuchElementException(node + " is not running"))
-                .pid();
     }
 
     private static long metric(HttpApi http, String node, String name) {

@@ -118,6 +118,10 @@ public final class ProcessCluster implements AutoCloseable {
         return plan.access().at(node(node).httpPort());
     }
 
+    long pid(String node) {
+        return node(node).pid();
+    }
+
     int peerPort(String node) {
         return node(node).peerPort();
     }

@@ -1,8 +1,6 @@
 package io.holdfast.process;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,8 +36,8 @@ final class ResidentMemory {
     private ResidentMemory() {}
 
     /** The resident bytes of the process by owner. Allocations count in full, even if their pages are untouched. */
-    static Map<String, Long> byOwner(long pid) throws IOException, InterruptedException {
-        var report = jcmd(pid, "System.map\nVM.native_memory scale=1\nSystem.native_heap_info");
+    static Map<String, Long> byOwner(long pid) throws IOException {
+        var report = Jcmd.run(pid, "System.map\nVM.native_memory scale=1\nSystem.native_heap_info");
         var parts = new TreeMap<String, Long>();
         MAPPING.matcher(report)
                 .results()
@@ -70,19 +68,7 @@ final class ResidentMemory {
     }
 
     /** Returns freed memory to the operating system, and describes how much that was. */
-    static String trim(long pid) throws IOException, InterruptedException {
-        return jcmd(pid, "System.trim_native_heap").strip().lines().toList().getLast();
-    }
-
-    static String jcmd(long pid, String command) throws IOException, InterruptedException {
-        var tool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), "" + pid, command)
-                .redirectErrorStream(true)
-                .start();
-        var output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (tool.waitFor() != 0) {
-            throw new IOException("jcmd " + command + " failed: " + output);
-        }
-        return output;
+    static String trim(long pid) {
+        return Jcmd.run(pid, "System.trim_native_heap").strip().lines().toList().getLast();
     }
 }
