@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.cluster.CarrierWatchdog;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
@@ -178,6 +179,11 @@ class RaftBeans {
     @Bean
     LinkMonitor linkMonitor(RaftNode raftNode) {
         return raftNode.electionTuner();
+    }
+
+    @Bean
+    PeriodicTask carrierWatchdog() {
+        return new PeriodicTask("carrier-watchdog", CarrierWatchdog.TICK, new CarrierWatchdog()::tick);
     }
 
     @Bean
