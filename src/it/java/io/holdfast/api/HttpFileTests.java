@@ -59,7 +59,8 @@ final class HttpFileTests {
         try {
             var name = path.getFileName().toString();
             var file = HttpFile.read(path);
-            var client = new ExampleClient(file, Map.of("n1", node(1), "n2", node(2), "n3", node(3))).under(contract);
+            var variables = Map.of("n1", node(1), "n2", node(2), "n3", node(3), "run", nameSuffix(path));
+            var client = new ExampleClient(file, variables).under(contract);
             return DynamicContainer.dynamicContainer(
                     name,
                     file.examples().stream()
@@ -70,6 +71,15 @@ final class HttpFileTests {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Replaces the timestamp in resource names with a fixed number for each file. Names determine placement, and some
+     * examples expect their keys to be in different partitions.
+     */
+    private static String nameSuffix(Path file) {
+        var folderAndName = file.getParent().getFileName() + "/" + file.getFileName();
+        return Integer.toUnsignedString(folderAndName.hashCode());
     }
 
     private DynamicTest test(ExampleClient client, HttpExample example, boolean isFirst) {
