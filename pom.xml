@@ -6,7 +6,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>4.1.1</version>
+        <version>4.1.3</version>
         <relativePath/>
     </parent>
 
@@ -27,12 +27,13 @@
         <java.version>25</java.version>
         <start-class>io.holdfast.HoldfastApplication</start-class>
 
-        <!-- Libraries that Spring Boot does not manage, or not at a version that can be resolved. -->
+        <!-- A later patch release than the one that Spring Boot manages. -->
+        <tomcat.version>11.0.30</tomcat.version>
+
+        <!-- Libraries that Spring Boot does not manage. -->
         <ratis.version>3.3.0</ratis.version>
         <resilience4j.version>2.4.0</resilience4j.version>
         <springdoc.version>3.1.1</springdoc.version>
-        <!-- Boot manages 3.1.5, which is missing from Maven Central; 3.1.4 runs on core 3.1.5. -->
-        <jackson-cbor.version>3.1.4</jackson-cbor.version>
         <!-- With the native libraries of all platforms; this release has no smaller file for one of them. -->
         <rocksdb.version>11.8.1</rocksdb.version>
         <archunit.version>1.5.0</archunit.version>
@@ -158,7 +159,6 @@
         <dependency>
             <groupId>tools.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-cbor</artifactId>
-            <version>${jackson-cbor.version}</version>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -205,6 +205,12 @@
         <dependency>
             <groupId>org.testcontainers</groupId>
             <artifactId>testcontainers-junit-jupiter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- CI starts its lanes without Maven. -->
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -31,7 +31,7 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- The server that the tests start; built by ./mvnw package in the root of the repository. -->
         <holdfast.jar>${maven.multiModuleProjectDirectory}/target/holdfast.jar</holdfast.jar>
-        <spring-boot.version>4.1.1</spring-boot.version>
+        <spring-boot.version>4.1.3</spring-boot.version>
         <spring-boot3.version>3.5.16</spring-boot3.version>
         <japicmp.version>0.27.0</japicmp.version>
         <shedlock.version>7.9.0</shedlock.version>
