@@ -1,6 +1,7 @@
 package io.holdfast.process;
 
 import io.holdfast.raft.transport.PeerChannel;
+import java.net.Socket;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ record VoteRequest(UUID group, String candidate, long term) {
                 .setCandidateLastEntry(
                         TermIndexProto.newBuilder().setTerm(term - 1).setIndex(Integer.MAX_VALUE))
                 .build();
-        var channel = new PeerChannel("127.0.0.1:" + cluster.peerPort(voter), null);
+        var channel = new PeerChannel("127.0.0.1:" + cluster.peerPort(voter), Socket::new, null);
         var call = channel.newCall(RaftServerProtocolServiceGrpc.getRequestVoteMethod(), CallOptions.DEFAULT);
         try {
             return ClientCalls.futureUnaryCall(call, request)

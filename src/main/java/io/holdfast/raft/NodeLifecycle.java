@@ -43,7 +43,7 @@ final class NodeLifecycle implements SmartLifecycle {
     private long nextWatchdogMillis;
     private volatile boolean running;
 
-    /** @param exit ends the process with a code; does not return control to the application */
+    /** @param exit ends the node with an exit code */
     NodeLifecycle(RaftNode raftNode, IntConsumer exit) {
         this.raftNode = raftNode;
         this.exit = exit;
@@ -51,7 +51,13 @@ final class NodeLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
-        raftNode.start();
+        try {
+            raftNode.start();
+        } catch (RuntimeException e) {
+            // Spring stops only what has started.
+            raftNode.stop();
+            throw e;
+        }
         running = true;
         checks.startAfter(TICK);
     }

@@ -18,7 +18,6 @@ import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.verify.RebuildDecision;
 import io.holdfast.store.Identity;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +109,7 @@ final class NodeParticipation {
             return false;
         }
         groups.forget();
-        var kept = data.quarantine().moveAll(Instant.now(), divergence.cause());
+        var kept = data.quarantine().moveAll(setup.runtime().clock().instant(), divergence.cause());
         LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
         return true;
     }

@@ -8,6 +8,7 @@ import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.cluster.LoadSurvey;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRegions;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ReplicaVerification;
@@ -38,6 +39,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 
 /** The Spring beans of the Raft node. */
 @Configuration(proxyBeanMethods = false)
@@ -51,8 +53,11 @@ import org.springframework.context.annotation.Configuration;
 })
 class RaftBeans {
 
-    /** If closing the application takes longer than this, the process is halted. */
-    private static final long EXIT_TIMEOUT_MILLIS = 5_000;
+    @Bean
+    @Fallback
+    NodeRuntime processRuntime() {
+        return NodeRuntime.PROCESS;
+    }
 
     @Bean
     PeerDirectory peerDirectory(
@@ -63,12 +68,13 @@ class RaftBeans {
     @Bean
     PeerTls peerTls(
             PeerDirectory peerDirectory,
+            NodeRuntime runtime,
             ObjectProvider<NodeCertificates> certificates,
             @Value("${holdfast.security.trusted-network:false}") boolean trusted) {
         var shown = certificates.getIfAvailable();
         var tls = shown == null ? PeerTls.NONE : PeerTls.of(shown);
         tls.check(peerDirectory, trusted);
-        return tls;
+        return tls.over(runtime.sockets());
     }
 
     @Bean
@@ -83,6 +89,7 @@ class RaftBeans {
             List<Primitive<?, ?>> primitives,
             ObjectProvider<LeaderResponder> responders,
             MemoryProperties memory,
+            NodeRuntime runtime,
             ObjectProvider<BuildProperties> build) {
         var sorted = primitives.stream()
                 .sorted(Comparator.comparingInt((Primitive<?, ?> primitive) -> primitive.number()))
@@ -96,9 +103,10 @@ class RaftBeans {
                 peerDirectory,
                 tls,
                 List.copyOf(sorted),
-                responders.stream().toList());
+                responders.stream().toList(),
+                runtime);
         var raftNode = new RaftNode(setup, null);
-        raftNode.memory().allow(MemoryLimit.maxBytesOf(memory.statePercent()));
+        raftNode.memory().allow(MemoryLimit.maxBytesOf(runtime.heapBytes(), memory.statePercent()));
         build.ifAvailable(known -> raftNode.figures().version(known.getVersion()));
         return raftNode;
     }
@@ -208,24 +216,12 @@ class RaftBeans {
     }
 
     @Bean
-    NodeLifecycle nodeLifecycle(RaftNode raftNode) {
-        return new NodeLifecycle(raftNode, RaftBeans::exit);
+    NodeLifecycle nodeLifecycle(RaftNode raftNode, NodeRuntime runtime) {
+        return new NodeLifecycle(raftNode, runtime.exit());
     }
 
     @Bean
     NodeLifecycle.Handover handover(RaftNode raftNode) {
         return new NodeLifecycle.Handover(raftNode);
-    }
-
-    private static void exit(int code) {
-        Thread.ofPlatform().daemon().start(() -> {
-            try {
-                Thread.sleep(EXIT_TIMEOUT_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            Runtime.getRuntime().halt(code);
-        });
-        System.exit(code);
     }
 }

@@ -73,12 +73,15 @@ final class RaftNode {
     RaftNode(NodeSetup setup, SnapshotTrigger.@Nullable Tolerance tolerance) {
         this.setup = setup;
         var root = Objects.requireNonNull(setup.node().dataDir());
-        var data = new DataDirectory(root);
+        var runtime = setup.runtime();
+        var data = new DataDirectory(root, runtime.clock());
         var restore = new ClusterRestore(setup, data);
         var identity = restore.identity(setup.node().id());
         long volumeBytes = root.toFile().getTotalSpace();
-        this.sharedStorage =
-                new SharedStorage(root, tolerance == null ? SnapshotTrigger.Tolerance.usual(volumeBytes) : tolerance);
+        this.sharedStorage = new SharedStorage(
+                root,
+                runtime.heapBytes(),
+                tolerance == null ? SnapshotTrigger.Tolerance.usual(volumeBytes) : tolerance);
         var codec = new Codec(
                 setup.primitives(), () -> clusterMembership().features().agreed());
         var messages = new PeerMessages(codec);
@@ -96,7 +99,7 @@ final class RaftNode {
                 new MembershipMaintenance.Node(this::identity, this::onRemoved),
                 this::groups);
         this.figures = new LocalNodeFigures(disk, this::views);
-        this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room);
+        this.memory = new MemoryLimit(setup.members(), peerClients, this::groups, disk::room, runtime.heapBytes());
         var verdicts = new PeerVerdicts();
         var groupDependencies = new LocalGroup.Dependencies(
                 setup.members(),
@@ -109,7 +112,8 @@ final class RaftNode {
                 gates,
                 memory,
                 disk,
-                clusterMembership::membershipChanges);
+                clusterMembership::membershipChanges,
+                runtime.heapBytes());
         this.groups = new LocalGroups(setup, data, sharedStorage, budget, groupDependencies, this::noteChange);
         this.verifier = new ReplicaVerifier(setup, data, groups, peerClients, verdicts, clusterMembership);
         var self = new PeerRequestDispatcher.Self(
@@ -143,13 +147,7 @@ final class RaftNode {
         var hints = clusterMembership.leaderHints();
         this.ports = RoutedDataGroups.of(setup, groups, hints, leaderCalls, codec, verifier::divergences);
         this.backup = new SnapshotBackup(
-                setup.cluster().name(),
-                this::clusterId,
-                groups,
-                ports,
-                this::leader,
-                peerClients,
-                requestRouter::answer);
+                setup, this::clusterId, groups, ports, this::leader, peerClients, requestRouter::answer);
         this.groupTicker = new GroupTicker(groups::all);
         this.participation = new NodeParticipation(
                 setup,
@@ -336,6 +334,7 @@ final class RaftNode {
         groups.close();
         peerClients.close();
         disk.close(participation::close);
+        groups.closeFiles();
         threads.shutdownNow();
     }
 }

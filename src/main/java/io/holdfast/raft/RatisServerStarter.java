@@ -97,7 +97,7 @@ final class RatisServerStarter {
 
     private RatisSettings.Place place() {
         long segmentBytes = budget.segmentBytes(setup.tuning().segmentSize().toBytes());
-        return new RatisSettings.Place(storage, segmentBytes, isAlone());
+        return new RatisSettings.Place(storage, segmentBytes, setup.runtime().heapBytes(), isAlone());
     }
 
     /** Whether this node knows of no other. Nodes that join later are taken into account at the next start. */

@@ -9,6 +9,7 @@ import io.holdfast.raft.backup.BackupPace;
 import io.holdfast.raft.backup.CopyRenewal;
 import io.holdfast.raft.backup.SnapshotCopies;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
@@ -20,7 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Enumeration;
@@ -52,6 +53,7 @@ final class SnapshotBackup implements ClusterBackup {
     private record CopiedGroup(String group, @Nullable ClusterNode node, SnapshotCopied copied) {}
 
     private final String cluster;
+    private final InstantSource clock;
     private final Supplier<String> clusterId;
     private final LocalGroups localGroups;
     private final RoutedDataGroups dataGroups;
@@ -62,14 +64,15 @@ final class SnapshotBackup implements ClusterBackup {
      * @param own answers the requests to this node
      */
     SnapshotBackup(
-            String cluster,
+            NodeSetup setup,
             Supplier<String> clusterId,
             LocalGroups localGroups,
             RoutedDataGroups dataGroups,
             Supplier<@Nullable ClusterNode> coordinationLeader,
             PeerClients peerClients,
             Function<PeerRequest, PeerResponse> own) {
-        this.cluster = cluster;
+        this.cluster = setup.cluster().name();
+        this.clock = setup.runtime().clock();
         this.clusterId = clusterId;
         this.localGroups = localGroups;
         this.dataGroups = dataGroups;
@@ -90,7 +93,7 @@ final class SnapshotBackup implements ClusterBackup {
 
     @Override
     public Archive take() {
-        var taken = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         var names = LocalGroups.names(dataGroups.count()).reversed();
         var copies = new ArrayList<CopiedGroup>();
         try {

@@ -38,6 +38,6 @@ final class CredentialCheck implements AuthenticationFilter.Credentials {
         var target = query == null ? request.getRequestURI() : request.getRequestURI() + '?' + query;
         var key = request.getHeader(Api.IDEMPOTENCY_KEY);
         var on = new ForwardSignature.Sealed(request.getMethod(), target, key == null ? "" : key, NO_BODY);
-        return forwardSignature == null ? null : forwardSignature.open(header, on, System.currentTimeMillis() / 1_000);
+        return forwardSignature == null ? null : forwardSignature.open(header, on);
     }
 }

@@ -3,6 +3,7 @@ package io.holdfast.security;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.cluster.NodeFigures;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.SettingErrors;
@@ -15,7 +16,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,8 +68,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    TokenDecoders tokenDecoders(SigningKeyProperties settings, SslBundles bundles) {
-        return new TokenDecoders(settings, bundles);
+    TokenDecoders tokenDecoders(NodeRuntime runtime, SigningKeyProperties settings, SslBundles bundles) {
+        return new TokenDecoders(runtime.clock(), settings, bundles);
     }
 
     /** Null if no tokens are verified. */
@@ -158,7 +159,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Audit audit(SecurityProperties properties, AccessProperties access, Environment environment) throws IOException {
+    Audit audit(NodeRuntime runtime, SecurityProperties properties, AccessProperties access, Environment environment)
+            throws IOException {
         var settings = properties.audit();
         var wanted = settings.enabled();
         if (wanted == null ? !access.isRequired() : !wanted) {
@@ -169,7 +171,7 @@ class SecurityConfiguration {
         var given = settings.directory();
         var directory = given == null ? NodeDirectory.of(environment).resolve("audit") : given;
         var file = new AuditFile(directory, node, settings.fileMax().toBytes(), settings.filesMax());
-        return new AuditTrail(file, Clock.systemUTC());
+        return new AuditTrail(file, runtime.clock().withZone(ZoneOffset.UTC));
     }
 
     @Bean

@@ -4,6 +4,8 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,11 +39,13 @@ final class TokenDecoders {
             .toList();
     private static final int SHOWN_ISSUER_MAX = 200;
 
+    private final InstantSource clock;
     private final SigningKeyProperties settings;
     private final SslBundles bundles;
     private final List<SigningKeys> signingKeys = new CopyOnWriteArrayList<>();
 
-    TokenDecoders(SigningKeyProperties settings, SslBundles bundles) {
+    TokenDecoders(InstantSource clock, SigningKeyProperties settings, SslBundles bundles) {
+        this.clock = clock;
         this.settings = settings;
         this.bundles = bundles;
     }
@@ -92,9 +96,9 @@ final class TokenDecoders {
         return new NimbusJwtDecoder(processor);
     }
 
-    private static OAuth2TokenValidator<Jwt> validator(
-            @Nullable String uri, List<String> audiences, boolean requiresExpiry) {
+    private OAuth2TokenValidator<Jwt> validator(@Nullable String uri, List<String> audiences, boolean requiresExpiry) {
         var lifetime = new JwtTimestampValidator();
+        lifetime.setClock(clock.withZone(ZoneOffset.UTC));
         lifetime.setAllowEmptyExpiryClaim(!requiresExpiry);
         var validators = new ArrayList<OAuth2TokenValidator<Jwt>>(List.of(tokenTypes(), lifetime));
         if (uri != null) {

@@ -13,16 +13,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class InsertBuffer {
 
-    static final long BYTES_MAX = Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 64);
-
     private static final int ROW_BYTES = 100;
 
     private final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    private final long bytesMax;
     private long bytes;
+
+    InsertBuffer(long heapBytes) {
+        this.bytesMax = bytesMax(heapBytes);
+    }
+
+    /** The capacity for a node with this memory budget. */
+    static long bytesMax(long heapBytes) {
+        return Math.min(16L << 20, heapBytes / 64);
+    }
 
     /** Adds a row whose key is neither here nor in the database; false if there is no room. */
     synchronized boolean offer(byte[] key, byte[] value) {
-        if (bytes + bytes(key, value) > BYTES_MAX) {
+        if (bytes + bytes(key, value) > bytesMax) {
             return false;
         }
         rows.put(key, value);

@@ -58,6 +58,7 @@ public final class RocksStorage implements AutoCloseable {
 
     private final Path directory;
     private final RocksSettings settings;
+    private final long heapBytes;
     private final RocksDB database;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final RemovedRanges removed = new RemovedRanges();
@@ -71,8 +72,8 @@ public final class RocksStorage implements AutoCloseable {
     private final Object changes = new Object();
     private volatile long rowsSeen;
     private volatile @Nullable WriteOverlay writeOverlay;
-    private volatile InsertBuffer inserts = new InsertBuffer();
-    private volatile InsertBuffer frozenInserts = new InsertBuffer();
+    private volatile InsertBuffer inserts;
+    private volatile InsertBuffer frozenInserts;
     private Phase phase = Phase.FROZEN;
     private volatile @Nullable UncheckedIOException broken;
     private boolean closed;
@@ -80,11 +81,15 @@ public final class RocksStorage implements AutoCloseable {
     private RocksStorage(
             Path directory,
             RocksSettings settings,
+            long heapBytes,
             RocksDB database,
             String remedy,
             Consumer<UncheckedIOException> alarm) {
         this.directory = directory;
         this.settings = settings;
+        this.heapBytes = heapBytes;
+        this.inserts = new InsertBuffer(heapBytes);
+        this.frozenInserts = new InsertBuffer(heapBytes);
         this.database = database;
         this.remedy = remedy;
         this.alarm = alarm;
@@ -96,7 +101,7 @@ public final class RocksStorage implements AutoCloseable {
         var settings = new RocksSettings(memory);
         try {
             var database = RocksDB.open(settings.options(), directory.toString());
-            return new RocksStorage(directory, settings, database, remedy, alarm);
+            return new RocksStorage(directory, settings, memory.heapBytes(), database, remedy, alarm);
         } catch (RocksDBException e) {
             settings.close();
             var failure = failure(directory, remedy, e);
@@ -305,7 +310,7 @@ public final class RocksStorage implements AutoCloseable {
             phase = Phase.FROZEN;
             writeOverlay = new WriteOverlay();
             frozenInserts = inserts;
-            inserts = new InsertBuffer();
+            inserts = new InsertBuffer(heapBytes);
         }
     }
 

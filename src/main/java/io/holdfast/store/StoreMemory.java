@@ -19,7 +19,7 @@ import org.rocksdb.WriteBufferManager;
  * buffers, so four groups can go up to 128 MiB if the disk does not keep up. Another 20 MiB or so are for the library
  * and its threads. Nothing is allocated before a database is opened.
  *
- * <p>On the heap, a group needs up to {@link InsertBuffer#BYTES_MAX} for new rows. While a snapshot of it is written, it
+ * <p>On the heap, a group needs up to {@link InsertBuffer#bytesMax} for new rows. While a snapshot of it is written, it
  * needs that twice, and up to {@link WriteOverlay#BYTES_MAX} for changes.
  */
 public final class StoreMemory implements AutoCloseable, UsageSource {
@@ -29,11 +29,17 @@ public final class StoreMemory implements AutoCloseable, UsageSource {
 
     private static final long CHANGES_BYTES = 64L << 20;
 
+    private final long heapBytes;
     private @Nullable Cache cache;
     private @Nullable WriteBufferManager changes;
 
     /** The memory that the databases share. The library is loaded on first use. */
-    record Shared(Cache cache, WriteBufferManager changes) {}
+    record Shared(Cache cache, WriteBufferManager changes, long heapBytes) {}
+
+    /** @param heapBytes the node's memory budget */
+    public StoreMemory(long heapBytes) {
+        this.heapBytes = heapBytes;
+    }
 
     synchronized Shared shared() {
         var known = cache;
@@ -45,7 +51,7 @@ public final class StoreMemory implements AutoCloseable, UsageSource {
             cache = known;
             changes = buffers;
         }
-        return new Shared(known, buffers);
+        return new Shared(known, buffers, heapBytes);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.holdfast.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.holdfast.cluster.CircuitBreakers;
 import java.nio.file.Path;
@@ -28,6 +29,21 @@ class ArchitectureTest {
                 .doNotBelongToAnyOf(CircuitBreakers.class)
                 .should()
                 .callMethod(CircuitBreakerConfig.class, "custom")
+                .check(Product.CLASSES);
+    }
+
+    /** The exceptions compare with the times of files, and report the heap of the JVM. */
+    @Test
+    void clockHeapSocketsAndExitComeFromTheNodeRuntime() {
+        var ofTheProcess = "java\\.(lang\\.(System\\.(currentTimeMillis|exit)|Runtime\\.(maxMemory|halt|exit))"
+                + "|time\\.\\w+\\.(now|system\\w*)|net\\.Socket\\.<init>)\\(.*";
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(NodeRuntime|HoldfastApplication|SnapshotCleanup|LocalNodeFigures)")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it belongs to the process",
+                        access -> access.getTarget().getFullName().matches(ofTheProcess)))
                 .check(Product.CLASSES);
     }
 

@@ -68,7 +68,7 @@ class AppendOrderTest {
                 100,
                 null,
                 null);
-        var settings = RatisSettings.properties(tuning, new RatisSettings.Place(directory, 1 << 20, false));
+        var settings = RatisSettings.properties(tuning, new RatisSettings.Place(directory, 1 << 20, 1L << 30, false));
         // Appends are handed to the server directly, so any transport works; this one needs no parameters.
         RaftConfigKeys.Rpc.setType(settings, SupportedRpcType.GRPC);
         GrpcConfigKeys.Server.setHost(settings, "127.0.0.1");

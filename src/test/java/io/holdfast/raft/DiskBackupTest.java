@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -103,7 +104,7 @@ class DiskBackupTest {
     }
 
     private static Path directoryOf(Path data, String group) {
-        return new DataDirectory(data)
+        return new DataDirectory(data, InstantSource.system())
                 .directory(LocalGroups.idOf(Identity.load(data).clusterId(), group));
     }
 

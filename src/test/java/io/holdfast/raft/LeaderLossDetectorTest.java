@@ -13,6 +13,7 @@ import io.holdfast.testing.Speed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -80,7 +81,7 @@ class LeaderLossDetectorTest {
         Thread proxy;
         try (var listener = new ServerSocket(Ports.free(), 5, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + listener.getLocalPort();
-            assertThat(LeaderLossDetector.isGone(address, new RoundTrips()))
+            assertThat(LeaderLossDetector.isGone(address, new RoundTrips(), Socket::new))
                     .as("it accepts")
                     .isFalse();
             proxy = Thread.ofVirtual().start(() -> {
@@ -94,11 +95,11 @@ class LeaderLossDetectorTest {
             });
             // A probe waits only briefly for the connection to end.
             Eventually.until(
-                    () -> LeaderLossDetector.isGone(address, new RoundTrips()),
+                    () -> LeaderLossDetector.isGone(address, new RoundTrips(), Socket::new),
                     "a closed connection is not recognised");
         }
         proxy.join();
-        assertThat(LeaderLossDetector.isGone(address, new RoundTrips()))
+        assertThat(LeaderLossDetector.isGone(address, new RoundTrips(), Socket::new))
                 .as("it refuses")
                 .isTrue();
     }
@@ -106,7 +107,7 @@ class LeaderLossDetectorTest {
     /** Like a name with an underscore, this form of the loopback address is not a valid URI host. */
     @Test
     void anyHostThatResolvesIsProbed() {
-        assertThat(LeaderLossDetector.isGone("127.1:" + Ports.free(), new RoundTrips()))
+        assertThat(LeaderLossDetector.isGone("127.1:" + Ports.free(), new RoundTrips(), Socket::new))
                 .isTrue();
     }
 

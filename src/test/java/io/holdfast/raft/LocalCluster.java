@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.RaftGroupView;
@@ -299,7 +300,8 @@ final class LocalCluster implements AutoCloseable {
                 PeerDirectory.of(properties, cluster, 8080),
                 tls.apply(node),
                 primitives,
-                List.of());
+                List.of(),
+                NodeRuntime.PROCESS);
         var raftNode = new RaftNode(dependencies, tolerance);
         beforeStart.accept(node, raftNode);
         var life = new NodeLifecycle(raftNode, code -> exits.put(node, code));

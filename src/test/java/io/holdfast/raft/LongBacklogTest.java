@@ -112,7 +112,7 @@ class LongBacklogTest {
 
     @Test
     void aLargeBacklogUsesLittleHeapAndIsReadInOrder() throws Exception {
-        var stores = new SharedStorage(data, SnapshotTrigger.Tolerance.usual(0)).of(List.of(QUEUES));
+        var stores = new SharedStorage(data, 1L << 30, SnapshotTrigger.Tolerance.usual(0)).of(List.of(QUEUES));
         stores.place(data);
         try (var opened = stores.open(null)) {
             var saved = new AtomicReference<Snapshot>();

@@ -6,6 +6,7 @@ import io.holdfast.raft.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class OutdatedFilesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void anInterruptedMoveIsCompletedAtTheNextStart(int moves) throws IOException {
-        var data = new DataDirectory(root);
+        var data = new DataDirectory(root, InstantSource.system());
         var before = data.identity("n1", null);
         Files.writeString(root.resolve("raft").resolve("log"), "entries");
         Files.writeString(root.resolve("durable-coordination"), "7");
@@ -36,13 +37,14 @@ class OutdatedFilesTest {
             Files.move(root.resolve("identity.json"), outdated.resolve("identity.json"));
         }
 
-        var after = new DataDirectory(root).identity("n1", null);
+        var after = new DataDirectory(root, InstantSource.system()).identity("n1", null);
 
         assertThat(after.birth()).isNotEqualTo(before.birth());
         assertThat(outdated.resolve("raft").resolve("log")).hasContent("entries");
         assertThat(outdated).isDirectoryContaining(file -> file.endsWith("identity.json"));
         assertThat(root.resolve("raft")).isEmptyDirectory();
         assertThat(root.resolve("feature-level")).exists();
-        assertThat(new DataDirectory(root).identity("n1", null)).isEqualTo(after);
+        assertThat(new DataDirectory(root, InstantSource.system()).identity("n1", null))
+                .isEqualTo(after);
     }
 }

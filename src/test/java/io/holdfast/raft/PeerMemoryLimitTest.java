@@ -41,7 +41,7 @@ class PeerMemoryLimitTest {
                 "n1/127.0.0.1:1/http://127.0.0.1:8081", "n2/127.0.0.1:" + server.port() + "/http://127.0.0.1:8082");
         var peerDirectory = PeerDirectory.of(
                 new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", nodes), 8080);
-        memory = new MemoryLimit(peerDirectory, peerClients, List::of, () -> DiskSpace.Room.AMPLE);
+        memory = new MemoryLimit(peerDirectory, peerClients, List::of, () -> DiskSpace.Room.AMPLE, 1L << 30);
     }
 
     @AfterEach

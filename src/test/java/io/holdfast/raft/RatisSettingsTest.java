@@ -23,7 +23,8 @@ class RatisSettingsTest {
     @ParameterizedTest
     @CsvSource({"true, 10000", "false, 1000"})
     void aSingleNodeKeepsLeadershipAfterAPauseOfSeveralSeconds(boolean alone, long millis) {
-        var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, alone);
+        var place = new RatisSettings.Place(
+                Path.of("unused"), 1 << 20, Runtime.getRuntime().maxMemory(), alone);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);
 
@@ -38,7 +39,10 @@ class RatisSettingsTest {
         var tuning = new Binder(new MapConfigurationPropertySource(configured))
                 .bindOrCreate("raft", ConsensusProperties.class);
 
-        var settings = RatisSettings.properties(tuning, new RatisSettings.Place(Path.of("unused"), 1 << 20, false));
+        var settings = RatisSettings.properties(
+                tuning,
+                new RatisSettings.Place(
+                        Path.of("unused"), 1 << 20, Runtime.getRuntime().maxMemory(), false));
 
         assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(settings)
                         .toLong(TimeUnit.SECONDS))
@@ -47,7 +51,8 @@ class RatisSettingsTest {
 
     @Test
     void ratisPurgesNothingByItself() {
-        var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, false);
+        var place = new RatisSettings.Place(
+                Path.of("unused"), 1 << 20, Runtime.getRuntime().maxMemory(), false);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);
 
@@ -57,7 +62,8 @@ class RatisSettingsTest {
 
     @Test
     void everyEntryIsForcedToDiskBeforeItIsAcknowledged() {
-        var place = new RatisSettings.Place(Path.of("unused"), 1 << 20, false);
+        var place = new RatisSettings.Place(
+                Path.of("unused"), 1 << 20, Runtime.getRuntime().maxMemory(), false);
 
         var settings = RatisSettings.properties(LocalCluster.SMALL, place);
 

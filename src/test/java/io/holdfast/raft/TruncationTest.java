@@ -144,7 +144,12 @@ class TruncationTest {
             return new CompletableFuture<>();
         };
         try (var batcher = new ProposalBatcher(
-                new Codec(List.of(STORE)), () -> 0, log, () -> new NoLeaderException("none"), Duration.ofMinutes(1))) {
+                1L << 30,
+                new Codec(List.of(STORE)),
+                () -> 0,
+                log,
+                () -> new NoLeaderException("none"),
+                Duration.ofMinutes(1))) {
             var unused = batcher.appendTimeEntry();
             var request = RaftClientRequest.newBuilder()
                     .setClientId(ClientId.randomId())

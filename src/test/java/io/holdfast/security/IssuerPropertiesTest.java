@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,9 @@ class IssuerPropertiesTest {
             })
     void anInvalidSettingPreventsTheStart(String name, String value, String message) {
         var decoders = new TokenDecoders(
-                new SigningKeyProperties(Duration.ofMinutes(5), Duration.ZERO), new DefaultSslBundleRegistry());
+                InstantSource.system(),
+                new SigningKeyProperties(Duration.ofMinutes(5), Duration.ZERO),
+                new DefaultSslBundleRegistry());
 
         assertThatThrownBy(() -> TrustedIssuer.named(bind(name, value), decoders))
                 .isInstanceOf(UnsafeSettingException.class)

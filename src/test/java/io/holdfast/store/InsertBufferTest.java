@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 
 class InsertBufferTest {
 
-    private static final byte[] MOST = new byte[(int) (InsertBuffer.BYTES_MAX * 2 / 3)];
+    private static final byte[] MOST = new byte[(int) (InsertBuffer.bytesMax(StoredRows.HEAP_BYTES) * 2 / 3)];
 
-    private final InsertBuffer buffer = new InsertBuffer();
+    private final InsertBuffer buffer = new InsertBuffer(StoredRows.HEAP_BYTES);
 
     @Test
     void aRowThatDoesNotFitIsRefused() {

@@ -89,7 +89,7 @@ class RocksKeyValueStoreTest {
         try (var storage = group.open()) {
             var store = storage.of(StoredRows.PRIMITIVE);
             var value = new byte[100_000];
-            for (int i = 0; i < 2 * InsertBuffer.BYTES_MAX / value.length; i++) {
+            for (int i = 0; i < 2 * InsertBuffer.bytesMax(StoredRows.HEAP_BYTES) / value.length; i++) {
                 store.insert(StoredRows.key(i), value);
                 store.put(StoredRows.key(i), value);
                 store.remove(StoredRows.key(i));
@@ -107,7 +107,7 @@ class RocksKeyValueStoreTest {
         try (var storage = group.open()) {
             var store = storage.of(StoredRows.PRIMITIVE);
             var value = new byte[100_000];
-            int rows = (int) (2 * InsertBuffer.BYTES_MAX / value.length);
+            int rows = (int) (2 * InsertBuffer.bytesMax(StoredRows.HEAP_BYTES) / value.length);
             for (int i = 0; i < rows; i++) {
                 store.insert(StoredRows.key(i), value);
             }

@@ -26,7 +26,7 @@ class RocksSettingsTest {
 
     @Test
     void takingFromTheHeadOfABacklogDoesNotCopyItsHeaders(@TempDir Path directory) throws RocksDBException {
-        try (var memory = new StoreMemory();
+        try (var memory = new StoreMemory(StoredRows.HEAP_BYTES);
                 var settings = new RocksSettings(memory.shared());
                 var database = RocksDB.open(settings.options(), directory.toString());
                 var unlogged = new WriteOptions().setDisableWAL(true);
@@ -52,7 +52,7 @@ class RocksSettingsTest {
     /** Each flush records its first and last key, so long keys stand for many flushes. */
     @Test
     void manifestDoesNotGrowWithUptime(@TempDir Path directory) throws RocksDBException {
-        try (var memory = new StoreMemory();
+        try (var memory = new StoreMemory(StoredRows.HEAP_BYTES);
                 var settings = new RocksSettings(memory.shared());
                 var database = RocksDB.open(settings.options(), directory.toString());
                 var flush = new FlushOptions().setWaitForFlush(true)) {

@@ -23,7 +23,7 @@ class StoreMemoryTest {
 
     @Test
     void cachedBlocksOfReplacedFilesAccumulateOnlyUpToTheLimit(@TempDir Path directory) {
-        try (var memory = new StoreMemory()) {
+        try (var memory = new StoreMemory(StoredRows.HEAP_BYTES)) {
             assertThat(usage(memory).used()).isZero();
             try (var storage = new StoreDirectory(directory.resolve("group"), directory, memory, _ -> {}).open(null)) {
                 for (int round = 0; round < ROUNDS; round++) {

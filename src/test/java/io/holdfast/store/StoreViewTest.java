@@ -24,7 +24,7 @@ class StoreViewTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aViewIsUnaffectedByLaterWrites(boolean frozen, @TempDir Path directory) {
-        try (var memory = new StoreMemory();
+        try (var memory = new StoreMemory(StoredRows.HEAP_BYTES);
                 var storage = new StoreDirectory(directory, directory, memory, _ -> {}).open(null)) {
             change(storage, 500);
             storage.freeze();
@@ -59,7 +59,7 @@ class StoreViewTest {
     @Test
     void aViewMissesNoRowThatASnapshotIsMovingToTheDatabase(@TempDir Path directory) {
         int rows = 5_000;
-        try (var memory = new StoreMemory();
+        try (var memory = new StoreMemory(StoredRows.HEAP_BYTES);
                 var storage = new StoreDirectory(directory, directory, memory, _ -> {}).open(null)) {
             for (int row = 0; row < rows; row++) {
                 storage.insert(ByteBuffer.allocate(5).put((byte) 1).putInt(row).array(), new byte[1]);

@@ -16,7 +16,9 @@ final class StoredRows implements AutoCloseable {
     static final int PRIMITIVE = 6;
 
     private final Path group;
-    private final StoreMemory memory = new StoreMemory();
+    static final long HEAP_BYTES = 1L << 30;
+
+    private final StoreMemory memory = new StoreMemory(HEAP_BYTES);
     private final List<UncheckedIOException> failures = new ArrayList<>();
     private final StoreDirectory directory;
 

@@ -1,6 +1,7 @@
 package io.holdfast.web;
 
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Scope;
 import java.util.List;
@@ -68,6 +69,11 @@ public class EdgeApplication {
     @Bean
     SettableVerification verification() {
         return new SettableVerification();
+    }
+
+    @Bean
+    NodeRuntime runtime() {
+        return NodeRuntime.PROCESS;
     }
 
     @Bean

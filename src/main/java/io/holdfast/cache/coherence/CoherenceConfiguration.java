@@ -17,6 +17,7 @@ import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.NodeRegions;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.core.Limit;
@@ -40,8 +41,8 @@ class CoherenceConfiguration {
     private static final Duration LEASE_RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
     @Bean
-    SuspendAwareClock suspendAwareClock() {
-        return SuspendAwareClock.ofThisMachine();
+    SuspendAwareClock suspendAwareClock(NodeRuntime runtime) {
+        return SuspendAwareClock.of(runtime.clock());
     }
 
     @Bean
@@ -53,6 +54,7 @@ class CoherenceConfiguration {
             CopyPolicy copyPolicy,
             CoherenceProperties properties,
             SuspendAwareClock clock,
+            NodeRuntime runtime,
             MeterRegistry registry) {
         var made = new CoherentGroups(new CoherentGroups.Dependencies(
                 new EntryRouter(groups),
@@ -62,6 +64,7 @@ class CoherenceConfiguration {
                 copyPolicy,
                 properties,
                 clock,
+                runtime.heapBytes(),
                 new HomeMeters(registry),
                 new RefreshMeters(registry)));
         for (var state : new CopyState[] {CopyState.SHARED, CopyState.EXCLUSIVE, CopyState.MODIFIED}) {

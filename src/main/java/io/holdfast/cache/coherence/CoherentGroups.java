@@ -70,6 +70,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
             CopyPolicy copyPolicy,
             CoherenceProperties properties,
             SuspendAwareClock clock,
+            long heapBytes,
             HomeMeters meters,
             RefreshMeters refreshMeters) {}
 
@@ -84,7 +85,7 @@ final class CoherentGroups implements HomeOutput, CoherenceSendQueue.Listener, A
         var properties = dependencies.properties();
         var clock = dependencies.clock();
         var timeout = properties.lease().multipliedBy(3);
-        var settings = properties.home(Runtime.getRuntime().maxMemory(), Math.max(1, entryRouter.count()));
+        var settings = properties.home(dependencies.heapBytes(), Math.max(1, entryRouter.count()));
         var predecessor =
                 Duration.ofMillis(CoherenceProperties.lengthened(CoherenceProperties.CLIENT_LEASE_MILLIS_MAX));
         this.clients = new ClientCopies(

@@ -124,7 +124,7 @@ final class LeaseRenewal {
 
     /** Opens a lease. Its incarnation must be higher than all previous ones, even if the wall clock was set back. */
     private void open(long asked) {
-        incarnations = Math.max(incarnations + 1, System.currentTimeMillis());
+        incarnations = Math.max(incarnations + 1, clock.wallMillis());
         var known = submitOpen();
         if (!known.done()) {
             incarnations = Math.max(incarnations, known.incarnation());

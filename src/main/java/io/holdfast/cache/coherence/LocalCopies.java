@@ -71,7 +71,7 @@ final class LocalCopies {
         this.homeClient = homeClient;
         this.near = new NearCache(bytesMax, threads, this::evicted);
         // A home may answer a refresh request after this node was restarted; that answer must not match a new read.
-        this.agent = new CacheAgent<>(near, System.currentTimeMillis() << 10);
+        this.agent = new CacheAgent<>(near, clock.wallMillis() << 10);
         this.remoteReads = new RemoteReads(near, agent, clock, homeClient, refreshMeters, lock);
         this.changes = new LocalWrites(group, agent, clock, homeClient, this.clients, lock);
     }

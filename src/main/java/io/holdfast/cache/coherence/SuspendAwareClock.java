@@ -1,5 +1,6 @@
 package io.holdfast.cache.coherence;
 
+import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,8 +41,13 @@ final class SuspendAwareClock {
         this.beganWall = wallMillis.getAsLong();
     }
 
-    static SuspendAwareClock ofThisMachine() {
-        return new SuspendAwareClock(System::nanoTime, System::currentTimeMillis);
+    static SuspendAwareClock of(InstantSource wallClock) {
+        return new SuspendAwareClock(System::nanoTime, wallClock::millis);
+    }
+
+    /** The wall clock, for numbers that must differ from those before a restart. */
+    long wallMillis() {
+        return wallMillis.getAsLong();
     }
 
     long millis() {

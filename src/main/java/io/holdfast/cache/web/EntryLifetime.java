@@ -6,6 +6,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -57,7 +58,7 @@ record EntryLifetime(
             "only-if-cached");
 
     /** @param ttl the query parameter, which takes precedence over headers */
-    static EntryLifetime of(HttpServletRequest request, @Nullable String ttl) {
+    static EntryLifetime of(HttpServletRequest request, @Nullable String ttl, InstantSource clock) {
         var said = HeaderDirectives.of(request, HttpHeaders.CACHE_CONTROL);
         boolean getsPastCaches = said.has(NO_CACHE) || isNoCache(request.getHeader(HttpHeaders.PRAGMA));
         check(said, getsPastCaches);
@@ -65,7 +66,7 @@ record EntryLifetime(
         var stale = neverStale ? Long.valueOf(0) : seconds(said, STALE_WHILE_REVALIDATE);
         var error = neverStale ? Long.valueOf(0) : seconds(said, STALE_IF_ERROR);
         var fresh = ttl == null ? fresh(said, stale != null || error != null) : window("ttl", ttl);
-        return new EntryLifetime(fresh == null && !getsPastCaches ? untilExpiry(request) : fresh, stale, error);
+        return new EntryLifetime(fresh == null && !getsPastCaches ? untilExpiry(request, clock) : fresh, stale, error);
     }
 
     /** Parses a duration such as 5m; null if there is none. */
@@ -120,13 +121,13 @@ record EntryLifetime(
     }
 
     /** The time until {@code Expires}, measured from the client's {@code Date} if it sends one. */
-    private static @Nullable Long untilExpiry(HttpServletRequest request) {
+    private static @Nullable Long untilExpiry(HttpServletRequest request, InstantSource clock) {
         var text = request.getHeader(HttpHeaders.EXPIRES);
         if (text == null || text.strip().equals("0") || text.strip().equals("-1")) {
             return null;
         }
         long sent = date(request, HttpHeaders.DATE);
-        long millis = date(request, HttpHeaders.EXPIRES) - (sent < 0 ? System.currentTimeMillis() : sent);
+        long millis = date(request, HttpHeaders.EXPIRES) - (sent < 0 ? clock.millis() : sent);
         if (millis <= 0) {
             throw ProblemException.badRequest(
                     "Expires is in the past: " + RequestInput.quoted(text) + "; leave it out, or delete the entry");

@@ -48,7 +48,7 @@ final class WriteOptions {
             DataGroupMutation mutation, CacheDefinition cache, boolean negative, @Nullable String ttl) {
         var unused = header(mutation, HttpHeaders.CACHE_CONTROL);
         unused = header(mutation, HttpHeaders.EXPIRES);
-        return freshness(cache, negative, EntryLifetime.of(mutation.request(), ttl));
+        return freshness(cache, negative, EntryLifetime.of(mutation.request(), ttl, mutation.clock()));
     }
 
     /** Values that the request omits are taken from the settings of the cache. */

@@ -5,13 +5,13 @@ import io.github.resilience4j.core.IntervalFunction;
 import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
-import java.time.InstantSource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
@@ -51,8 +51,9 @@ class MirrorConfiguration {
             DataGroups groups,
             MirrorStore store,
             JsonMapper mapper,
-            MirrorProperties properties) {
-        var clock = InstantSource.system();
+            MirrorProperties properties,
+            NodeRuntime runtime) {
+        var clock = runtime.clock();
         var mirror = new QueueMirror(coordinationGroup, groups, store, mapper, clock);
         return new MirrorWorker(
                 coordinationGroup,

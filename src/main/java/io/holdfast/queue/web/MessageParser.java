@@ -2,6 +2,7 @@ package io.holdfast.queue.web;
 
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.OutgoingMessage;
@@ -12,6 +13,7 @@ import io.holdfast.web.routing.DataGroupMutation;
 import io.holdfast.web.routing.JsonInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -35,10 +37,12 @@ final class MessageParser {
 
     private final JsonMapper mapper;
     private final JsonInput json;
+    private final InstantSource clock;
 
-    MessageParser(JsonMapper mapper, JsonInput json) {
+    MessageParser(JsonMapper mapper, JsonInput json, NodeRuntime runtime) {
         this.mapper = mapper;
         this.json = json;
+        this.clock = runtime.clock();
     }
 
     /** Whether a request to the path of single messages is a batch of CloudEvents, which must have no options. */
@@ -116,14 +120,14 @@ final class MessageParser {
                 .filter(line -> !line.isBlank())
                 .map(line ->
                         ParsedMessage.of(() -> json.read(line.getBytes(StandardCharsets.UTF_8), MessageRequest.class)
-                                .parse(mapper)))
+                                .parse(mapper, clock)))
                 .toList();
     }
 
     private List<ParsedMessage> messages(Batch batch) {
         return RequestInput.required("messages", batch.messages()).stream()
                 .map(message -> ParsedMessage.of(
-                        () -> json.convert(message, MessageRequest.class).parse(mapper)))
+                        () -> json.convert(message, MessageRequest.class).parse(mapper, clock)))
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +68,7 @@ record MessageRequest(
 
     private record Content(String type, byte[] bytes) {}
 
-    OutgoingMessage parse(JsonMapper mapper) {
+    OutgoingMessage parse(JsonMapper mapper, InstantSource clock) {
         var content = content(mapper);
         var named = new TreeMap<String, String>();
         if (attributes != null) {
@@ -75,7 +76,11 @@ record MessageRequest(
                     named.put(name.toLowerCase(Locale.ROOT), RequestInput.required("attributes." + name, value)));
         }
         var sendOptions = SendOptions.of(
-                group, deduplicationId, priority == null ? 0 : priority, SendOptions.delay(delay, deliverAt), ttl);
+                group,
+                deduplicationId,
+                priority == null ? 0 : priority,
+                SendOptions.delay(delay, deliverAt, clock),
+                ttl);
         var envelope = RequestInput.valid(
                 () -> Envelope.of(contentType == null ? content.type() : contentType, named, content.bytes()));
         var message = sendOptions.outgoingMessage(envelope);

@@ -203,7 +203,7 @@ class PeekController {
         if (!timed && body.priority() == null) {
             throw ProblemException.badRequest("a reschedule needs \"delay\", \"deliverAt\" or \"priority\"");
         }
-        long delay = timed ? SendOptions.delay(body.delay(), body.deliverAt()) : KEEP;
+        long delay = timed ? SendOptions.delay(body.delay(), body.deliverAt(), mutation.clock()) : KEEP;
         int priority = body.priority() == null ? KEEP : body.priority();
         if (body.priority() != null && priority < 0) {
             throw ProblemException.badRequest(

@@ -10,7 +10,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,7 +53,10 @@ record SendOptions(
                 option(mutation, GROUP, query.group()),
                 option(mutation, DEDUPLICATION_ID, query.deduplicationId()),
                 priority == null ? 0 : RequestInput.integer("priority", priority),
-                delay(option(mutation, DELAY, query.delay()), option(mutation, DELIVER_AT, query.deliverAt())),
+                delay(
+                        option(mutation, DELAY, query.delay()),
+                        option(mutation, DELIVER_AT, query.deliverAt()),
+                        mutation.clock()),
                 option(mutation, TTL, query.ttl()));
     }
 
@@ -78,14 +81,14 @@ record SendOptions(
     }
 
     /** Parses a delay, or an instant, which is converted to a delay because the cluster has its own clock. */
-    static long delay(@Nullable String delay, @Nullable String deliverAt) {
+    static long delay(@Nullable String delay, @Nullable String deliverAt, InstantSource clock) {
         if (deliverAt == null) {
             return Durations.millis("delay", delay, 0);
         }
         if (delay != null) {
             throw ProblemException.badRequest("\"delay\" and \"deliverAt\" are mutually exclusive; send one of them");
         }
-        var until = Duration.between(Instant.now(), Instants.read("deliverAt", deliverAt));
+        var until = Duration.between(clock.instant(), Instants.read("deliverAt", deliverAt));
         if (until.toMillis() > QueueLimits.DELAY_MILLIS_MAX) {
             throw ProblemException.badRequest(
                     "\"deliverAt\" must be within " + Bounds.duration(QueueLimits.DELAY_MILLIS_MAX) + " from now, not "

@@ -3,6 +3,7 @@ package io.holdfast.raft.backup;
 import io.holdfast.backup.ArchiveReader;
 import io.holdfast.backup.ArchiveReader.Archive;
 import io.holdfast.backup.DamagedArchiveException;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Scope;
@@ -42,6 +43,7 @@ public final class ClusterRestore {
 
     private final @Nullable Path file;
     private final DataDirectory data;
+    private final NodeRuntime runtime;
     private final int dataGroups;
     private final PeerDirectory members;
     private final List<Primitive<?, ?>> primitives;
@@ -53,6 +55,7 @@ public final class ClusterRestore {
         this.dataGroups = setup.groups().dataGroups();
         this.primitives = setup.primitives();
         this.data = data;
+        this.runtime = setup.runtime();
     }
 
     /**
@@ -65,7 +68,9 @@ public final class ClusterRestore {
             requireRestored(known);
             return data.identity(node, null);
         }
-        var mark = file == null ? null : new RestoreMark(verify(file).id(), System.currentTimeMillis());
+        var mark = file == null
+                ? null
+                : new RestoreMark(verify(file).id(), runtime.clock().millis());
         try {
             if (known != null && RestoreMark.of(known.birth()) != null) {
                 data.deleteRestored();
@@ -99,7 +104,7 @@ public final class ClusterRestore {
                 }
             });
             var taken = Instant.parse(verified.description().taken());
-            if (taken.isAfter(Instant.now())) {
+            if (taken.isAfter(runtime.clock().instant())) {
                 throw new ConfigurationRefusedException(archive + " was saved at " + taken
                         + ", which is in the future according to the clock of this node; nothing was changed. Set the clock: the"
                         + " tokens of the new cluster are derived from it");
@@ -167,7 +172,8 @@ public final class ClusterRestore {
             if (saved != founder.dataGroups()) {
                 LOG.info("redistributing data-groups={} was={}", founder.dataGroups(), saved);
                 var living = LocalGroups.living(Scope.DATA, primitives);
-                RestoredDataGroups.replace(staged, saved, founder.dataGroups(), living, new Codec(primitives));
+                RestoredDataGroups.replace(
+                        staged, saved, founder.dataGroups(), living, new Codec(primitives), runtime.heapBytes());
             }
             var times = new Times(
                     Instant.parse(archive.description().taken()).toEpochMilli(),

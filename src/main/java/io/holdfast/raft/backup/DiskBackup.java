@@ -2,6 +2,7 @@ package io.holdfast.raft.backup;
 
 import io.holdfast.backup.ArchiveDescription;
 import io.holdfast.backup.ArchiveWriter;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.core.Primitive;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.store.AtomicFile;
@@ -12,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -152,7 +152,11 @@ public final class DiskBackup {
     }
 
     private static void pack(Identity identity, List<String> names, Path work, OutputStream out) throws IOException {
-        var taken = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        var taken = NodeRuntime.PROCESS
+                .clock()
+                .instant()
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
         // The data directory does not record the cluster name.
         var archive = new ArchiveWriter(
                 out,

@@ -1,5 +1,6 @@
 package io.holdfast.raft.backup;
 
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.ReplicaVerdict;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Scope;
@@ -31,7 +32,7 @@ final class NodeDisk {
     /** @throws RefusedException if the directory does not belong to a stopped member of a cluster */
     NodeDisk(Path root) throws IOException {
         this.root = root;
-        this.data = new DataDirectory(root);
+        this.data = new DataDirectory(root, NodeRuntime.PROCESS.clock());
         var known = data.knownIdentity();
         if (known == null) {
             throw new RefusedException(
@@ -93,7 +94,7 @@ final class NodeDisk {
         var original = data.directory(idOf(group));
         var copy = target.resolveSibling("copy-" + group);
         var scope = group.equals(LocalGroups.COORDINATION) ? Scope.COORDINATION : Scope.DATA;
-        try (var memory = new StoreMemory()) {
+        try (var memory = new StoreMemory(NodeRuntime.PROCESS.heapBytes())) {
             var files = GroupCopy.of(original, data.durableFile(group), copy);
             var stores = scope == Scope.DATA ? new StoreDirectory(copy, root, memory, _ -> {}) : null;
             return ReplayedGroup.write(

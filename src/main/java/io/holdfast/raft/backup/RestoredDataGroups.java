@@ -55,14 +55,20 @@ final class RestoredDataGroups implements AutoCloseable {
     private final Codec codec;
     private final int count;
     private final SlotTable slots;
-    private final StoreMemory memory = new StoreMemory();
+    private final StoreMemory memory;
     private final List<RocksStorage> stores = new ArrayList<>();
     private final TreeMap<Integer, Redistribution> redistributions = new TreeMap<>();
     private final List<Answered> answers = new ArrayList<>();
     private final Stamp last;
 
     private RestoredDataGroups(
-            Path directory, List<Primitive<?, ?>> primitives, Codec codec, int count, SnapshotHeader position) {
+            Path directory,
+            List<Primitive<?, ?>> primitives,
+            Codec codec,
+            int count,
+            SnapshotHeader position,
+            long heapBytes) {
+        this.memory = new StoreMemory(heapBytes);
         this.directory = directory;
         this.primitives = primitives;
         this.codec = codec;
@@ -114,7 +120,8 @@ final class RestoredDataGroups implements AutoCloseable {
      * @param count the number of new groups
      * @param primitives the primitives that run in data groups
      */
-    static void replace(Path staged, int saved, int count, List<Primitive<?, ?>> primitives, Codec codec)
+    static void replace(
+            Path staged, int saved, int count, List<Primitive<?, ?>> primitives, Codec codec, long heapBytes)
             throws IOException {
         var old = new ArrayList<Path>();
         var headers = new ArrayList<SnapshotHeader>();
@@ -131,7 +138,7 @@ final class RestoredDataGroups implements AutoCloseable {
             headers.add(SnapshotFile.read(snapshot).header());
         }
         var position = furthest(headers);
-        try (var groups = new RestoredDataGroups(staged, primitives, codec, count, position)) {
+        try (var groups = new RestoredDataGroups(staged, primitives, codec, count, position, heapBytes)) {
             for (var group : old) {
                 groups.add(group);
                 SnapshotCopy.deleteAll(group);

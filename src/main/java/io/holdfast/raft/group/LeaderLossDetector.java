@@ -45,10 +45,12 @@ public final class LeaderLossDetector {
 
     private final Supplier<List<LocalGroup>> groups;
     private final PeerClients peerClients;
+    private final Supplier<Socket> sockets;
 
-    public LeaderLossDetector(Supplier<List<LocalGroup>> groups, PeerClients peerClients) {
+    public LeaderLossDetector(Supplier<List<LocalGroup>> groups, PeerClients peerClients, Supplier<Socket> sockets) {
         this.groups = groups;
         this.peerClients = peerClients;
+        this.sockets = sockets;
     }
 
     /** Called when the connection to the node at this address has broken; does not block. */
@@ -132,7 +134,7 @@ public final class LeaderLossDetector {
         if (here == null
                 || leader == null
                 || !leader.peer().equals(peer)
-                || !isGone(leader.address(), peerClients.roundTrips())) {
+                || !isGone(leader.address(), peerClients.roundTrips(), sockets)) {
             return new LeaderLoss("", false, 0, 0);
         }
         // A replica that may not lead reports an empty log, so that another becomes the candidate.
@@ -146,10 +148,10 @@ public final class LeaderLossDetector {
      * Whether the host is up but no process listens on the port. A proxy in front of a dead node accepts the
      * connection and closes it immediately; a live node sends data or waits for the caller.
      */
-    public static boolean isGone(String address, RoundTrips roundTrips) {
+    public static boolean isGone(String address, RoundTrips roundTrips, Supplier<Socket> sockets) {
         int connectMillis = (int) roundTrips.timeoutMillis(address, CONNECT_MILLIS);
         var target = PeerAddress.parse(address);
-        try (var socket = new Socket()) {
+        try (var socket = sockets.get()) {
             socket.connect(new InetSocketAddress(PeerNames.of(target.host())[0], target.port()), connectMillis);
             socket.setSoTimeout(LISTEN_MILLIS);
             return isEnded(socket);

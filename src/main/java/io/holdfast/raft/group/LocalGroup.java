@@ -85,7 +85,8 @@ public final class LocalGroup implements AutoCloseable {
             GroupGates gates,
             MemoryLimit memory,
             DiskLimit disk,
-            Supplier<Reconfiguration> membershipChanges) {}
+            Supplier<Reconfiguration> membershipChanges,
+            long heapBytes) {}
 
     LocalGroup(String name, RaftGroupId id, AppliedState state, Dependencies dependencies, Runnable onChange) {
         this.name = name;
@@ -115,6 +116,7 @@ public final class LocalGroup implements AutoCloseable {
             }
         });
         this.proposalBatcher = new ProposalBatcher(
+                dependencies.heapBytes(),
                 dependencies.codec(),
                 leaderTasks::clockMillis,
                 this::append,

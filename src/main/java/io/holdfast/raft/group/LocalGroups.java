@@ -141,8 +141,8 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
 
     private Prepared prepare(String name, RaftGroupId id) {
         var durableIndex = data.durableIndex(name, id);
-        var diagnosis = data.examine(name, id, durableIndex);
         durableIndexes.put(name, durableIndex);
+        var diagnosis = data.examine(name, id, durableIndex);
         boolean isOnDisk = diagnosis != null;
         long lastIndex =
                 diagnosis == null ? DurableIndex.NONE : Math.max(diagnosis.lastIndex(), diagnosis.snapshotIndex());
@@ -166,8 +166,13 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         all.forEach(LocalGroup::close);
         all = List.of();
         machines.clear();
-        durableIndexes.values().forEach(DurableIndex::close);
+        closeFiles();
         durableIndexes.clear();
+    }
+
+    /** Closes the files that the groups write to until the Raft server has stopped. */
+    public void closeFiles() {
+        durableIndexes.values().forEach(DurableIndex::close);
     }
 
     private LocalGroup make(String name, RaftGroupId id, DurableIndex durableIndex) {
@@ -176,7 +181,8 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
         var state = new AppliedState(living, groupDependencies.codec(), sharedStorage.of(living));
         var group = new LocalGroup(name, id, state, groupDependencies, onChange);
         if (scope == Scope.DATA) {
-            group.leaderTasks().countOutages(data.clockFile(name));
+            group.leaderTasks()
+                    .countOutages(data.clockFile(name), setup.runtime().clock());
         }
         machines.put(
                 id,

@@ -58,8 +58,8 @@ public final class MemoryLimit implements StateMemory, UsageSource {
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final HeapMeasurement heap = new HeapMeasurement();
     private final MemoryShares shares = new MemoryShares();
-    private volatile long share = maxBytesOf(MemoryProperties.PERCENT_DEFAULT);
-    private volatile long maxBytes = share;
+    private volatile long share;
+    private volatile long maxBytes;
     private volatile long usedBytes;
     private volatile List<PeerResponse.Capacity> capacities = List.of();
     /** The nodes whose memory is short enough for consumers to be tracked. */
@@ -117,15 +117,17 @@ public final class MemoryLimit implements StateMemory, UsageSource {
             PeerDirectory peerDirectory,
             PeerClients peerClients,
             Supplier<List<LocalGroup>> groups,
-            Supplier<DiskSpace.Room> disk) {
+            Supplier<DiskSpace.Room> disk,
+            long heapBytes) {
         this.peerDirectory = peerDirectory;
         this.peerClients = peerClients;
         this.groups = groups;
         this.disk = disk;
+        allow(maxBytesOf(heapBytes, MemoryProperties.PERCENT_DEFAULT));
     }
 
-    public static long maxBytesOf(int heapPercent) {
-        return Runtime.getRuntime().maxMemory() / 100 * heapPercent;
+    public static long maxBytesOf(long heapBytes, int heapPercent) {
+        return heapBytes / 100 * heapPercent;
     }
 
     /** Sets the memory limit of the state; must be called before the node starts. */

@@ -1,6 +1,7 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.core.Primitive;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConsensusProperties;
@@ -21,4 +22,5 @@ public record NodeSetup(
         PeerDirectory members,
         PeerTls tls,
         List<Primitive<?, ?>> primitives,
-        List<LeaderResponder> responders) {}
+        List<LeaderResponder> responders,
+        NodeRuntime runtime) {}

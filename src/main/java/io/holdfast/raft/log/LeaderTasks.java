@@ -13,6 +13,7 @@ import io.holdfast.session.SessionEvent;
 import io.holdfast.session.SessionLimits;
 import io.holdfast.session.SessionResult;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,10 +72,10 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
      * Makes cluster time include leaderless periods: each term starts at the time of an {@link OutageClock} backed by
      * this file.
      */
-    public void countOutages(Path file) {
+    public void countOutages(Path file, InstantSource wallClock) {
         outageClock = new OutageClock(
                 file,
-                System::currentTimeMillis,
+                wallClock::millis,
                 () -> System.nanoTime() / 1_000_000,
                 state::entryMillis,
                 state::reckonedMillis);

@@ -39,7 +39,7 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
 
-    private final ProposalQueue proposalQueue = new ProposalQueue(Saturation::isSaturated);
+    private final ProposalQueue proposalQueue;
     private final Map<Long, ProposalBatch> inFlight = new ConcurrentHashMap<>();
     private final AtomicLong calls = new AtomicLong();
     private final GroupMeter meter = new GroupMeter();
@@ -56,11 +56,13 @@ public final class ProposalBatcher implements LeaderTasks.Log, AutoCloseable {
      * @param timeout how long a request waits before its outcome is reported as unknown
      */
     public ProposalBatcher(
+            long heapBytes,
             Codec codec,
             LongSupplier clockMillis,
             Function<ProposalBatch, CompletableFuture<RaftClientReply>> log,
             Supplier<ClusterException> refusalReason,
             Duration timeout) {
+        this.proposalQueue = new ProposalQueue(heapBytes, Saturation::isSaturated);
         this.codec = codec;
         this.clockMillis = clockMillis;
         this.log = log;

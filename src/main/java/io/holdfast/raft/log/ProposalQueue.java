@@ -22,8 +22,6 @@ final class ProposalQueue {
 
     static final int REQUESTS_MAX = 8_192;
 
-    static final long BYTES_MAX = bytesMax(Runtime.getRuntime().maxMemory());
-
     /** Extra room for the nodes' own small requests, such as those for leases, when clients have filled the queue. */
     static final int OWN_MAX = 512;
 
@@ -52,6 +50,7 @@ final class ProposalQueue {
     private final Condition due = lock.newCondition();
     private final ArrayDeque<ProposalBatch.Proposal> waiting = new ArrayDeque<>();
     private final BatchLinger linger;
+    private final long bytesMax;
     private volatile long pipelineNanos;
     private long bytes;
     private long copiedBytes;
@@ -61,7 +60,8 @@ final class ProposalQueue {
     private final ArrayDeque<Started> inFlight = new ArrayDeque<>();
 
     /** @param isSaturated see {@link BatchLinger} */
-    ProposalQueue(BooleanSupplier isSaturated) {
+    ProposalQueue(long heapBytes, BooleanSupplier isSaturated) {
+        this.bytesMax = bytesMax(heapBytes);
         this.linger = new BatchLinger(isSaturated);
     }
 
@@ -123,7 +123,7 @@ final class ProposalQueue {
         return isOwn
                 ? waiting.size() < REQUESTS_MAX + OWN_MAX
                 : waiting.size() < REQUESTS_MAX
-                        && bytes + length <= BYTES_MAX
+                        && bytes + length <= bytesMax
                         && copiedBytes + copiedBytes(proposal) <= COPIED_BYTES_MAX
                         && !isBehind(proposal.arrivedNanos());
     }

@@ -81,7 +81,8 @@ public final class ClusterMembership {
         this.peerDirectory = setup.members();
         this.node = node;
         this.acknowledgedPositions = new AcknowledgedPositions(peerDirectory, peerClients, groups);
-        this.leaderLossDetector = new LeaderLossDetector(groups, peerClients);
+        this.leaderLossDetector =
+                new LeaderLossDetector(groups, peerClients, setup.runtime().sockets());
         peerClients.onDisconnect(leaderLossDetector::disconnected);
         this.features = new UpgradeAgreement(
                 peerDirectory,

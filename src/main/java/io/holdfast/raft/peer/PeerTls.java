@@ -1,10 +1,13 @@
 package io.holdfast.raft.peer;
 
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.transport.PeerAddress;
 import io.holdfast.raft.transport.PeerChannel;
 import io.holdfast.tls.NodeCertificates;
+import java.net.Socket;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,16 +16,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerTls {
 
-    public static final PeerTls NONE = new PeerTls(null);
+    public static final PeerTls NONE = new PeerTls(null, NodeRuntime.PROCESS.sockets());
 
     private final @Nullable NodeCertificates certificates;
+    private final Supplier<Socket> sockets;
 
-    private PeerTls(@Nullable NodeCertificates certificates) {
+    private PeerTls(@Nullable NodeCertificates certificates, Supplier<Socket> sockets) {
+        this.sockets = sockets;
         this.certificates = certificates;
     }
 
     public static PeerTls of(NodeCertificates certificates) {
-        return new PeerTls(certificates);
+        return new PeerTls(certificates, NONE.sockets);
+    }
+
+    /** Returns the same settings for channels that connect with these sockets. */
+    public PeerTls over(Supplier<Socket> plainSockets) {
+        return new PeerTls(certificates, plainSockets);
     }
 
     /** Null without TLS. */
@@ -32,7 +42,7 @@ public final class PeerTls {
 
     /** Returns a channel to the node at this host:port. */
     public PeerChannel channelTo(String address) {
-        return new PeerChannel(address, certificates);
+        return new PeerChannel(address, sockets, certificates);
     }
 
     /**

@@ -38,14 +38,14 @@ public final class RatisSettings {
      * @param segmentBytes the size of a log segment
      * @param isAlone whether this is a single-node cluster
      */
-    public record Place(Path storage, long segmentBytes, boolean isAlone) {}
+    public record Place(Path storage, long segmentBytes, long heapBytes, boolean isAlone) {}
 
     public static RaftProperties properties(ConsensusProperties tuning, Place place) {
         var settings = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(settings, List.of(place.storage().toFile()));
         RaftConfigKeys.Rpc.setType(settings, new SocketTransport());
         timing(settings, tuning.electionTimeout(Duration.ZERO), place.isAlone());
-        log(settings, place.segmentBytes());
+        log(settings, place.segmentBytes(), place.heapBytes());
         snapshots(settings);
         requireDurability(settings);
         return settings;
@@ -68,7 +68,7 @@ public final class RatisSettings {
         RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(5_000));
     }
 
-    private static void log(RaftProperties settings, long segmentBytes) {
+    private static void log(RaftProperties settings, long segmentBytes, long heapBytes) {
         RaftServerConfigKeys.Log.setSegmentSizeMax(settings, bytes(segmentBytes));
         RaftServerConfigKeys.Log.setPreallocatedSize(settings, bytes(Math.min(4L << 20, segmentBytes)));
         RaftServerConfigKeys.Log.setWriteBufferSize(settings, WRITE_BUFFER);
@@ -76,8 +76,7 @@ public final class RatisSettings {
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(settings, SEGMENTS_CACHED);
         // 200 MB by default. The logs of four groups take an eighth of the heap at most, or little more than the open
         // segments.
-        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
-                settings, bytes(Runtime.getRuntime().maxMemory() / 32));
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(settings, bytes(heapBytes / 32));
         RaftServerConfigKeys.Log.setCorruptionPolicy(settings, CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(settings, APPENDER_BUFFER);
         // On by default: an extra entry after each commit that only announces it, synced to disk by every member.

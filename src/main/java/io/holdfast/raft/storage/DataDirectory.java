@@ -23,7 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -43,8 +43,10 @@ public final class DataDirectory {
     private static final String DURABLE = "durable-";
 
     private final Path root;
+    private final InstantSource clock;
 
-    public DataDirectory(Path root) {
+    public DataDirectory(Path root, InstantSource clock) {
+        this.clock = clock;
         this.root = root;
     }
 
@@ -246,7 +248,7 @@ public final class DataDirectory {
         if (divergence != null && hasLog(group)) {
             var kept = quarantine()
                     .moveGroup(
-                            Instant.now(),
+                            clock.instant(),
                             divergence.cause(),
                             directory(group),
                             List.of(durableFile(name), divergenceFile(name)));

@@ -21,14 +21,15 @@ public final class SharedStorage {
 
     private final Path dataDir;
     private final SnapshotTrigger.Tolerance tolerance;
-    private final StoreMemory memory = new StoreMemory();
+    private final StoreMemory memory;
     private final AtomicReference<@Nullable UncheckedIOException> failure = new AtomicReference<>();
 
     private volatile long stalledNanos;
     private volatile boolean hasStalled;
 
-    public SharedStorage(Path dataDir, SnapshotTrigger.Tolerance tolerance) {
+    public SharedStorage(Path dataDir, long heapBytes, SnapshotTrigger.Tolerance tolerance) {
         this.dataDir = dataDir;
+        this.memory = new StoreMemory(heapBytes);
         this.tolerance = tolerance;
     }
 

@@ -2,11 +2,11 @@ package io.holdfast.raft.transport;
 
 import io.holdfast.tls.NodeCertificates;
 import java.io.IOException;
-import java.net.Proxy;
 import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -24,6 +24,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
     private static final Logger LOG = LoggerFactory.getLogger(ConnectingCall.class);
 
     private final String address;
+    private final Supplier<Socket> sockets;
     private final MethodDescriptor<Q, A> method;
     private final @Nullable NodeCertificates certificates;
     private final Queue<Consumer<ClientCall<Q, A>>> early = new ArrayDeque<>();
@@ -31,8 +32,13 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
     private volatile @Nullable SocketCall<Q, A> connected;
     private volatile boolean cancelled;
 
-    ConnectingCall(String address, MethodDescriptor<Q, A> method, @Nullable NodeCertificates certificates) {
+    ConnectingCall(
+            String address,
+            MethodDescriptor<Q, A> method,
+            Supplier<Socket> sockets,
+            @Nullable NodeCertificates certificates) {
         this.address = address;
+        this.sockets = sockets;
         this.method = method;
         this.certificates = certificates;
     }
@@ -66,7 +72,7 @@ final class ConnectingCall<Q, A> extends ClientCall<Q, A> implements DeliveryPro
     }
 
     private Socket newSocket() {
-        var fresh = new Socket(Proxy.NO_PROXY);
+        var fresh = sockets.get();
         socket = fresh;
         if (cancelled) {
             Handshake.close(fresh);

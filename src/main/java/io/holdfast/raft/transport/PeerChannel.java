@@ -1,6 +1,8 @@
 package io.holdfast.raft.transport;
 
 import io.holdfast.tls.NodeCertificates;
+import java.net.Socket;
+import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
@@ -27,20 +29,22 @@ public final class PeerChannel extends Channel {
     static final int SILENT_MILLIS = 6_000;
 
     private final String address;
+    private final Supplier<Socket> sockets;
     private final @Nullable NodeCertificates certificates;
 
     /**
      * @param address host:port of the node's {@link PeerPort}
      * @param certificates null for plain text
      */
-    public PeerChannel(String address, @Nullable NodeCertificates certificates) {
+    public PeerChannel(String address, Supplier<Socket> sockets, @Nullable NodeCertificates certificates) {
         this.address = address;
+        this.sockets = sockets;
         this.certificates = certificates;
     }
 
     @Override
     public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-        return new ConnectingCall<>(address, method, certificates);
+        return new ConnectingCall<>(address, method, sockets, certificates);
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.store.Quarantine;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +45,7 @@ public final class RebuildDecision {
 
     private final boolean isEnabled;
     private final Quarantine quarantine;
+    private final InstantSource clock;
     private final Containment containment;
     private final PeerClients peerClients;
     private final Supplier<NodeReport> own;
@@ -55,11 +56,13 @@ public final class RebuildDecision {
     RebuildDecision(
             boolean isEnabled,
             Quarantine quarantine,
+            InstantSource clock,
             Containment containment,
             PeerClients peerClients,
             Supplier<NodeReport> own) {
         this.isEnabled = isEnabled;
         this.quarantine = quarantine;
+        this.clock = clock;
         this.containment = containment;
         this.peerClients = peerClients;
         this.own = own;
@@ -133,7 +136,7 @@ public final class RebuildDecision {
         if (!isEnabled) {
             return Optional.of("restart this node with holdfast.verify.on-divergence=rebuild to allow it");
         }
-        var since = Instant.now().minus(PAUSE);
+        var since = clock.instant().minus(PAUSE);
         return quarantine.entriesOf(group).stream()
                 .filter(entry -> entry.since().isAfter(since))
                 .map(entry -> "this replica was rebuilt less than a day ago; delete the directory quarantine/"

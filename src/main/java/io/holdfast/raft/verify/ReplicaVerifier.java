@@ -60,7 +60,8 @@ public final class ReplicaVerifier {
         boolean rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
         this.fullChecks = new FullCheckRunner(setup.verify().interval(), membership.features());
         this.containment = new Containment(data, membership.leaderBalancer());
-        this.rebuild = new RebuildDecision(rebuilds, quarantine, containment, peerClients, this::own);
+        this.rebuild =
+                new RebuildDecision(rebuilds, quarantine, setup.runtime().clock(), containment, peerClients, this::own);
     }
 
     /** Called several times a second by one thread. */

@@ -4,12 +4,12 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeChannels;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
-import java.time.InstantSource;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -22,8 +22,8 @@ import org.springframework.context.annotation.Configuration;
 class HistoryConfiguration {
 
     @Bean
-    SampleHistory sampleHistory(HistoryProperties properties) {
-        return new SampleHistory(properties.interval(), InstantSource.system());
+    SampleHistory sampleHistory(HistoryProperties properties, NodeRuntime runtime) {
+        return new SampleHistory(properties.interval(), runtime.clock());
     }
 
     /** @param channels missing if the web layer runs without a cluster */

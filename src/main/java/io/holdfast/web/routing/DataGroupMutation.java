@@ -12,6 +12,7 @@ import io.holdfast.web.RandomIds;
 import io.holdfast.web.Sha256;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.function.Function;
@@ -37,6 +38,7 @@ public final class DataGroupMutation extends Mutation {
     private final RandomIds randomIds;
     private final GuardChecks guardChecks;
     private final JsonInput json;
+    private final InstantSource clock;
     private volatile long guardCheckedAt = UNCHECKED;
 
     DataGroupMutation(
@@ -44,15 +46,22 @@ public final class DataGroupMutation extends Mutation {
             HttpServletResponse response,
             RandomIds randomIds,
             GuardChecks guardChecks,
-            JsonInput json) {
+            JsonInput json,
+            InstantSource clock) {
         super(bufferedRequest, response);
         this.json = json;
+        this.clock = clock;
         this.randomIds = randomIds;
         this.guardChecks = guardChecks;
     }
 
     public HttpServletRequest request() {
         return bufferedRequest;
+    }
+
+    /** The wall clock with which the instants in the request are compared. */
+    public InstantSource clock() {
+        return clock;
     }
 
     public @Nullable String header(String name) {

@@ -8,6 +8,7 @@ import io.holdfast.web.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -46,8 +47,10 @@ public final class ForwardSignature {
     }
 
     private final SecretKeySpec key;
+    private final InstantSource clock;
 
-    public ForwardSignature(String secret) {
+    public ForwardSignature(String secret, InstantSource clock) {
+        this.clock = clock;
         if (secret.length() < SECRET_LENGTH_MIN) {
             throw new IllegalArgumentException(
                     "holdfast.security.cluster-secret must have at least " + SECRET_LENGTH_MIN
@@ -57,14 +60,14 @@ public final class ForwardSignature {
     }
 
     /** Creates the value of the header. */
-    String sign(Caller caller, Sealed on, long nowSeconds) {
+    String sign(Caller caller, Sealed on) {
         var who = encode(write(caller));
-        var text = VERSION + '.' + nowSeconds + '.' + who + '.' + digest(on.body());
+        var text = VERSION + '.' + clock.instant().getEpochSecond() + '.' + who + '.' + digest(on.body());
         return text + '.' + mac(text, on.method(), on.target(), on.key());
     }
 
     /** Verifies the header; null unless it was made with this secret, for this request, within the last 5 minutes. */
-    public @Nullable Opened open(String header, Sealed on, long nowSeconds) {
+    public @Nullable Opened open(String header, Sealed on) {
         var parts = header.split("\\.", -1);
         if (parts.length != PARTS || !parts[0].equals(VERSION)) {
             return null;
@@ -76,7 +79,7 @@ public final class ForwardSignature {
             return null;
         }
         // The HMAC is valid, so the rest was written by a node and can be parsed without checks.
-        if (Math.abs(nowSeconds - Long.parseLong(parts[1])) > AGE_SECONDS_MAX) {
+        if (Math.abs(clock.instant().getEpochSecond() - Long.parseLong(parts[1])) > AGE_SECONDS_MAX) {
             return null;
         }
         return new Opened(read(new String(Base64.getUrlDecoder().decode(parts[2]), StandardCharsets.UTF_8)), parts[3]);

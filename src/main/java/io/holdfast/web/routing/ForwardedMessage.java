@@ -79,9 +79,7 @@ final class ForwardedMessage {
                     bufferedRequest.target(),
                     bufferedRequest.key().key(),
                     body);
-            request.setHeader(
-                    Api.CALLER,
-                    forwardSignature.sign(Caller.of(bufferedRequest), signed, System.currentTimeMillis() / 1_000));
+            request.setHeader(Api.CALLER, forwardSignature.sign(Caller.of(bufferedRequest), signed));
         }
         return request.build();
     }

@@ -4,6 +4,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.web.RandomIds;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -20,6 +21,7 @@ public final class MutationArgumentResolver implements HandlerMethodArgumentReso
     private final RandomIds randomIds;
     private final GuardChecks guardChecks;
     private final FeatureLevel featureLevel;
+    private final InstantSource clock;
     private final JsonInput json;
 
     public MutationArgumentResolver(
@@ -28,13 +30,15 @@ public final class MutationArgumentResolver implements HandlerMethodArgumentReso
             RandomIds randomIds,
             List<CurrentTokenCheck> tokens,
             JsonInput json,
-            FeatureLevel featureLevel) {
+            FeatureLevel featureLevel,
+            InstantSource clock) {
         this.coordinationGroup = coordinationGroup;
         this.dependencies = dependencies;
         this.json = json;
         this.randomIds = randomIds;
         this.guardChecks = new GuardChecks(tokens);
         this.featureLevel = featureLevel;
+        this.clock = clock;
     }
 
     @Override
@@ -61,6 +65,6 @@ public final class MutationArgumentResolver implements HandlerMethodArgumentReso
         if (!bufferedRequest.isAnsweredAnywhere()) {
             throw new IllegalStateException("the path is not below an AnyNodeCollection: " + parameter.getMethod());
         }
-        return new DataGroupMutation(bufferedRequest, response, randomIds, guardChecks, json);
+        return new DataGroupMutation(bufferedRequest, response, randomIds, guardChecks, json, clock);
     }
 }

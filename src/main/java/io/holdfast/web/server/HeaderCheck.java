@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Method;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +48,11 @@ final class HeaderCheck implements HandlerInterceptor {
             "(max-age|s-maxage|stale-while-revalidate|stale-if-error)\\s*=\\s*\"?0*[1-9]", Pattern.CASE_INSENSITIVE);
 
     private final Map<Method, List<String>> operations = new ConcurrentHashMap<>();
+    private final InstantSource clock;
+
+    HeaderCheck(InstantSource clock) {
+        this.clock = clock;
+    }
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
@@ -78,7 +84,7 @@ final class HeaderCheck implements HandlerInterceptor {
         return List.copyOf(names);
     }
 
-    private static void check(HttpServletRequest request, String name, List<String> declared) {
+    private void check(HttpServletRequest request, String name, List<String> declared) {
         var lower = lower(name);
         if (EVERYWHERE.contains(lower)
                 || !(CheckedHeaders.isChecked(lower, request.getMethod()) || setsLifetime(request, lower))) {
@@ -104,7 +110,7 @@ final class HeaderCheck implements HandlerInterceptor {
     }
 
     /** Whether this header on a cache write specifies an entry lifetime. */
-    private static boolean setsLifetime(HttpServletRequest request, String name) {
+    private boolean setsLifetime(HttpServletRequest request, String name) {
         boolean isCacheControl = name.equals("cache-control");
         if ((!isCacheControl && !name.equals("expires"))
                 || CheckedHeaders.isRead(request.getMethod())
@@ -116,7 +122,7 @@ final class HeaderCheck implements HandlerInterceptor {
                     .find();
         }
         try {
-            return request.getDateHeader(name) > System.currentTimeMillis();
+            return request.getDateHeader(name) > clock.millis();
         } catch (IllegalArgumentException _) {
             return false; // clients send 0 or -1 to bypass HTTP caches
         }

@@ -4,6 +4,7 @@ import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.SessionLeases;
 import io.holdfast.core.Limit;
 import io.holdfast.core.UsageSource;
@@ -35,6 +36,7 @@ import jakarta.servlet.DispatcherType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -114,9 +116,8 @@ class WebConfiguration {
     }
 
     @Bean
-    LoadLimit loadLimit(EdgeProperties properties, MeterRegistry meters) {
-        var loadLimit =
-                LoadLimit.of(Runtime.getRuntime().maxMemory(), properties.http().requestsMax());
+    LoadLimit loadLimit(EdgeProperties properties, NodeRuntime runtime, MeterRegistry meters) {
+        var loadLimit = LoadLimit.of(runtime.heapBytes(), properties.http().requestsMax());
         Gauge.builder("holdfast.http.requests.under.way", loadLimit, LoadLimit::requests)
                 .description("Requests in flight, waits and streams included")
                 .register(meters);
@@ -141,22 +142,28 @@ class WebConfiguration {
         return registration;
     }
 
-    /**
-     * Runs before Spring Security. Requests are forwarded with their credentials, so that the leader can authenticate
-     * them.
-     */
+    /** Forwards requests with their credentials, so that the leader can authenticate them. */
+    @Bean(defaultCandidate = false)
+    Forwarder spareForwarder(
+            EdgeProperties properties,
+            CoordinationGroup coordinationGroup,
+            LeaderWatch watch,
+            Forwarder.Guards guards,
+            Forwarder.Identity identity) {
+        return new Forwarder(
+                properties, coordinationGroup.node(), watch, guards, new Forwarder.Identity(null, identity.tls()));
+    }
+
+    /** Runs before Spring Security. */
     @Bean
     FilterRegistrationBean<SpareFilter> spareFilter(
             EdgeProperties properties,
             CoordinationGroup coordinationGroup,
             LeaderWatch watch,
-            Forwarder.Guards guards,
-            Forwarder.Identity identity,
+            @Qualifier("spareForwarder") Forwarder forwarder,
             BufferedRequestReader requests,
             ProblemWriter problems,
             LoadLimit loadLimit) {
-        var forwarder = new Forwarder(
-                properties, coordinationGroup.node(), watch, guards, new Forwarder.Identity(null, identity.tls()));
         var routing = new LeaderRouting(properties, watch, forwarder, problems);
         var registration =
                 new FilterRegistrationBean<>(new SpareFilter(coordinationGroup, requests, routing, loadLimit));
@@ -176,9 +183,9 @@ class WebConfiguration {
     /** Null if authentication is off: then there is no caller to sign. */
     @Bean
     @Nullable
-    ForwardSignature forwardSignature(AccessProperties access) {
+    ForwardSignature forwardSignature(AccessProperties access, NodeRuntime runtime) {
         var secret = access.secret();
-        return access.isRequired() && secret != null ? new ForwardSignature(secret) : null;
+        return access.isRequired() && secret != null ? new ForwardSignature(secret, runtime.clock()) : null;
     }
 
     @Bean
@@ -200,7 +207,8 @@ class WebConfiguration {
             RandomIds randomIds,
             ObjectProvider<CurrentTokenCheck> tokens,
             JsonInput json,
-            FeatureLevel featureLevel) {
+            FeatureLevel featureLevel,
+            NodeRuntime runtime) {
         return new WebMvcConfigurer() {
             @Override
             public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
@@ -210,13 +218,15 @@ class WebConfiguration {
                         randomIds,
                         tokens.stream().toList(),
                         json,
-                        featureLevel));
+                        featureLevel,
+                        runtime.clock()));
             }
 
             /** Last, after the access checks, so that unauthorized callers learn nothing about parameters. */
             @Override
             public void addInterceptors(InterceptorRegistry interceptors) {
-                for (var check : List.of(new QueryParameterCheck(), new HeaderCheck(), new BodyCheck())) {
+                for (var check :
+                        List.of(new QueryParameterCheck(), new HeaderCheck(runtime.clock()), new BodyCheck())) {
                     interceptors.addInterceptor(check).order(Ordered.LOWEST_PRECEDENCE);
                 }
             }

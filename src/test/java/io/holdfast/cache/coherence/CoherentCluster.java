@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -131,7 +132,7 @@ final class CoherentCluster implements AutoCloseable {
 
     private void moveIn(String node, DataGroups data, NodeMessenger nodeMessenger, ProposalGates gates) {
         var properties = new CoherenceProperties(nearBytes, lease, lease.multipliedBy(3), 1_000, 1_000, lease);
-        var clock = SuspendAwareClock.ofThisMachine();
+        var clock = SuspendAwareClock.of(InstantSource.system());
         var registry = new SimpleMeterRegistry();
         var part = new CoherentGroups(new CoherentGroups.Dependencies(
                 new EntryRouter(data),
@@ -141,6 +142,7 @@ final class CoherentCluster implements AutoCloseable {
                 CopyPolicy.byRegion(node, other -> regions.getOrDefault(other, ""), _ -> definition),
                 properties,
                 clock,
+                1L << 30,
                 new HomeMeters(registry),
                 new RefreshMeters(registry)));
         groups.put(node, part);

@@ -14,6 +14,7 @@ import io.holdfast.core.Request;
 import io.holdfast.testing.Eventually;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,7 @@ class LocalCopiesTest {
         var made = new LocalCopies(
                 null,
                 1 << 20,
-                SuspendAwareClock.ofThisMachine(),
+                SuspendAwareClock.of(InstantSource.system()),
                 home,
                 refreshMeters,
                 Runnable::run,

@@ -14,6 +14,7 @@ import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.core.Request;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,7 @@ class LocalWritesTest {
     }
 
     private final Turnstile lock = new Turnstile();
-    private final SuspendAwareClock clock = SuspendAwareClock.ofThisMachine();
+    private final SuspendAwareClock clock = SuspendAwareClock.of(InstantSource.system());
     private final NearCache near = new NearCache(1 << 20, Runnable::run, (_, _) -> {});
     private final CacheAgent<CachedValue> agent = new CacheAgent<>(near, 0);
     private final LocalWrites changes = new LocalWrites(

@@ -20,7 +20,7 @@ class StalledLogDetectorTest {
 
     private final CountDownLatch successorSought = new CountDownLatch(1);
     private final StalledLogDetector detector = new StalledLogDetector(
-            new SharedStorage(Path.of("unused"), new SnapshotTrigger.Tolerance(Duration.ZERO, 0, 0)), _ -> {
+            new SharedStorage(Path.of("unused"), 1L << 30, new SnapshotTrigger.Tolerance(Duration.ZERO, 0, 0)), _ -> {
                 successorSought.countDown();
                 return Optional.empty();
             });

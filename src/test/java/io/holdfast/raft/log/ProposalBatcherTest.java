@@ -27,7 +27,12 @@ class ProposalBatcherTest {
     void aRejectedRequestIsNeverAppendedLater() {
         var codec = new Codec(List.of());
         batcher.set(new ProposalBatcher(
-                codec, () -> 1, this::append, () -> new NoLeaderException("no leader"), Duration.ofSeconds(5)));
+                1L << 30,
+                codec,
+                () -> 1,
+                this::append,
+                () -> new NoLeaderException("no leader"),
+                Duration.ofSeconds(5)));
         try (var closed = batcher.get()) {
             var open = new OpenSession(new SessionId(1, 1), "s", 60_000, Map.of());
 

@@ -25,13 +25,15 @@ class ProposalQueueTest {
 
     private static final int SMALL = 100;
 
-    private final ProposalQueue proposalQueue = new ProposalQueue(() -> false);
+    private static final long HEAP_BYTES = 1L << 30;
+
+    private final ProposalQueue proposalQueue = new ProposalQueue(HEAP_BYTES, () -> false);
 
     @Test
     void theQueueIsLimitedInBytes() {
         int large = 1 << 20;
-        offer((int) (ProposalQueue.BYTES_MAX / large), large);
-        offer(1, (int) (ProposalQueue.BYTES_MAX % large));
+        offer((int) (ProposalQueue.bytesMax(HEAP_BYTES) / large), large);
+        offer(1, (int) (ProposalQueue.bytesMax(HEAP_BYTES) % large));
 
         assertThat(offer(proposal(1, 0))).isFalse();
     }

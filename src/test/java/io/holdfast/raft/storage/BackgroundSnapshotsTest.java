@@ -42,7 +42,7 @@ class BackgroundSnapshotsTest {
         var disk = open(group);
         var storage = new SnapshotStorage(true);
         storage.init(disk);
-        var stores = new SharedStorage(data, TOLERANCE).of(List.of(QUEUES));
+        var stores = new SharedStorage(data, 1L << 30, TOLERANCE).of(List.of(QUEUES));
         stores.place(group);
         var begun = new CountDownLatch(1);
         var goOn = new CountDownLatch(1);
@@ -98,7 +98,7 @@ class BackgroundSnapshotsTest {
     @Test
     void aSnapshotThatFailsAtOnceUnfreezesTheStore() throws IOException {
         var group = Files.createDirectory(data.resolve("group"));
-        var stores = new SharedStorage(data, TOLERANCE).of(List.of(QUEUES));
+        var stores = new SharedStorage(data, 1L << 30, TOLERANCE).of(List.of(QUEUES));
         try (var disk = open(group)) {
             var storage = new SnapshotStorage(true);
             storage.init(disk);

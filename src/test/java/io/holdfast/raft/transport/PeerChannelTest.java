@@ -184,7 +184,7 @@ class PeerChannelTest {
     }
 
     private Call call(String to, @Nullable NodeCertificates certificates) {
-        return new Call(new PeerChannel(to, certificates).newCall(ECHO, CallOptions.DEFAULT));
+        return new Call(new PeerChannel(to, Socket::new, certificates).newCall(ECHO, CallOptions.DEFAULT));
     }
 
     @ParameterizedTest

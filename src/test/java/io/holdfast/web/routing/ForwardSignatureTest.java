@@ -9,6 +9,8 @@ import io.holdfast.core.AccessRule;
 import io.holdfast.web.Caller;
 import io.holdfast.web.routing.ForwardSignature.Sealed;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,11 +32,19 @@ class ForwardSignatureTest {
             "10.0.0.7");
     private static final long NOW = 1_800_000_000;
 
-    private final ForwardSignature forwardSignature = new ForwardSignature("x".repeat(32));
+    private final ForwardSignature forwardSignature = at(NOW);
+
+    private static ForwardSignature at(long seconds) {
+        return new ForwardSignature("x".repeat(32), clock(seconds));
+    }
+
+    private static InstantSource clock(long seconds) {
+        return InstantSource.fixed(Instant.ofEpochSecond(seconds));
+    }
 
     @Test
     void aSignatureContainsTheCaller() {
-        var opened = forwardSignature.open(forwardSignature.sign(ALICE, REQUEST, NOW), REQUEST, NOW + 60);
+        var opened = at(NOW + 60).open(forwardSignature.sign(ALICE, REQUEST), REQUEST);
 
         assertThat(opened).isNotNull();
         assertThat(opened.caller()).isEqualTo(ALICE);
@@ -44,44 +54,43 @@ class ForwardSignatureTest {
 
     @Test
     void aSignatureIsValidForOneRequestOnly() {
-        var header = forwardSignature.sign(ALICE, REQUEST, NOW);
+        var header = forwardSignature.sign(ALICE, REQUEST);
 
-        assertThat(forwardSignature.open(header, new Sealed("PUT", REQUEST.target(), REQUEST.key(), BODY), NOW))
+        assertThat(forwardSignature.open(header, new Sealed("PUT", REQUEST.target(), REQUEST.key(), BODY)))
                 .isNull();
         assertThat(forwardSignature.open(
-                        header, new Sealed("POST", "/api/v1/locks/other/acquire", REQUEST.key(), BODY), NOW))
+                        header, new Sealed("POST", "/api/v1/locks/other/acquire", REQUEST.key(), BODY)))
                 .isNull();
-        assertThat(forwardSignature.open(header, new Sealed("POST", REQUEST.target(), "key-2", BODY), NOW))
+        assertThat(forwardSignature.open(header, new Sealed("POST", REQUEST.target(), "key-2", BODY)))
                 .isNull();
     }
 
     @Test
     void aSignatureExpires() {
-        var header = forwardSignature.sign(ALICE, REQUEST, NOW);
+        var header = forwardSignature.sign(ALICE, REQUEST);
 
-        assertThat(forwardSignature.open(header, REQUEST, NOW + 299)).isNotNull();
-        assertThat(forwardSignature.open(header, REQUEST, NOW + 301)).isNull();
-        assertThat(forwardSignature.open(header, REQUEST, NOW - 301)).isNull();
+        assertThat(at(NOW + 299).open(header, REQUEST)).isNotNull();
+        assertThat(at(NOW + 301).open(header, REQUEST)).isNull();
+        assertThat(at(NOW - 301).open(header, REQUEST)).isNull();
     }
 
     @Test
     void signatureIsInvalidUnderAnotherSecret() {
-        assertThat(new ForwardSignature("y".repeat(32)).open(forwardSignature.sign(ALICE, REQUEST, NOW), REQUEST, NOW))
+        assertThat(new ForwardSignature("y".repeat(32), clock(NOW))
+                        .open(forwardSignature.sign(ALICE, REQUEST), REQUEST))
                 .isNull();
     }
 
     @Test
     void aChangedSignatureIsInvalid() {
-        var header = forwardSignature.sign(ALICE, REQUEST, NOW);
+        var header = forwardSignature.sign(ALICE, REQUEST);
 
         for (int i = 0; i < header.length(); i++) {
             var other = header.charAt(i) == 'A' ? 'B' : 'A';
             var changed = header.substring(0, i) + other + header.substring(i + 1);
             // The last Base64 character of a digest has unused bits.
             if (i < header.length() - 1) {
-                assertThat(forwardSignature.open(changed, REQUEST, NOW))
-                        .as(changed)
-                        .isNull();
+                assertThat(forwardSignature.open(changed, REQUEST)).as(changed).isNull();
             }
         }
     }
@@ -89,11 +98,12 @@ class ForwardSignatureTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "....", "v1....", "v2.1.2.3.4", "v1.1.2.3.4.5", "v1.x.YQ.YQ.YQ"})
     void malformedSignaturesAreRejected(String header) {
-        assertThat(forwardSignature.open(header, REQUEST, NOW)).isNull();
+        assertThat(forwardSignature.open(header, REQUEST)).isNull();
     }
 
     @Test
     void aShortSecretIsRefused() {
-        assertThatThrownBy(() -> new ForwardSignature("short")).hasMessageContaining("openssl rand -hex 32");
+        assertThatThrownBy(() -> new ForwardSignature("short", clock(NOW)))
+                .hasMessageContaining("openssl rand -hex 32");
     }
 }

@@ -16,6 +16,7 @@ import io.holdfast.web.ProblemException;
 import io.holdfast.web.ProblemType;
 import io.holdfast.web.RandomIds;
 import io.holdfast.web.ReplicaDataGroups;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -36,7 +37,8 @@ class GuardChecksTest {
                 new MockHttpServletRequest("POST", "/"), new byte[0], new IdempotencyKey("", key), GUARD);
         request.useFeatureLevel(FeatureBound.CURRENT);
         var json = new JsonInput(JsonMapper.shared(), () -> FeatureBound.CURRENT);
-        var mutation = new DataGroupMutation(request, new MockHttpServletResponse(), new RandomIds(), checks, json);
+        var mutation = new DataGroupMutation(
+                request, new MockHttpServletResponse(), new RandomIds(), checks, json, InstantSource.system());
         mutation.check();
         return mutation;
     }
