@@ -28,7 +28,7 @@ class ApiStoryIT {
 
     ApiStoryIT(@TempDir Path home) throws Exception {
         launcher = new Launcher(home);
-        launcher.takePackagedJar();
+        launcher.embedNodes();
     }
 
     @BeforeEach

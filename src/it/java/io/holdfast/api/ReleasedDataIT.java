@@ -4,20 +4,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.embedded.EmbeddedNode;
+import io.holdfast.embedded.NodeHost;
 import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.Launcher;
 import io.holdfast.process.PackagedJar;
 import io.holdfast.process.WallClocks;
+import io.holdfast.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +44,7 @@ class ReleasedDataIT {
 
     private static final int MINUTES_MAX = 12;
     private static final String EXPECTED = "expected.tsv";
+    private static final List<Integer> PORTS = List.of(9481, 9482, 9483, 9581, 9582, 9583);
 
     @TempDir
     private Path work;
@@ -59,20 +68,19 @@ class ReleasedDataIT {
     void dataOfAReleasedVersionSurvivesTheUpgrade(String archive, String launcher)
             throws IOException, InterruptedException {
         var data = released(archive);
-        check(data, launcher, expected(data, _ -> true), clockFor(data));
+        check(data, launcher, expected(data, _ -> true), archivedAt(data), Map.of());
     }
 
     /**
      * From 0.1.0-M3 on, data directories have clock files, with which nodes count their downtime. Such data is opened
      * at the time when it was archived, because its visibility timeouts and lifetimes have expired since.
      */
-    private Map<String, String> clockFor(Path data) throws IOException, InterruptedException {
+    private @Nullable Instant archivedAt(Path data) throws IOException, InterruptedException {
         var copy = Files.createDirectory(work.resolve("archive"));
         tar("-xzf", data.toString(), "-C", copy.toString());
         return Files.exists(copy.resolve(".holdfast/n1/data/clock-data-0"))
-                ? WallClocks.startingAt(
-                        Files.getLastModifiedTime(copy.resolve(EXPECTED)).toInstant())
-                : Map.of();
+                ? Files.getLastModifiedTime(copy.resolve(EXPECTED)).toInstant()
+                : null;
     }
 
     /** A restore discards sessions, with their holds and waits, so only the data that outlives sessions is verified. */
@@ -84,12 +92,14 @@ class ReleasedDataIT {
         var cluster = Files.createDirectories(work.resolve("empty").resolve(".holdfast"));
         tar("-xzf", data.toString(), "-C", cluster.getParent().toString(), ".holdfast/cluster", "cli");
         tar("-czf", empty.toString(), "-C", cluster.getParent().toString(), ".");
-        var outlivesSessions = Pattern.compile("\t/(queues|caches|keys|deadlocks|force-releases|semaphores/drained)");
+        var outlivesSessions =
+                Pattern.compile("\t/(queues|topics|caches|keys|deadlocks|force-releases|semaphores/drained)");
 
         check(
                 empty,
                 "today's",
                 expected(data, outlivesSessions.asPredicate()),
+                null,
                 Map.of("HOLDFAST_RESTORE", released("backup-" + commit + ".tar").toString()));
     }
 
@@ -102,7 +112,28 @@ class ReleasedDataIT {
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
     }
 
-    private void check(Path data, String launcher, Path expected, Map<String, String> environment)
+    /** @param time the time at which the nodes start; null for the present */
+    private void check(Path data, String launcher, Path expected, @Nullable Instant time, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        var environment = new HashMap<>(settings);
+        // Embedded nodes are in this network, where another program may have the ports that the data names.
+        if (EmbeddedNode.isEnabled()
+                && launcher.equals("today's")
+                && PORTS.stream().allMatch(Ports::isFree)) {
+            var offset = time == null ? Duration.ZERO : Duration.between(Instant.now(), time);
+            try (var host = new NodeHost(InstantSource.offset(InstantSource.system(), offset))) {
+                environment.put("JAVA_HOME", host.javaHome().toString());
+                environment.put("CHECK_APART", "yes");
+                runCheck(data, launcher, expected, environment);
+            }
+        } else {
+            environment.put("JAVA_HOME", System.getProperty("java.home"));
+            environment.putAll(time == null ? Map.of() : WallClocks.startingAt(time));
+            runCheck(data, launcher, expected, environment);
+        }
+    }
+
+    private void runCheck(Path data, String launcher, Path expected, Map<String, String> environment)
             throws IOException, InterruptedException {
         var check = released("check.sh");
         // The released launcher copies only the jar file, so it needs the self-contained jar. The current launcher
@@ -123,7 +154,6 @@ class ReleasedDataIT {
         command.environment().keySet().removeIf(name -> name.startsWith("HOLDFAST_"));
         command.environment().putAll(Launcher.LONG_TIMEOUTS);
         command.environment().putAll(environment);
-        command.environment().put("JAVA_HOME", System.getProperty("java.home"));
         command.environment().put("HOLDFAST_JAVA_OPTS", options);
         command.environment().put("HOLDFAST_UP_SECONDS", "420");
         command.environment().put("TMPDIR", work.toString());

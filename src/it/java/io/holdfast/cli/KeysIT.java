@@ -41,7 +41,7 @@ class KeysIT {
     @BeforeAll
     static void up() throws IOException {
         launcher = new Launcher(home);
-        launcher.takePackagedJar();
+        launcher.embedNodes();
         launcher.useLongTimeouts();
         launcher.set("HOLDFAST_SECURITY_AUTHENTICATION", "required");
         succeeded(launcher.run(LONG, "up"));

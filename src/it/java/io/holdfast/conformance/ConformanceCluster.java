@@ -6,7 +6,6 @@ import io.holdfast.process.Await;
 import io.holdfast.process.ClientAccess;
 import io.holdfast.process.ClusterPlan;
 import io.holdfast.process.HttpApi;
-import io.holdfast.process.PackagedJar;
 import io.holdfast.process.ProcessCluster;
 import io.holdfast.process.Reply;
 import io.holdfast.testing.Authority;
@@ -54,7 +53,7 @@ final class ConformanceCluster implements AutoCloseable {
     }
 
     void start() {
-        NODES.forEach(this::start);
+        NODES.forEach(nodes::start);
         NODES.forEach(this::awaitReady);
         // This succeeds once the admin key exists and the nodes have agreed on their feature level.
         Await.until(
@@ -72,10 +71,6 @@ final class ConformanceCluster implements AutoCloseable {
         }
         api.close();
         api = connect(key("admin"));
-    }
-
-    private void start(String node) {
-        nodes.start(node, PackagedJar.prepared(), Map.of(), Map.of());
     }
 
     private void awaitReady(String node) {
@@ -96,7 +91,7 @@ final class ConformanceCluster implements AutoCloseable {
     /** Kills a node, and waits until it is ready again. */
     void crash(String node) {
         kill(node);
-        start(node);
+        nodes.start(node);
         awaitReady(node);
     }
 

@@ -38,7 +38,7 @@ class DemoIT {
     @BeforeEach
     void copy() throws IOException {
         launcher = new Launcher(home);
-        launcher.takePackagedJar();
+        launcher.embedNodes();
         FileSystemUtils.copyRecursively(Path.of("demo"), home.resolve("demo"));
         temporary = Files.createDirectory(home.resolve("temporary files"));
         launcher.set("TMPDIR", temporary.toString());

@@ -58,7 +58,7 @@ class MetricNamesIT {
     @BeforeAll
     static void exerciseNode() throws Exception {
         launcher = new Launcher(home);
-        launcher.takePackagedJar();
+        launcher.embedNodes();
         var authority = Authority.of(home.resolve("certs"), "n1,127.0.0.1");
         launcher.set("SPRING_SSL_BUNDLE_PEM_NODE_KEYSTORE_CERTIFICATE", "file:" + authority.certificate("n1"));
         launcher.set("SPRING_SSL_BUNDLE_PEM_NODE_KEYSTORE_PRIVATEKEY", "file:" + authority.key("n1"));

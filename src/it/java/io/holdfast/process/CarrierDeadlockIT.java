@@ -24,8 +24,8 @@ class CarrierDeadlockIT {
 
     @Test
     void aNodeServesAgainAfterAllItsCarriersWerePinned() throws IOException {
-        var cluster =
-                ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("carriers", 1).with("holdfast.data-groups", 1)));
+        var cluster = ARTIFACTS.of(
+                ProcessCluster.open(ClusterPlan.of("carriers", 1).asProcesses().with("holdfast.data-groups", 1)));
         var agent = writeAgent(cluster.directory().toAbsolutePath().resolve("agent.jar"));
         int logLength = cluster.logs("n1").length();
 

@@ -1,15 +1,17 @@
 package io.holdfast.process;
 
+import io.holdfast.embedded.EmbeddedNode;
 import io.holdfast.testing.Authority;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The startup settings of a cluster's nodes.
  *
+ * @param jar the jar with which all nodes run as processes; null for embedded nodes
  * @param properties the properties of each node; {@code {node}} in a value is replaced by its name
  * @param access how the fixture connects to the nodes
  * @param environment additional environment variables
@@ -18,45 +20,59 @@ import java.util.stream.Stream;
 public record ClusterPlan(
         String name,
         int nodes,
-        Path jar,
-        List<String> jvmOptions,
+        @Nullable PackagedJar jar,
         Map<String, String> properties,
         ClientAccess access,
         Map<String, String> environment,
         boolean usesNames) {
 
     ClusterPlan(String name, int nodes, Path jar, List<String> jvmOptions, Map<String, String> properties) {
-        this(name, nodes, jar, jvmOptions, properties, ClientAccess.OPEN, Map.of(), false);
+        this(name, nodes, new PackagedJar(jar, jvmOptions), properties, ClientAccess.OPEN, Map.of(), false);
     }
 
     /** Full checks are frequent, so that they overlap with every fault; see {@link ProcessCluster#assertNoAlarm}. */
     public static ClusterPlan of(String name, int nodes) {
-        var jar = PackagedJar.prepared();
-        return new ClusterPlan(name, nodes, jar.path(), jar.jvmOptions(), Map.of("holdfast.verify.interval", "15s"));
+        var plan = new ClusterPlan(
+                name, nodes, null, Map.of("holdfast.verify.interval", "15s"), ClientAccess.OPEN, Map.of(), false);
+        return EmbeddedNode.isEnabled() ? plan : plan.asProcesses();
+    }
+
+    /** Runs the nodes as processes, for tests that send signals or cut the power. */
+    public ClusterPlan asProcesses() {
+        return new ClusterPlan(name, nodes, processJar(), properties, access, environment, usesNames);
+    }
+
+    boolean isEmbedded() {
+        return jar == null;
+    }
+
+    /** The jar for a node that runs as a process. */
+    PackagedJar processJar() {
+        return jar == null ? PackagedJar.prepared() : jar;
     }
 
     public ClusterPlan with(String property, Object value) {
         Map<String, String> more = new LinkedHashMap<>(properties);
         more.put(property, value.toString());
-        return new ClusterPlan(name, nodes, jar, jvmOptions, more, access, environment, usesNames);
+        return new ClusterPlan(name, nodes, jar, more, access, environment, usesNames);
     }
 
     public ClusterPlan watchedBy(ClientAccess watcher) {
-        return new ClusterPlan(name, nodes, jar, jvmOptions, properties, watcher, environment, usesNames);
+        return new ClusterPlan(name, nodes, jar, properties, watcher, environment, usesNames);
     }
 
     ClusterPlan withEnvironment(Map<String, String> variables) {
-        return new ClusterPlan(name, nodes, jar, jvmOptions, properties, access, variables, usesNames);
+        return new ClusterPlan(name, nodes, processJar(), properties, access, variables, usesNames);
     }
 
     /** Appends a JVM option, which overrides an earlier one. */
     ClusterPlan withJvmOption(String option) {
-        var options = Stream.concat(jvmOptions.stream(), Stream.of(option)).toList();
-        return new ClusterPlan(name, nodes, jar, options, properties, access, environment, usesNames);
+        return new ClusterPlan(
+                name, nodes, processJar().withOption(option), properties, access, environment, usesNames);
     }
 
     ClusterPlan withNames() {
-        return new ClusterPlan(name, nodes, jar, jvmOptions, properties, access, environment, true)
+        return new ClusterPlan(name, nodes, processJar(), properties, access, environment, true)
                 .with("holdfast.security.trusted-network", true);
     }
 

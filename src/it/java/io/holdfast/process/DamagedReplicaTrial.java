@@ -48,8 +48,10 @@ class DamagedReplicaTrial {
     void open() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         // Disable the periodic check, which must not be needed to detect the corruption.
-        cluster = artifacts.of(ProcessCluster.open(
-                ClusterPlan.of("damaged", 3).with("holdfast.data-groups", 1).with("holdfast.verify.interval", 0)));
+        cluster = artifacts.of(ProcessCluster.open(ClusterPlan.of("damaged", 3)
+                .asProcesses()
+                .with("holdfast.data-groups", 1)
+                .with("holdfast.verify.interval", 0)));
         cluster.expectAlarms();
         api = new RetryingClient(cluster);
     }

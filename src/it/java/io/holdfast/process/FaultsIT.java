@@ -2,8 +2,10 @@ package io.holdfast.process;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.Lane;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -17,19 +19,21 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Timeout(1_800)
 class FaultsIT {
 
-    private static ProcessCluster cluster;
+    private ProcessCluster cluster;
 
-    @BeforeAll
-    static void open(ProcessCluster shared) {
+    @BeforeEach
+    void open(ProcessCluster shared) {
         cluster = shared;
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void exclusionAndCachesHoldWhenTheLeaderIsKilled() {
         SharedFault.inject(Fault.kill(cluster), exclusionAndCaches());
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void exclusionAndCachesHoldWhenTheLeaderIsPausedPastAnElection() {
         SharedFault.inject(Fault.pause(cluster), exclusionAndCaches());
     }
@@ -48,12 +52,14 @@ class FaultsIT {
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void waitsElectionsAndQueuesHoldWhenTheLeaderIsKilled() {
         SharedFault.inject(Fault.kill(cluster), waitsElectionsAndQueues());
     }
 
     @Test
     @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
+    @Tag(Lane.SIGNALS)
     void waitsElectionsAndQueuesHoldWhenTheLeaderIsPausedPastAnElection() {
         SharedFault.inject(Fault.pause(cluster), waitsElectionsAndQueues());
     }
@@ -77,6 +83,7 @@ class FaultsIT {
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void cachesHoldWhenANodeIsPausedLongerThanItsLease() {
         new CacheWorkload(cluster).under(Fault.pauseFollower(cluster));
     }
@@ -88,7 +95,7 @@ class FaultsIT {
     }
 
     /** Runs separately from the workloads that count deadlocks, because lock conversions can deadlock. */
-    private static List<Workload> exclusionAndCaches() {
+    private List<Workload> exclusionAndCaches() {
         return List.of(
                 new LockWorkload(cluster),
                 new MultiLockWorkload(cluster),
@@ -96,7 +103,7 @@ class FaultsIT {
                 new CacheWorkload(cluster));
     }
 
-    private static List<Workload> waitsElectionsAndQueues() {
+    private List<Workload> waitsElectionsAndQueues() {
         return List.of(new DeadlockWorkload(cluster), new ElectionWorkload(cluster), new QueueWorkload(cluster));
     }
 }

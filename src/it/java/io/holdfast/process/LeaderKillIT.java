@@ -1,5 +1,6 @@
 package io.holdfast.process;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SpeedBound;
 import io.holdfast.testing.Speed;
 import java.time.Duration;
@@ -10,10 +11,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Writes resume and locks are kept when the leader is killed or shut down. Also measures the outage. */
+@Tag(Lane.SIGNALS)
 @OnSharedCluster
 @Timeout(7_200) // long enough for a soak run; each wait has its own timeout
 @Speed

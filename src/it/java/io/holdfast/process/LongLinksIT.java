@@ -25,7 +25,7 @@ class LongLinksIT {
     @Test
     void aFrozenLeaderIsReplacedAndReportedAndNoReadIsStale() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
-        var plan = ClusterPlan.of("long-links", 3).with("holdfast.data-groups", 1);
+        var plan = ClusterPlan.of("long-links", 3).asProcesses().with("holdfast.data-groups", 1);
         var cluster =
                 artifacts.of(ProcessCluster.open(plan, links -> links.distance(NODES, ROUND_TRIP, Duration.ZERO)));
         try (var api = new RetryingClient(cluster)) {

@@ -8,25 +8,26 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One cluster node: a process running the packaged jar, with a directory for its data and log. */
+/** One cluster node, with its ports and a directory for its data and log. Each run is a process or embedded. */
 final class Node {
 
-    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
+    /** An embedded node that is starting ends only after its start. */
+    private static final Duration KILL_TIMEOUT = Duration.ofMinutes(2);
 
     private final String name;
     private final Path directory;
     private final int httpPort = Ports.free();
     private final int peerPort = Ports.free();
-    private @Nullable Process process;
+    private volatile @Nullable NodeRun run;
+    private volatile Duration clockOffset = Duration.ZERO;
     private boolean paused;
     private long logStart;
 
@@ -52,103 +53,115 @@ final class Node {
         return directory.resolve("data");
     }
 
-    synchronized void start(
-            List<String> jvmOptions, Path jar, Map<String, String> properties, Map<String, String> environment) {
-        if (isAlive()) {
-            throw new IllegalStateException(name + " is running already");
-        }
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvmOptions);
-        command.addAll(List.of("-jar", jar.toString()));
-        properties.forEach((key, value) -> command.add("--" + key + "=" + value));
+    synchronized void startProcess(PackagedJar jar, Map<String, String> properties, Map<String, String> environment) {
         try {
-            Files.createDirectories(directory);
-            var log = logFile();
-            logStart = Files.exists(log) ? Files.size(log) : 0;
-            var builder = new ProcessBuilder(command);
-            builder.environment().putAll(environment);
-            process = builder.directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-            paused = false;
+            run = ProcessRun.start(jar, arguments(properties), environment, prepareStart());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name, e);
         }
     }
 
-    synchronized boolean isAlive() {
-        return process != null && process.isAlive();
+    synchronized void startEmbedded(Map<String, String> properties) {
+        try {
+            run = EmbeddedRun.start(arguments(properties), () -> Instant.now().plus(clockOffset), prepareStart());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start " + name, e);
+        }
+    }
+
+    private static List<String> arguments(Map<String, String> properties) {
+        return properties.entrySet().stream()
+                .map(property -> "--" + property.getKey() + "=" + property.getValue())
+                .toList();
+    }
+
+    /** Returns the log file. */
+    private Path prepareStart() throws IOException {
+        if (isAlive()) {
+            throw new IllegalStateException(name + " is running already");
+        }
+        Files.createDirectories(directory);
+        logStart = logFile().toFile().length();
+        paused = false;
+        return logFile();
+    }
+
+    boolean isAlive() {
+        return run instanceof NodeRun last && last.exitCode().isEmpty();
+    }
+
+    boolean isEmbedded() {
+        return run instanceof EmbeddedRun;
+    }
+
+    /** Whether the node is embedded, and has a connection from this local port to a peer. */
+    boolean connectsFrom(int port) {
+        return run instanceof EmbeddedRun(var embedded) && embedded.connectsFrom(port);
+    }
+
+    /** Sets the wall clock of embedded runs. */
+    void offsetClock(Duration offset) {
+        clockOffset = offset;
     }
 
     synchronized boolean isPaused() {
         return paused && isAlive();
     }
 
-    synchronized long pid() {
-        return running().pid();
+    long pid() {
+        return process().pid();
     }
 
-    /** Sends SIGTERM, and waits for the process to exit. */
+    /** Shuts the node down gracefully, and waits for its exit. */
     void terminate(Duration limit) {
-        Process running;
-        synchronized (this) {
-            if (paused) {
-                throw new IllegalStateException(name + " is paused and cannot handle the signal");
-            }
-            running = running();
+        if (isPaused()) {
+            throw new IllegalStateException(name + " is paused and cannot handle the signal");
         }
-        running.destroy();
-        awaitEnd(running, limit);
+        running().terminate();
+        awaitExit(limit);
     }
 
-    /** Sends SIGKILL, and waits for the process to exit. */
+    /** Ends the node abruptly, and waits for its exit. */
     void kill() {
-        Process running;
-        synchronized (this) {
-            running = running();
-        }
-        running.destroyForcibly();
-        awaitEnd(running, SIGNAL_TIMEOUT);
+        running().kill();
+        awaitExit(KILL_TIMEOUT);
     }
 
-    /** Like {@link #kill}, but tolerates a process that is already exiting. */
+    /** Like {@link #kill}, but tolerates a node that is down or already exiting. */
     void killIfRunning() {
-        Process last;
-        synchronized (this) {
-            last = process;
-        }
-        if (last != null) {
-            awaitEnd(last.destroyForcibly(), SIGNAL_TIMEOUT);
+        if (run instanceof NodeRun last) {
+            last.kill();
+            awaitExit(KILL_TIMEOUT);
         }
     }
 
     synchronized void pause() {
-        signal("STOP");
+        process().signal("STOP");
         paused = true;
     }
 
     synchronized void resume() {
-        signal("CONT");
+        process().signal("CONT");
         paused = false;
     }
 
     /** The exit code of the last run, once it has exited. */
-    synchronized OptionalInt exitCode() {
-        return process == null || process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
+    OptionalInt exitCode() {
+        return run instanceof NodeRun last ? last.exitCode() : OptionalInt.empty();
     }
 
     int awaitExit(Duration limit) {
-        Process last;
-        synchronized (this) {
-            last = process;
+        var last = lastRun();
+        try {
+            if (!last.awaitExit(limit)) {
+                throw new AssertionError(
+                        "%s is still running after %s; its log ends with%n%s".formatted(name, limit, logTail(30)));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while " + name + " ends", e);
         }
-        if (last == null) {
-            throw new IllegalStateException(name + " was never started");
-        }
-        awaitEnd(last, limit);
-        return last.exitValue();
+        return last.exitCode().orElseThrow();
     }
 
     void wipe() {
@@ -202,12 +215,12 @@ final class Node {
 
     /** Writes the stacks of all threads, including virtual ones, beside the log. Never hides the test's own failure. */
     synchronized void dumpThreads() {
-        if (process == null || !process.isAlive() || paused) {
+        if (!isAlive() || paused) {
             return;
         }
         var file = directory.toAbsolutePath().resolve("threads.txt");
         try {
-            Jcmd.run(process.pid(), "Thread.dump_to_file -overwrite '%s'".formatted(file));
+            Jcmd.run(lastRun().pid(), "Thread.dump_to_file -overwrite '%s'".formatted(file));
         } catch (AssertionError e) {
             System.err.println("cannot dump the threads of " + name + ": " + e.getMessage());
         }
@@ -217,39 +230,25 @@ final class Node {
         return directory.resolve("node.log");
     }
 
-    private void signal(String signal) {
-        try {
-            var kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid()))
-                    .redirectErrorStream(true)
-                    .start();
-            if (!kill.waitFor(SIGNAL_TIMEOUT) || kill.exitValue() != 0) {
-                throw new IllegalStateException("cannot send " + signal + " to " + name + ": "
-                        + new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while sending " + signal, e);
+    private NodeRun lastRun() {
+        if (run instanceof NodeRun last) {
+            return last;
         }
+        throw new IllegalStateException(name + " was never started");
     }
 
-    private Process running() {
-        if (process == null || !process.isAlive()) {
+    private NodeRun running() {
+        if (!isAlive()) {
             throw new IllegalStateException(name + " is not running");
         }
-        return process;
+        return lastRun();
     }
 
-    private void awaitEnd(Process ending, Duration limit) {
-        try {
-            if (!ending.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(
-                        "%s is still running after %s; its log ends with%n%s".formatted(name, limit, logTail(30)));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while " + name + " ends", e);
+    private ProcessRun process() {
+        if (running() instanceof ProcessRun process) {
+            return process;
         }
+        throw new IllegalStateException(
+                name + " is embedded: use ClusterPlan.asProcesses, or -Dholdfast.nodes=processes");
     }
 }

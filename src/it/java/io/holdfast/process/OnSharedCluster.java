@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs tests sequentially on a shared three-node cluster with a short log. A {@link ProcessCluster} parameter receives
- * that cluster, with all nodes ready and all links healed. Each test must use unique resource names.
+ * that cluster, with all nodes ready and all links healed. Each test must use unique resource names. A test or
+ * class with the tag {@link Lane#SIGNALS} gets processes, which replace embedded nodes.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -74,20 +74,20 @@ class OverloadTrial {
     @BeforeAll
     static void open() {
         var plan = ClusterPlan.of("overload", NODES);
-        var options = new ArrayList<>(plan.jvmOptions());
+        var options = new ArrayList<>(plan.processJar().jvmOptions());
         options.addAll(SMALL_HEAP);
         // Use G1, as the container image does. It needs more memory than the serial collector of the other tests.
         options.add("-XX:-UseSerialGC");
         options.addAll(JvmTuning.G1);
         // Use long election timeouts, so that unrelated activity on the machine does not trigger an election.
-        cluster = ARTIFACTS.of(ProcessCluster.open(
-                new ClusterPlan(plan.name(), plan.nodes(), plan.jar(), List.copyOf(options), plan.properties())
-                        .with("holdfast.data-groups", DATA_GROUPS)
-                        .with("holdfast.raft.election-timeout-min", "2s")
-                        .with("holdfast.raft.election-timeout-max", "4s")
-                        // The load generator competes with the nodes for CPU, delaying requests by up to 10 s.
-                        .with("holdfast.request-timeout", "25s")
-                        .with("holdfast.http.requests-max", CONCURRENT_REQUESTS_MAX)));
+        cluster = ARTIFACTS.of(ProcessCluster.open(new ClusterPlan(
+                        plan.name(), plan.nodes(), plan.processJar().path(), List.copyOf(options), plan.properties())
+                .with("holdfast.data-groups", DATA_GROUPS)
+                .with("holdfast.raft.election-timeout-min", "2s")
+                .with("holdfast.raft.election-timeout-max", "4s")
+                // The load generator competes with the nodes for CPU, delaying requests by up to 10 s.
+                .with("holdfast.request-timeout", "25s")
+                .with("holdfast.http.requests-max", CONCURRENT_REQUESTS_MAX)));
         http = new HttpApi(cluster::url, Duration.ofSeconds(20));
         bulkLocks = new BulkLocks(http, cluster.names(), HELD_LOCKS);
     }

@@ -70,6 +70,10 @@ public record PackagedJar(Path path, List<String> jvmOptions) {
         }
     }
 
+    PackagedJar withOption(String option) {
+        return new PackagedJar(path, with(jvmOptions, option));
+    }
+
     private static void unpack(Path plain, Path directory) throws IOException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var tool = new ProcessBuilder(

@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.process.Reply.Answered;
 import java.time.Duration;
 import java.util.Map;
@@ -19,11 +20,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Pausing a node, as a long garbage collection does, never makes a lease or session expire early. */
+@Tag(Lane.SIGNALS)
 @OnSharedCluster
 @Timeout(300)
 class PauseIT {

@@ -57,8 +57,8 @@ class PowerCutIT {
     @BeforeAll
     static void open() throws IOException {
         disks = new NodeDisks(3);
-        cluster = ARTIFACTS.of(
-                ProcessCluster.open(disks.under(ClusterPlan.of("power", 3)).withShortLog()));
+        cluster = ARTIFACTS.of(ProcessCluster.open(
+                disks.under(ClusterPlan.of("power", 3).asProcesses()).withShortLog()));
         http = new HttpApi(cluster::url, REQUEST_TIMEOUT);
     }
 

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A local cluster of real server processes, with fault injection. Nodes are named n1, n2 and so on. They connect
- * through relays in this JVM, so that individual links can be cut.
+ * A local cluster of complete nodes, embedded or as processes, with fault injection. Nodes are named n1, n2 and so on.
+ * They connect through relays in this JVM, so that individual links can be cut.
  */
 public final class ProcessCluster implements AutoCloseable {
 
@@ -142,27 +142,43 @@ public final class ProcessCluster implements AutoCloseable {
         nodeProperties.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(property, value);
     }
 
-    void start(String node) {
-        start(node, new PackagedJar(plan.jar(), plan.jvmOptions()));
+    public void start(String node) {
+        start(node, Map.of());
     }
 
-    /** Starts the node with a different server version from the one in the plan. */
+    /** Starts the node with additional properties that apply only to this start. */
+    public void start(String node, Map<String, String> overrides) {
+        if (plan.isEmbedded()) {
+            node(node).startEmbedded(properties(node(node), overrides));
+        } else {
+            start(node, plan.processJar(), overrides, plan.environment());
+        }
+    }
+
+    /** Replaces an embedded node with a process until its next start, and waits until it is ready. */
+    void requireProcess(String node) {
+        if (node(node).isEmbedded()) {
+            kill(node);
+            start(node, plan.processJar());
+            awaitReady(node);
+        }
+    }
+
+    /** Starts the node as a process with this jar, whatever the plan says. */
     void start(String node, PackagedJar jar) {
         start(node, jar, Map.of(), plan.environment());
     }
 
-    /** Starts the node with additional properties and an environment that apply only to this start. */
+    /** Starts the node as a process, with additional properties and an environment that apply only to this start. */
     public void start(String node, PackagedJar jar, Map<String, String> overrides, Map<String, String> environment) {
-        var properties = properties(node(node));
-        properties.putAll(overrides);
-        var options = new ArrayList<>(jar.jvmOptions());
-        if (plan.usesNames()) {
-            options.add(nameService.jvmOption());
-        }
-        node(node).start(options, jar.path(), properties, environment);
+        node(node)
+                .startProcess(
+                        plan.usesNames() ? jar.withOption(nameService.jvmOption()) : jar,
+                        properties(node(node), overrides),
+                        environment);
     }
 
-    /** Sends SIGTERM, and waits for the process to exit. */
+    /** Shuts the node down gracefully, as SIGTERM does, and waits for its exit. */
     void stop(String node) {
         stop(node, TERMINATE_TIMEOUT);
     }
@@ -171,7 +187,7 @@ public final class ProcessCluster implements AutoCloseable {
         node(node).terminate(limit);
     }
 
-    /** Sends SIGKILL. */
+    /** Ends the node abruptly, as SIGKILL does. */
     void kill(String node) {
         node(node).kill();
     }
@@ -433,7 +449,7 @@ public final class ProcessCluster implements AutoCloseable {
         nodes.values().forEach(Node::killIfRunning);
     }
 
-    private Map<String, String> properties(Node node) {
+    private Map<String, String> properties(Node node, Map<String, String> overrides) {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("server.address", "127.0.0.1");
         properties.put("server.port", Integer.toString(node.httpPort()));
@@ -454,6 +470,7 @@ public final class ProcessCluster implements AutoCloseable {
         }
         plan.properties().forEach((name, value) -> properties.put(name, value.replace("{node}", node.name())));
         properties.putAll(nodeProperties.getOrDefault(node.name(), Map.of()));
+        properties.putAll(overrides);
         return properties;
     }
 
@@ -478,7 +495,10 @@ public final class ProcessCluster implements AutoCloseable {
     private @Nullable String originOf(int clientPort, int relayPort) {
         Map<String, Long> pids = new LinkedHashMap<>();
         for (var node : nodes.values()) {
-            if (node.isAlive()) {
+            if (node.connectsFrom(clientPort)) {
+                return node.name();
+            }
+            if (node.isAlive() && !node.isEmbedded()) {
                 pids.put(node.name(), node.pid());
             }
         }
@@ -494,7 +514,7 @@ public final class ProcessCluster implements AutoCloseable {
         return new Link(node(from).name(), node(to).name());
     }
 
-    private Node node(String name) {
+    Node node(String name) {
         var node = nodes.get(name);
         if (node == null) {
             throw new NoSuchElementException("no node " + name + " in " + names());

@@ -2,15 +2,18 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.fixture.SpeedBound;
 import io.holdfast.testing.Speed;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Restarts the nodes one at a time, as an upgrade does, with minimal impact on clients. */
+@Tag(Lane.SIGNALS)
 @OnSharedCluster
 @Timeout(600)
 @Speed

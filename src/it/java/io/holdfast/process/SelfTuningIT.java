@@ -2,10 +2,12 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -45,6 +47,7 @@ class SelfTuningIT {
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void loadReportNamesBusyResourcesAndSilentNodes(ProcessCluster cluster) {
         try (var api = new RetryingClient(cluster)) {
             api.put("n1", "/caches/busy", Map.of());

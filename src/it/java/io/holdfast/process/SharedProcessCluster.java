@@ -1,5 +1,6 @@
 package io.holdfast.process;
 
+import io.holdfast.fixture.Lane;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -24,13 +25,13 @@ final class SharedProcessCluster implements ParameterResolver, BeforeEachCallbac
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return whole();
+        return whole(context);
     }
 
     /** Also heals the cluster between the tests of a class that obtained it only once. */
     @Override
     public void beforeEach(ExtensionContext context) {
-        var unused = whole();
+        var unused = whole(context);
     }
 
     @Override
@@ -61,9 +62,11 @@ final class SharedProcessCluster implements ParameterResolver, BeforeEachCallbac
         }
     }
 
-    private static synchronized ProcessCluster whole() {
-        if (cluster == null) {
-            cluster = ProcessCluster.open(ClusterPlan.of("shared", 3).withShortLog());
+    private static synchronized ProcessCluster whole(ExtensionContext context) {
+        boolean needsProcesses = context.getTags().contains(Lane.SIGNALS);
+        if (cluster == null || (needsProcesses && cluster.node("n1").isEmbedded())) {
+            var plan = ClusterPlan.of("shared", 3).withShortLog();
+            cluster = ProcessCluster.open(needsProcesses ? plan.asProcesses() : plan);
         } else {
             cluster.repair();
         }

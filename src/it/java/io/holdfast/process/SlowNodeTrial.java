@@ -47,7 +47,8 @@ class SlowNodeTrial {
     @BeforeAll
     static void open() throws IOException {
         disks = new NodeDisks(3);
-        cluster = ARTIFACTS.of(ProcessCluster.open(disks.under(ClusterPlan.of("slow", 3))));
+        cluster = ARTIFACTS.of(
+                ProcessCluster.open(disks.under(ClusterPlan.of("slow", 3).asProcesses())));
     }
 
     @AfterAll

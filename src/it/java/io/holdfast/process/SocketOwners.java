@@ -26,7 +26,7 @@ final class SocketOwners {
 
     /** Finds which of the given processes owns the connection from the local port to the remote port. */
     static Optional<String> ownerOf(int localPort, int remotePort, Map<String, Long> pids) {
-        var inode = inode(localPort, remotePort);
+        var inode = pids.isEmpty() ? OptionalLong.empty() : inode(localPort, remotePort);
         if (inode.isEmpty()) {
             return Optional.empty();
         }

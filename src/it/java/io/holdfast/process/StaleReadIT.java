@@ -2,6 +2,7 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LinearizabilityChecker;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
  * A leader that was replaced during a pause still considers itself the leader when it resumes. It must not serve stale
  * reads.
  */
+@Tag(Lane.SIGNALS)
 @OnSharedCluster
 @Timeout(300)
 class StaleReadIT {

@@ -94,6 +94,7 @@ class StorageDamageIT {
 
     @Test
     void unacknowledgedTornRecordIsTruncated() {
+        cluster.requireProcess(follower);
         killFollowerAfterARequiredRecord();
         NodeLogFiles.tear(files().openSegment());
 
@@ -106,6 +107,7 @@ class StorageDamageIT {
 
     @Test
     void aFlippedBitInAnAcknowledgedRecordIsRefused() {
+        cluster.requireProcess(follower);
         killFollowerAfterARequiredRecord();
         var segment = files().openSegment();
         NodeLogFiles.flipBit(segment, NodeLogFiles.records(segment).getLast().middle());
@@ -116,6 +118,7 @@ class StorageDamageIT {
     /** Simulates a kill before the marker was updated; the other nodes know what this node acknowledged. */
     @Test
     void nodeWithADamagedRecordBeyondItsDurableIndexRejoins() throws IOException {
+        cluster.requireProcess(follower);
         var marker = cluster.dataDirectory(follower).resolve("durable-coordination");
         var before = Files.readAllBytes(marker);
         heldLocks.take(5);
@@ -144,6 +147,7 @@ class StorageDamageIT {
     @Test
     @EnabledIfSystemProperty(named = "holdfast.thorough", matches = "true")
     void aFlippedBitInAClosedSegmentIsRefused() {
+        cluster.requireProcess(follower);
         BooleanSupplier hasClosedSegment = () -> !files().closedSegments().isEmpty();
         writeUntil("a closed segment", () -> hasClosedSegment.getAsBoolean() && killFollowerIf(hasClosedSegment));
         var segment = files().closedSegments().getLast();
@@ -256,6 +260,7 @@ class StorageDamageIT {
         cluster.start(follower);
         cluster.start(ignorant);
 
+        Await.until(START_TIMEOUT, "both nodes to respond", cluster::views, views -> views.size() == 2);
         assertNoLeaderFor(LEADERLESS);
         cluster.start(leader);
         cluster.awaitReady();

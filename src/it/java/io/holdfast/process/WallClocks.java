@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Sets the wall clocks of nodes with libfaketime. As with a clock step by NTP or an operator, the monotonic clocks are
- * unaffected. A test is skipped if libfaketime is missing, unless {@code -Dholdfast.faketime=required}.
+ * Sets the wall clocks of nodes. As with a clock step by NTP or an operator, the monotonic clocks are unaffected.
+ * Processes need libfaketime; without it, a test is skipped unless {@code -Dholdfast.faketime=required}.
  */
 public final class WallClocks {
 
@@ -29,7 +29,7 @@ public final class WallClocks {
 
     /** Makes the nodes' clocks adjustable. */
     static ClusterPlan adjustable(ClusterPlan plan) {
-        return plan.withEnvironment(adjustable());
+        return plan.isEmbedded() ? plan : plan.withEnvironment(adjustable());
     }
 
     /** Returns the environment for a node whose clock is adjustable. */
@@ -82,6 +82,10 @@ public final class WallClocks {
 
     /** Sets the node's wall clock offset, and waits until it takes effect. */
     static void set(ProcessCluster cluster, String node, Duration offset) {
+        if (cluster.node(node).isEmbedded()) {
+            cluster.node(node).offsetClock(offset);
+            return;
+        }
         writeOffset(cluster, node, offset);
         try (var client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(cluster.url(node).resolve("/actuator/health/liveness"))

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** Runs real nodes from the server's jar, as separate processes on loopback. */
+/** Runs real nodes from the server's jar on loopback. */
 public final class ServerCluster implements AutoCloseable {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
@@ -61,7 +61,9 @@ public final class ServerCluster implements AutoCloseable {
         }
         requests = new ClusterClient(
                 new Nodes(addresses.stream().map(URI::create).toList()), () -> key, () -> tls, Duration.ofSeconds(30));
-        var java = java25();
+        // CI embeds single nodes in a shared JVM. Tests of clusters pause their nodes, which needs processes.
+        var embedded = System.getenv("EMBEDDED_NODE_JAVA");
+        var java = size == 1 && embedded != null ? Path.of(embedded) : java25();
         for (int node = 0; node < size; node++) {
             processes.put("n" + (node + 1), start(java, jar, "n" + (node + 1), ports.get(node), members));
         }
@@ -111,7 +113,7 @@ public final class ServerCluster implements AutoCloseable {
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
                 "--holdfast.node.id=" + node,
-                "--holdfast.node.data-dir=" + directory.resolve(node),
+                "--holdfast.node.data-dir=" + directory.resolve(node).toAbsolutePath(),
                 "--holdfast.cluster.members=" + String.join(",", members)));
         command.addAll(nodeArguments);
         return new ProcessBuilder(command)

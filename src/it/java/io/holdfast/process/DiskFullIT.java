@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.Lane;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * empty one.
  */
 @Timeout(600)
-class DiskFullTrial {
+@Tag(Lane.STORAGE)
+class DiskFullIT {
 
     private static final String QUEUE = "/api/v1/queues/jobs";
     private static final String SMALL = "100m";

@@ -2,15 +2,18 @@ package io.holdfast.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.fixture.Lane;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Leases, timeouts and histories do not depend on the wall clock of any node. */
 @Timeout(600)
-class ClockJumpTrial {
+@Tag(Lane.NETWORK)
+class ClockJumpIT {
 
     @RegisterExtension
     static final FailureArtifacts ARTIFACTS = new FailureArtifacts();

@@ -3,40 +3,34 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.fixture.SpeedBound;
-import io.holdfast.process.Reply.Answered;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import io.holdfast.fixture.Lane;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests nodes that address each other by host name, on links that are slow, lose packets or silently drop all data.
+ * Tests nodes on links that are slow, lose packets or silently drop all data.
  * Uses the default election timeouts. With {@code -Dholdfast.thorough=true} the snapshot size is 30 MB.
  */
 @Timeout(600)
-class NetworkFaultsTrial {
+@Tag(Lane.NETWORK)
+class NetworkFaultsIT {
 
     private static final int SNAPSHOT_MEGABYTES = Boolean.getBoolean("holdfast.thorough") ? 30 : 4;
     private static final int MEGABITS = 5;
     private static final int MESSAGE_BYTES = 100_000;
-    private static final SpeedBound FAILOVER = new SpeedBound("failover without name lookups", Duration.ofSeconds(3));
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
@@ -51,7 +45,6 @@ class NetworkFaultsTrial {
     static void open() {
         assumeTrue(Links.supported(), "single links cannot be controlled here");
         cluster = ARTIFACTS.of(ProcessCluster.open(ClusterPlan.of("network", 3)
-                .withNames()
                 .with("holdfast.data-groups", 1)
                 .with("holdfast.raft.read-timeout", "5s")
                 .with("holdfast.raft.snapshot-size", "1MB")
@@ -159,55 +152,6 @@ class NetworkFaultsTrial {
         return Stream.of(NodeLogFiles.raftDirectory(cluster, node).toFile().listFiles())
                 .map(group -> group.toPath().resolve("tmp").toFile().list())
                 .anyMatch(transfers -> transfers != null && transfers.length > 0);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void writesResumeAfterTheLeaderIsKilledWhileNamesDoNotResolve(boolean lookupsHang) throws Exception {
-        if (lookupsHang) {
-            cluster.nameService().hang();
-        } else {
-            cluster.nameService().fail();
-        }
-        Thread.sleep(NameService.PAST_THE_CACHE);
-        var leader = cluster.awaitLeader();
-        var survivors = cluster.namesWithout(leader);
-
-        cluster.kill(leader);
-        long began = System.nanoTime();
-        api.post(survivors.getFirst(), "/sessions", Map.of("ttl", "5s"));
-
-        FAILOVER.check(since(began));
-        try (var client = HttpClient.newHttpClient()) {
-            for (var node : survivors) {
-                var forwarded = HttpRequest.newBuilder(cluster.url(node).resolve("/api/v1/sessions"))
-                        .header("Holdfast-Routing", "forward")
-                        .POST(HttpRequest.BodyPublishers.ofString("{\"ttl\":\"5s\"}"));
-                assertThat(client.send(forwarded.build(), HttpResponse.BodyHandlers.ofString())
-                                .statusCode())
-                        .isEqualTo(201);
-                Await.until(
-                        TIMEOUT,
-                        "a warning",
-                        () -> cluster.logs(node).contains("does not resolve"),
-                        Boolean::booleanValue);
-            }
-        }
-    }
-
-    /** The read timeout exceeds any election, so a read fails only if it keeps waiting for the old leader. */
-    @Test
-    void aReadDoesNotWaitForALeaderThatHasBeenReplaced() {
-        var leader = cluster.awaitLeader();
-        var followers = cluster.namesWithout(leader);
-        followers.forEach(node -> api.get(node, "/locks/read"));
-        cluster.pause(leader);
-        var reads = followers.stream()
-                .map(node -> CompletableFuture.supplyAsync(
-                        () -> api.once().get(node, "/api/v1/locks/read"), Thread::startVirtualThread))
-                .toList();
-
-        assertThat(reads).allSatisfy(read -> assertThat(read.join()).isInstanceOf(Answered.class));
     }
 
     @Test

@@ -1,0 +1,33 @@
+package io.holdfast.raft;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle.State;
+import org.springframework.beans.factory.BeanFactory;
+
+/** Stops the Raft server of an embedded node as a crash would: its peers lose contact, and it must replay its log. */
+public final class RaftCrash {
+
+    private RaftCrash() {}
+
+    /** @param disconnect closes the connections that the node has opened */
+    public static void inject(BeanFactory node, Runnable disconnect) {
+        for (var group : node.getBean(RaftNode.class).groups()) {
+            var division = group.division();
+            if (division != null) {
+                try {
+                    division.getRaftServer().getServerRpc().close();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                // Only a running state machine takes a final snapshot.
+                ((BaseStateMachine) division.getStateMachine())
+                        .getLifeCycle()
+                        .compareAndTransition(State.RUNNING, State.PAUSING);
+            }
+        }
+        disconnect.run();
+        node.getBean(NodeLifecycle.class).stop();
+    }
+}
