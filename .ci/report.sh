@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Summarizes the reports of Surefire and Failsafe.
+# Summarizes the reports of Surefire and LaneReport.
 
 minutes() { printf '%d:%02d' "$(($1 / 60))" "$(($1 % 60))"; }
 
@@ -9,7 +9,7 @@ find_reports() { # the expression of find
 
 delete_reports() { find_reports -type f -delete; }
 
-# Prints a line for each test class: seconds, passed, failed, skipped, name, report.
+# Prints a line for each test class: seconds, passed, failed, skipped, name, report, CPU seconds, node processes.
 list_classes() {
   find_reports -name 'TEST-*.xml' -exec grep -H -m 1 '<testsuite ' {} + | awk -F : '
     function value(name) {
@@ -20,13 +20,28 @@ list_classes() {
       name = value("name")
       sub(/.*\./, "", name)
       sub(/\$.*/, "", name)
-      print int(value("time") + 0.5), value("tests") - failed - value("skipped"), failed, value("skipped"), name, $1
+      print int(value("time") + 0.5), value("tests") - failed - value("skipped"), failed, value("skipped"), name, $1, value("cpu"), value("starts")
     }'
 }
 
 print_slowest_classes() {
-  list_classes | sort -rn | awk 'NR == 1 { print "\nSlowest classes:" } NR <= 20 { printf "%5d s  %s\n", $1, $5 }'
+  list_classes | sort -rn | awk '
+    NR == 1 { print "\nSlowest classes, in seconds:\nelapsed     CPU  starts" }
+    NR <= 40 { printf "%7d %7s %7s  %s\n", $1, $7 ? $7 : "-", $7 ? $8 : "-", $5 }'
 }
+
+# Jobs overlap, so the elapsed times add up to more than the run. Containers count only in the machine's CPU time.
+print_costs() {
+  sort -s -k 1,1 "$CI_STATE/costs" | awk '
+    function line(e, c, s, name) { printf "%7d %7d %7d  %s\n", e, c, s, name }
+    function total() { if (stage != "") line(elapsed, cpu, starts, "= " stage); elapsed = cpu = starts = 0 }
+    NR == 1 { print "\nJobs and their sums by stage, in seconds:\nelapsed     CPU  starts" }
+    $1 != stage { total(); stage = $1 }
+    { line($3, $4, $5, "  " $2); elapsed += $3; cpu += $4; starts += $5 }
+    END { total() }'
+}
+
+machine_cpu_seconds() { awk '{ print int(($2 + $3 + $4 + $7 + $8) / 100); exit }' /proc/stat; }
 
 repeat_command() { # class, report
   local without_unit_tests='-Dtest=none -Dsurefire.failIfNoSpecifiedTests=false'
@@ -47,21 +62,21 @@ print_failures() {
     FNR == 1 { left = 0 }
     /<<< (FAILURE|ERROR)!$/ { left = 20 }
     left > 0 && (!/^\tat / || /io\.holdfast/) { print substr($0, 1, 600); left-- }' {} +
-  list_classes | while read -r _ _ failures _ class report; do
+  list_classes | while read -r _ _ failures _ class report _; do
     if [ "$failures" -gt 0 ]; then echo "Repeat the class: $(repeat_command "$class" "$report")"; fi
   done
 }
 
-# Prints the closing count, and fails unless all is well. A stage that failed outside the tests counts as one failure.
+# Prints the closing count, and fails unless all is well. A job that failed outside the tests counts as one failure.
 # A run without tests passes only if it has skipped the stage that needs Kubernetes.
-print_count() { # the failed stage, if any
+print_count() { # the failed jobs, if any
   touch "$CI_STATE/skipped"
   cat "$CI_STATE/skipped"
-  list_classes | awk -v stage="$1" -v omitted="$(grep -c "^SKIPPED Kubernetes:" "$CI_STATE/skipped")" \
+  list_classes | awk -v jobs="$1" -v omitted="$(grep -c "^SKIPPED Kubernetes:" "$CI_STATE/skipped")" \
     -v skipped="$(wc -l <"$CI_STATE/skipped")" '
     { passed += $2; failed += $3; skipped += $4 }
     END {
-      if (stage != "" && failed == 0) failed = 1
+      if (jobs != "" && failed == 0) failed = 1
       printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
       exit (failed > 0 || (passed == 0 && !omitted))
     }'

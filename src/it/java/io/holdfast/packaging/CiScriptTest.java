@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.FileSystemUtils;
 
-/** Runs a copy of {@code .ci/run} whose stages only write reports. */
+/** Runs a copy of {@code .ci/run} whose jobs only write reports. */
 @EnabledOnOs(OS.LINUX)
 class CiScriptTest {
 
@@ -32,55 +34,89 @@ class CiScriptTest {
 
     private Launcher launcher;
 
+    /** The rows of the job table, by job. */
+    private final Map<String, String> table = new LinkedHashMap<>();
+
     @BeforeEach
     void copy() throws IOException {
         launcher = new Launcher(home);
         FileSystemUtils.copyRecursively(Path.of(".ci"), home.resolve(".ci"));
+        install(".ci/job", "exec commands/$1 $2");
         for (var stage : STAGES) {
-            define(stage, report(stage, 0));
+            define(stage, stage + " 1", report(stage, 0));
         }
     }
 
     @Test
-    void withoutArgumentsEveryStageRunsInOrder() {
+    void withoutArgumentsEveryStageRuns() {
         var run = run(".ci/run");
 
-        assertThat(Path.of(".ci/stages").toFile().list()).containsExactlyInAnyOrderElementsOf(STAGES);
         assertThat(run.output())
-                .containsSubsequence(STAGES.stream().map(stage -> "] " + stage).toList())
+                .contains(STAGES.stream().map(stage -> "= " + stage).toList())
                 .endsWith("\n16 passed, 0 failed, 8 skipped\n");
         assertThat(run.exitCode()).isZero();
     }
 
     @Test
-    void namedStageRunsAloneAndDoesNotCountEarlierReports() {
+    void namedStageRunsAfterWhatItNeedsAndDoesNotCountEarlierReports() throws IOException {
+        define("input", "setup 1", "sleep 0.5; touch input");
+        define("system", "system 1 input", report("system", 0) + "test -e input");
         run(".ci/run unit");
 
         assertThat(run(".ci/run system").output()).doesNotContain("unit").endsWith("\n2 passed, 0 failed, 1 skipped\n");
     }
 
     @Test
-    void failedTestEndsTheRunAndPrintsHowToRepeatIt() throws IOException {
-        define("unit", report("LockTest", 1) + "start tests false; await_steps");
+    void failedTestBlocksOnlyTheDependentJobsAndPrintsHowToRepeatIt() throws IOException {
+        define("unit", "unit 1", report("LockTest", 1) + "false");
+        define("clients", "clients 1 unit", report("clients", 0));
 
         var run = run(".ci/run");
 
         assertThat(run.output())
-                .doesNotContain("] clients")
-                .contains("./mvnw test -Pfull -Dtest=LockTest", ".ci/run unit")
-                .endsWith("\n3 passed, 1 failed, 2 skipped\n");
+                .contains("clients: NOT RUN", "./mvnw test -Pfull -Dtest=LockTest", ".ci/run unit")
+                .endsWith("\n13 passed, 1 failed, 7 skipped\n");
         assertThat(run.exitCode()).isOne();
     }
 
     @Test
-    void failureOfOneConcurrentStepFailsTheStage() throws IOException {
-        define("unit", "start first sh -c 'echo cause; exit 3'; start second sleep 0.3; await_steps");
+    void failureOutsideTheTestsFailsTheRun() throws IOException {
+        define("first", "unit 1", "echo cause; exit 3");
 
-        var run = run(".ci/run");
+        var run = run(".ci/run unit");
 
         assertThat(run.output())
-                .contains("cause", "first: FAILED with exit code 3", "second: passed")
+                .contains("cause", "first: FAILED with exit code 3", "unit: passed")
                 .endsWith("\n2 passed, 1 failed, 1 skipped\n");
+        assertThat(run.exitCode()).isOne();
+    }
+
+    @Test
+    void narrowJobsOverlapOnSeparatePortsAndWideJobsDoNot() throws IOException {
+        for (var job : List.of("a", "b", "c")) {
+            define(job, "unit 1", "touch port-$1; until [ $(ls port-* | wc -l) = 3 ]; do sleep 0.1; done");
+        }
+        for (var job : List.of("d", "e")) {
+            define(job, "unit 2", "mkdir busy && sleep 0.5 && rmdir busy");
+        }
+
+        assertThat(run(".ci/run unit").output()).contains("e: passed").endsWith("\n2 passed, 0 failed, 1 skipped\n");
+    }
+
+    @Test
+    void tooManyNodeProcessesFailTheRun() throws IOException {
+        define("wasteful", "unit 1", """
+                mkdir bin; cp /bin/sh bin/java
+                for i in $(seq 100); do
+                  "$PWD/bin/java" -c 'until [ -e done ]; do sleep 1; done' -jar holdfast.jar --server.port=0 &
+                done
+                until [ $(ls target/ci/wasteful.nodes | wc -l) -ge 100 ]; do sleep 0.2; done
+                touch done; wait
+                """);
+
+        var run = run(".ci/run unit");
+
+        assertThat(run.output()).contains("wasteful: passed", "FAILED: the limit is");
         assertThat(run.exitCode()).isOne();
     }
 
@@ -88,41 +124,47 @@ class CiScriptTest {
     void unknownStageIsRefusedBeforeAnyStageRuns() {
         var run = run(".ci/run static units");
 
-        assertThat(run.output()).contains("unknown stage 'units'", String.join(" ", STAGES));
+        assertThat(run.output()).contains("unknown stage or job 'units'", String.join(" ", STAGES));
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(home.resolve("target")).doesNotExist();
     }
 
     @Test
-    void terminatingTheRunTerminatesItsSteps() throws IOException {
-        define("unit", "start long sh -c 'echo $$ >pid; exec sleep 300'; await_steps");
+    void terminatingTheRunTerminatesItsJobs() throws IOException {
+        define("unit", "unit 1", "echo $$ >pid; exec sleep 300");
 
         run(".ci/run unit & until [ -s pid ]; do sleep 0.1; done; kill $!");
 
         long pid = Long.parseLong(Files.readString(home.resolve("pid")).strip());
-        Eventually.until(() -> ProcessHandle.of(pid).isEmpty(), "the step is still running");
+        Eventually.until(() -> ProcessHandle.of(pid).isEmpty(), "the job is still running");
     }
 
     @Test
-    void everyLaneRunsInExactlyOneStage() throws IOException, IllegalAccessException {
-        var scripts = new StringBuilder();
-        for (var stage : STAGES) {
-            scripts.append(Files.readString(Path.of(".ci/stages", stage)));
+    void everyLaneHasAJobAndEveryJobFollowsItsNeeds() throws IOException, IllegalAccessException {
+        var stages = new LinkedHashMap<String, String>();
+        for (var line : Files.readAllLines(Path.of(".ci/jobs"))) {
+            if (!line.startsWith("#")) {
+                var row = List.of(line.split(" +"));
+                assertThat(row.subList(3, row.size())).allMatch(stages::containsKey);
+                assertThat(stages.put(row.get(0), row.get(1))).isNull();
+            }
         }
-        for (var field : Lane.class.getFields()) {
-            assertThat(scripts.toString()).containsOnlyOnce("start_lane " + field.get(null));
-            assertThat(Path.of(".ci/steps.sh")).content().containsPattern("tags='!.*\\b" + field.get(null) + "\\b");
+
+        assertThat(stages.values()).allMatch(stage -> STAGES.contains(stage) || stage.equals("setup"));
+        assertThat(stages.get("untagged")).isIn(STAGES);
+        for (var lane : Lane.class.getFields()) {
+            assertThat(stages.get((String) lane.get(null))).as(lane.getName()).isIn(STAGES);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"up, 0, SKIPPED Kubernetes", "load, 1, FAILED with exit code"})
     void kubernetesIsStoppedWhenItsSetupFails(String failing, int exitCode, String message) throws IOException {
-        var stage = Path.of(".ci/stages/kubernetes");
-        Files.writeString(home.resolve(stage), Files.readString(stage));
-        define("unit", report("unit", 0) + "require containers; require upgrade");
-        install(".ci/provide", "true");
-        install("prove/build-release-image", "true");
+        Files.copy(Path.of(".ci/job"), home.resolve("real-job"));
+        define("kubernetes", "kubernetes 1", """
+                printf -- '-Dholdfast.%s=required\\n' containers upgrade >>target/ci/required
+                exec bash real-job kubernetes $1
+                """);
         install("cluster", "echo $1 >>calls; [ $1 != " + failing + " ]");
 
         var run = run("CI_KUBERNETES=./cluster .ci/run unit kubernetes");
@@ -143,10 +185,11 @@ class CiScriptTest {
         return launcher.shell(Duration.ofMinutes(1), command);
     }
 
-    private void define(String stage, String commands) throws IOException {
-        Files.writeString(
-                home.resolve(".ci/stages").resolve(stage),
-                "#!/usr/bin/env bash\nset -euo pipefail\nsource .ci/steps.sh\n" + commands);
+    /** @param row the stage, the slots and the needs */
+    private void define(String job, String row, String commands) throws IOException {
+        table.put(job, job + " " + row);
+        Files.write(home.resolve(".ci/jobs"), table.values());
+        install("commands/" + job, commands);
     }
 
     private static String report(String name, int failures) {

@@ -1,0 +1,34 @@
+# shellcheck shell=bash
+# The environment of the jobs. Sourced from the top of the checkout.
+
+CI_STATE=$PWD/target/ci
+
+# A directory with the published files of the releases, and a program that starts a container engine with the base images.
+# Both are optional.
+: "${CI_RELEASES:=../shared/releases}"
+: "${CI_BASE_IMAGES:=../shared/tools/base-images}"
+
+for home in "${JAVA_HOME:-}" /usr/lib/jvm/* ""; do
+  if [ -x "$home/bin/javac" ] && grep -qs '^JAVA_VERSION="25' "$home/release"; then break; fi
+done
+[ -n "$home" ] || { echo ".ci/run: no JDK 25 found; install one or set JAVA_HOME to it" >&2; exit 2; }
+export JAVA_HOME=$home
+export PATH=$PWD/target/tools/bin:$PWD/target/tools/conda/bin:$PATH
+
+# Maven and the tests run too briefly for the second tier of the JIT, which would take processor time from the nodes.
+TEST_JVM="-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m"
+if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then TEST_JVM+=" -XX:+UseTransparentHugePages"; fi
+export MAVEN_OPTS=${MAVEN_OPTS:-$TEST_JVM -XX:+UseParallelGC}
+
+skip() { # what, why
+  echo "SKIPPED $1: $2" >>"$CI_STATE/skipped"
+}
+
+# Makes the tests that need this fail without it, instead of being skipped.
+require() { # name
+  echo "-Dholdfast.$1=required" >>"$CI_STATE/required"
+}
+
+is_required() { # name
+  grep -qs "holdfast.$1=" "$CI_STATE/required"
+}

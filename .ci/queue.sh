@@ -1,0 +1,111 @@
+# shellcheck shell=bash
+# Runs the jobs of .ci/jobs from one queue, and records what each costs. Sourced by .ci/run.
+
+SLOTS=3
+JOB_SECONDS=1800
+
+JOBS=()
+declare -A STAGE WIDTH NEEDS
+while read -r name stage width needs; do
+  JOBS+=("$name")
+  STAGE[$name]=$stage WIDTH[$name]=$width NEEDS[$name]=$needs
+done < <(grep -v '^#' .ci/jobs)
+
+# The state of a selected job is waiting, running, passed, failed or blocked.
+declare -A state=() session=() begun=() port=()
+free_slots=$SLOTS
+failed=()
+
+select_job() { # job
+  local need
+  state[$1]=waiting
+  for need in ${NEEDS[$1]}; do select_job "$need"; done
+}
+
+# With a session for each job, Linux divides the processors evenly among the jobs, however many threads each has.
+start_job() { # job
+  local first=10000
+  while [[ " ${port[*]} " = *" $first "* ]]; do first=$((first + 5000)); done
+  mkdir "$CI_STATE/$1.nodes"
+  # shellcheck disable=SC2016 # expanded by the inner shell
+  setsid timeout --kill-after=30 "$JOB_SECONDS" bash -c 'TIMEFORMAT="%0U %0S"; time .ci/job "$1" "$2" >"$0" 2>&1' \
+    "$CI_STATE/$1.log" "$1" "$first" </dev/null >"$CI_STATE/$1.cpu" 2>&1 &
+  state[$1]=running session[$1]=$! begun[$1]=$SECONDS port[$1]=$first
+  free_slots=$((free_slots - ${WIDTH[$1]}))
+}
+
+is_ready() { # job; marks it if it can never run
+  local need
+  [ "${state[$1]:-}" = waiting ] || return 1
+  for need in ${NEEDS[$1]}; do
+    case ${state[$need]} in
+      passed) ;;
+      failed | blocked) state[$1]=blocked; echo "$1: NOT RUN, because it needs $need"; return 1 ;;
+      *) return 1 ;;
+    esac
+  done
+}
+
+start_ready_jobs() {
+  local job
+  for job in "${JOBS[@]}"; do
+    is_ready "$job" || continue
+    if [ "${WIDTH[$job]}" -le "$free_slots" ]; then
+      start_job "$job"
+    elif [ $((free_slots + ${#session[@]})) -eq "$SLOTS" ]; then
+      # No wide job is running, so this one keeps the free slot; otherwise narrow jobs would always overtake it.
+      return
+    fi
+  done
+}
+
+# Writes a file for each process of a node. The launcher's nodes are no children of the job, so theirs has their CPU time.
+record_node_processes() {
+  local job id pid seconds command
+  while read -r id pid seconds command; do
+    [[ $command = /*holdfast.jar\ *--server.port=* ]] || continue
+    [[ $command = *-Dholdfast.launched-as=* ]] || seconds=0
+    for job in "${!session[@]}"; do
+      if [ "${session[$job]}" = "$id" ]; then echo "$seconds" >"$CI_STATE/$job.nodes/$pid"; fi
+    done
+  done < <(ps -ww -C java -o sid=,pid=,times=,args=)
+}
+
+finish_job() { # job
+  local code=0 elapsed=$((SECONDS - ${begun[$1]})) cpu starts
+  wait "${session[$1]}" || code=$?
+  unset "session[$1]" "port[$1]"
+  free_slots=$((free_slots + ${WIDTH[$1]}))
+  cpu=$(find "$CI_STATE/$1".{cpu,nodes} -type f -exec awk '/^[0-9]/ { sum += $1 + $2 } END { print sum + 0 }' {} +)
+  starts=$(find "$CI_STATE/$1.nodes" -type f | wc -l)
+  echo "${STAGE[$1]} $1 $elapsed $cpu $starts" >>"$CI_STATE/costs"
+  if [ "$code" -eq 0 ]; then
+    state[$1]=passed
+    echo "[$(minutes "$SECONDS")] $1: passed in $elapsed s, with $cpu s of CPU time"
+  else
+    state[$1]=failed
+    failed+=("$1")
+    tail -n 100 "$CI_STATE/$1.log" | cut -c 1-600
+    echo "[$(minutes "$SECONDS")] $1: FAILED with exit code $code after $elapsed s; see target/ci/$1.log"
+  fi
+}
+
+run_selected_jobs() {
+  local job next_sample=0
+  start_ready_jobs
+  while [ ${#session[@]} -gt 0 ]; do
+    sleep 0.25
+    if [ "$SECONDS" -ge "$next_sample" ]; then
+      record_node_processes
+      next_sample=$((SECONDS + 2))
+    fi
+    for job in "${!session[@]}"; do
+      if ! kill -0 "${session[$job]}" 2>/dev/null; then
+        finish_job "$job"
+        start_ready_jobs
+      fi
+    done
+  done
+}
+
+stop_jobs() { [ ${#session[@]} -eq 0 ] || kill "${session[@]}" 2>/dev/null || true; }
