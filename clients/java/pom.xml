@@ -311,7 +311,7 @@
 
         <!--
             Fails the build if a library breaks the source or binary compatibility of its public API. Each baseline is the
-            module's jar from release 0.1.0-M3. To record a new release, run "package" on its commit and copy each
+            module's jar from release 0.1.0-M4. To record a new release, run "package" on its commit and copy each
             library's jar to src/api/baseline.jar.
         -->
         <profile>
@@ -335,11 +335,6 @@
                             </oldVersion>
                             <parameter>
                                 <onlyModified>true</onlyModified>
-                                <!-- New annotation elements with defaults, which japicmp takes for abstract methods. -->
-                                <excludes>
-                                    <exclude>io.holdfast.spring.QueueListener#topic()</exclude>
-                                    <exclude>io.holdfast.spring.QueueListener#match()</exclude>
-                                </excludes>
                                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>

@@ -28,7 +28,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** An application of release 0.1.0-M3 with its own implementations of the starter's interfaces. */
+/** An application of the latest release with its own implementations of the starter's interfaces. */
 public class ReleasedProgram implements Callable<String> {
 
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();

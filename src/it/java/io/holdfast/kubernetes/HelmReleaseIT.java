@@ -28,6 +28,7 @@ class HelmReleaseIT extends OnKubernetes {
         assertThat(shell.refusal(UPGRADE + "--set founders=1,replicas=2")).contains("would stop holdfast-2");
         assertThat(shell.refusal(UPGRADE + "--set secure.enabled=true")).contains("--cascade=foreground");
         var claims = claims();
+        addSettingsOfAnOlderChart();
         var settings = get("configmap/holdfast", "{.data}");
 
         new ClientPod(shell).underTraffic(() -> {
@@ -48,5 +49,16 @@ class HelmReleaseIT extends OnKubernetes {
         shell.run(UPGRADE);
         assertThat(get("statefulset/holdfast", "{.status.updateRevision}")).isEqualTo(revision);
         assertThat(shell.refusal("kubectl get -n holdfast configmap/holdfast")).contains("NotFound");
+    }
+
+    /** Charts before 0.3.0 own a ConfigMap with the settings, and annotate the pods that read it. */
+    private void addSettingsOfAnOlderChart() {
+        shell.run("""
+                kubectl create -n holdfast configmap holdfast --from-literal=HOLDFAST_ROUTING=forward
+                kubectl label -n holdfast configmap/holdfast app.kubernetes.io/managed-by=Helm
+                kubectl annotate -n holdfast configmap/holdfast meta.helm.sh/release-name=holdfast
+                kubectl annotate -n holdfast configmap/holdfast meta.helm.sh/release-namespace=holdfast
+                kubectl annotate -n holdfast pods -l app.kubernetes.io/name=holdfast holdfast/settings=checksum
+                """);
     }
 }

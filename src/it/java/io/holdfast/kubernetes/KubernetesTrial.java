@@ -110,6 +110,8 @@ class KubernetesTrial extends OnKubernetes {
         var claims = claims();
 
         edit("own/kustomization.yaml", "released", "k8s");
+        // Another setting renames the ConfigMap, so that there is an object to prune.
+        edit("k8s/base/kustomization.yaml", "literals:", "literals:\n      - LOGGING_LEVEL_ROOT=WARN");
         client.underTraffic(() -> {
             assertThat(shell.run(apply)).contains("pruned");
             awaitRollout();
@@ -197,7 +199,7 @@ class KubernetesTrial extends OnKubernetes {
         var apply =
                 "helm template holdfast k8s/chart -n holdfast --set image.tag=latest,founders=1,replicas=1,backup.enabled=true | kubectl apply -f -";
         shell.run("kubectl create namespace holdfast");
-        shell.run(apply.replace("k8s/", "released/") + " -n holdfast");
+        shell.run(apply.replace("k8s/", "released/").replace("tag=latest", "tag=release") + " -n holdfast");
         awaitRollout();
         var claims = claims();
 
