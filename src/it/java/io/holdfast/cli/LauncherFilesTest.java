@@ -103,17 +103,20 @@ class LauncherFilesTest {
     }
 
     @Test
-    void buildCreatesAnAotCacheForTheFirstStart() throws IOException {
+    void buildCreatesNeitherAnAotCacheNorABillOfMaterials() throws IOException {
+        var earlierBill = Files.createDirectories(home.resolve("target/classes/META-INF/sbom"));
         Files.delete(home.resolve("target/holdfast.jar"));
         for (var tool : List.of("mvnw", "java/bin/javac")) {
-            Files.writeString(home.resolve(tool), "#!/bin/sh\necho built >target/holdfast.jar\n");
+            Files.writeString(home.resolve(tool), "#!/bin/sh\necho $* >target/holdfast.jar\n");
             assertThat(home.resolve(tool).toFile().setExecutable(true)).isTrue();
         }
 
         assertThat(succeeded("up")).contains("Built in ");
 
-        assertThat(List.of(cacheOf("n1"), cacheOf("n2"), cacheOf("n3")))
-                .allMatch(cache -> cache.startsWith(USES_CACHE));
+        assertThat(home.resolve("target/holdfast.jar")).content().contains("-Dcyclonedx.skip=true");
+        assertThat(earlierBill).doesNotExist();
+        assertThat(cacheOf("n1")).startsWith(RECORDS);
+        assertThat(List.of(cacheOf("n2"), cacheOf("n3"))).containsOnly(NO_CACHE);
         assertThat(home.resolve(".holdfast/aot-cache")).doesNotExist();
     }
 

@@ -34,7 +34,6 @@ final class StubNode {
     private static final String AOT_OPTION = "-XX:AOT";
     private static final String CACHE = "-XX:AOTCache=";
     private static final String RECORD = "-XX:AOTConfiguration=";
-    private static final String OUTPUT = "-XX:AOTCacheOutput=";
 
     private StubNode() {}
 
@@ -59,7 +58,7 @@ final class StubNode {
                         .orElse("none"));
         System.out.println("data groups: " + System.getenv("HOLDFAST_DATA_GROUPS"));
         Stream.of(arguments)
-                .filter(argument -> argument.startsWith(RECORD) || argument.startsWith(OUTPUT))
+                .filter(argument -> argument.startsWith(RECORD))
                 .map(argument -> Path.of(argument.substring(argument.indexOf('=') + 1)))
                 .forEach(StubNode::recordAtEnd);
         Thread.sleep(START_MILLIS);
