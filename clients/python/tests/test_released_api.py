@@ -1,0 +1,74 @@
+"""Compares the public API with that of the latest release, and tests the comparison on edited copies."""
+
+import shutil
+import sys
+from importlib.util import module_from_spec, spec_from_file_location
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+from public_api import PROJECT, describe
+
+
+@pytest.fixture
+def copy(tmp_path: Path) -> Path:
+    shutil.copytree(PROJECT / "src", tmp_path / "src", ignore=shutil.ignore_patterns("__pycache__"))
+    shutil.copy(PROJECT / "pyproject.toml", tmp_path)
+    return tmp_path
+
+
+def edit(project: Path, name: str, old: str, new: str) -> None:
+    [file] = project.rglob(name)
+    assert old in file.read_text()
+    file.write_text(file.read_text().replace(old, new))
+
+
+def broken_statements(project: Path) -> set[str]:
+    [source] = project.glob("src/*/__init__.py")
+    spec = spec_from_file_location(f"copy_{uuid4().hex}", source)
+    assert spec
+    assert spec.loader
+    package = sys.modules[spec.name] = module_from_spec(spec)
+    spec.loader.exec_module(package)
+    return set((PROJECT / "tests/released-api.txt").read_text().splitlines()) - describe(project, package)
+
+
+def test_released_api_is_intact() -> None:
+    assert broken_statements(PROJECT) == set()
+
+
+@pytest.mark.parametrize(
+    ("file", "old", "new", "statement"),
+    [
+        ("pyproject.toml", '"holdfast-client"', '"other"', "distribution holdfast-client"),
+        ("__init__.py", '"Topic",', "", "export Topic: Topic"),
+        ("_blocking.py", "purge =", "clear =", "Cache.purge requires ()"),
+        ("_blocking.py", "lock, Hold)", "lock, Leadership)", "Holdfast.lock returns Hold"),
+        ("_client.py", "shared", "read", "Holdfast.lock(shared) accepts bool"),
+        ("_client.py", "bool = False", "bool = True", "Holdfast.lock(shared) defaults to False"),
+        ("_client.py", "*,", "*, owner: str,", "Holdfast.lock requires (name)"),
+        ("_client.py", "def queue", "async def queue", "AsyncHoldfast.queue returns AsyncQueue"),
+        ("_client.py", "self, timeout", "self, *, timeout", "close(timeout) is positional or keyword argument 1"),
+        ("_errors.py", "self.code", "self.reason", "BusyError.code is an attribute"),
+        ("_errors.py", "BusyError(HoldfastError)", "BusyError(Exception)", "BusyError extends HoldfastError"),
+        ("_grants.py", "token(self) -> int", "token(self) -> str", "Hold.token: int"),
+        ("_queues.py", "priority: int | None", "priority: int", "SendOptions.priority accepts None"),
+        ("_queues.py", "NotRequired[int]", "int", "Rate requires (count, per)"),
+    ],
+)
+def test_incompatible_change_is_detected(copy: Path, file: str, old: str, new: str, statement: str) -> None:
+    edit(copy, file, old, new)
+    assert statement in "\n".join(broken_statements(copy))
+
+
+def test_renamed_package_is_detected(copy: Path) -> None:
+    (copy / "src/holdfast_client").rename(copy / "src/other")
+    assert broken_statements(copy) == {"typed package holdfast_client"}
+
+
+def test_additions_and_internal_changes_pass(copy: Path) -> None:
+    edit(copy, "_client.py", "*,", "*, fair: bool = True,")
+    edit(copy, "_client.py", "    def queue", "    def ping(self) -> None: ...\n    def queue")
+    edit(copy, "_cache.py", "jitter: int", "jitter: int | str\n    region: str")
+    edit(copy, "_grants.py", "claim: Claim, timeout", "claim: Claim, retries: int, timeout")
+    assert broken_statements(copy) == set()
