@@ -10,6 +10,7 @@ import org.springdoc.core.properties.SwaggerUiOAuthProperties;
 import org.springdoc.core.providers.ObjectMapperProvider;
 import org.springdoc.webmvc.ui.SwaggerIndexPageTransformer;
 import org.springdoc.webmvc.ui.SwaggerWelcomeCommon;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.core.io.Resource;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.resource.ResourceTransformerChain;
@@ -21,6 +22,9 @@ import org.springframework.web.servlet.resource.TransformedResource;
  * the API work.
  */
 @Component
+@ConditionalOnProperty(
+        name = {"springdoc.api-docs.enabled", "springdoc.swagger-ui.enabled"},
+        matchIfMissing = true)
 final class SwaggerInitializer extends SwaggerIndexPageTransformer {
 
     private static final String BEFORE = "presets: [";

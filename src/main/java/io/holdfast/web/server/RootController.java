@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.InvalidMediaTypeException;
@@ -29,9 +30,11 @@ class RootController {
             String name, String node, @JsonInclude @Nullable String leader, Map<String, String> links) {}
 
     private final CoordinationGroup coordinationGroup;
+    private final ApiPages pages;
 
-    RootController(CoordinationGroup coordinationGroup) {
+    RootController(CoordinationGroup coordinationGroup, ListableBeanFactory beans) {
         this.coordinationGroup = coordinationGroup;
+        this.pages = ApiPages.of(beans);
     }
 
     /** A browser is sent to the console. */
@@ -69,8 +72,12 @@ class RootController {
     private WelcomeView links(String prefix) {
         var leader = coordinationGroup.leader();
         var links = new LinkedHashMap<String, String>();
-        links.put("explore", "/swagger-ui.html");
-        links.put("openapi", "/v3/api-docs");
+        if (pages.hasSwaggerUi()) {
+            links.put("explore", "/swagger-ui.html");
+        }
+        if (pages.hasDocument()) {
+            links.put("openapi", "/v3/api-docs");
+        }
         links.put("cluster", Api.V1 + "/cluster");
         links.put("locks", Api.V1 + "/locks");
         links.put("sessions", Api.V1 + "/sessions");

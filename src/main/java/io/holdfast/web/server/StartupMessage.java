@@ -41,7 +41,8 @@ final class StartupMessage implements ApplicationListener<ApplicationReadyEvent>
                 event.getApplicationContext().getBean(AccessProperties.class).isRequired() ? "required" : "off",
                 tls ? "on" : "off");
         var url = (tls ? "https://" : "http://") + host(server.getAddress()) + ':' + port;
-        LOG.info("api={}{} console={}/console/ docs={}/swagger-ui.html", url, Api.V1, url, url);
+        var docs = ApiPages.of(event.getApplicationContext()).hasSwaggerUi() ? url + "/swagger-ui.html" : "off";
+        LOG.info("api={}{} console={}/console/ docs={}", url, Api.V1, url, docs);
     }
 
     private static String host(@Nullable InetAddress address) {
