@@ -2,61 +2,65 @@ package io.holdfast.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.Holdfast;
 import io.holdfast.client.ServerCluster;
+import io.holdfast.spring.HoldfastTemplate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
-/** Builds an independent project against the artifacts that {@code install} puts into a local repository. */
+/** Builds an independent project against a local repository with the poms and jars of this build. */
 class FreshProjectTest {
 
     private static final Path ROOT = Path.of(System.getProperty("holdfast.root"));
-    private static final List<String> MODULES = List.of("holdfast-client", "holdfast-spring-boot-starter");
+    private static final Path CLIENTS = ROOT.resolve("clients/java");
+
+    /** The version that the project depends on. */
+    private static final String VERSION = "0.1.0-SNAPSHOT";
 
     @TempDir
     private Path directory;
 
     @Test
     void newProjectRunsALockedJobOnce() throws Exception {
-        var clients = Files.createDirectory(directory.resolve("clients"));
-        var pom = Files.readString(ROOT.resolve("clients/java/pom.xml"));
-        Files.writeString(
-                clients.resolve("pom.xml"),
-                pom.replaceAll("<module>(?!holdfast-client<|holdfast-spring).*</module>", ""));
-        for (var module : MODULES) {
-            copy(ROOT.resolve("clients/java").resolve(module), clients.resolve(module), false);
-        }
-        copy(ROOT.resolve("clients/java/sample/src/test/fresh"), directory.resolve("fresh"), true);
+        Files.copy(CLIENTS.resolve("pom.xml"), repositoryFile("holdfast-clients", "pom"));
+        install("holdfast-client", Holdfast.class);
+        install("holdfast-spring-boot-starter", HoldfastTemplate.class);
+        FileSystemUtils.copyRecursively(CLIENTS.resolve("sample/src/test/fresh"), directory.resolve("fresh"));
 
-        maven(
-                "clients",
-                "install",
-                "-DskipTests",
-                "-Dspotless.check.skip=true",
-                "-P!api-compatibility,!sources-and-javadoc,!static-checks");
         try (var node = new ServerCluster(1)) {
-            maven("fresh", "test", "-Dholdfast.client.nodes=" + node.addresses()[0]);
+            maven("test", "-DargLine=-XX:TieredStopAtLevel=1", "-Dholdfast.client.nodes=" + node.addresses()[0]);
         }
     }
 
-    private static void copy(Path from, Path to, boolean withTests) throws IOException {
-        try (var files = Files.walk(from)) {
-            for (var file : files.filter(Files::isRegularFile).toList()) {
-                var name = from.relativize(file);
-                if (!name.startsWith("target") && (withTests || !name.startsWith("src/test"))) {
-                    Files.createDirectories(to.resolve(name).getParent());
-                    Files.copy(file, to.resolve(name));
-                }
-            }
+    private void install(String module, Class<?> member) throws Exception {
+        Files.copy(CLIENTS.resolve(module).resolve("pom.xml"), repositoryFile(module, "pom"));
+        var jar = repositoryFile(module, "jar");
+        var built = Path.of(
+                member.getProtectionDomain().getCodeSource().getLocation().toURI());
+        // A build that ends with the phase "test" has no jars.
+        if (Files.isDirectory(built)) {
+            var tool = ToolProvider.findFirst("jar").orElseThrow();
+            int exitCode = tool.run(System.out, System.err, "cf", jar.toString(), "-C", built.toString(), ".");
+            assertThat(exitCode).isZero();
+        } else {
+            Files.copy(built, jar);
         }
     }
 
-    /** Runs Maven with an empty local repository that falls back to the user's, to avoid downloads. */
-    private void maven(String project, String... arguments) throws Exception {
+    private Path repositoryFile(String artifact, String extension) throws IOException {
+        var folder = directory.resolve(Path.of("repository", "io", "holdfast", artifact, VERSION));
+        return Files.createDirectories(folder).resolve(artifact + "-" + VERSION + "." + extension);
+    }
+
+    /** Runs Maven with the test's local repository, which falls back to the user's, to avoid downloads. */
+    private void maven(String... arguments) throws Exception {
         var windows = System.getProperty("os.name").startsWith("Windows");
         var machine = System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
         var command = new ArrayList<>(List.of(
@@ -66,9 +70,9 @@ class FreshProjectTest {
                 "-Dmaven.repo.local=" + directory.resolve("repository"),
                 "-Dmaven.repo.local.tail=" + machine));
         command.addAll(List.of(arguments));
-        var log = directory.resolve(project + ".log");
+        var log = directory.resolve("maven.log");
         var process = new ProcessBuilder(command)
-                .directory(directory.resolve(project).toFile())
+                .directory(directory.resolve("fresh").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
