@@ -8,14 +8,15 @@
 
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /build
+# Only the context of packages/build-image has a prebuilt.jar, which replaces the Maven build; .dockerignore excludes it.
+COPY pom.xml prebuilt.jar* ./
 # A build without sources first: the libraries that it fetches have a layer of their own, which stays as the pom stays.
-COPY pom.xml ./
-RUN mvn -B -ntp -q -Pquick package >/dev/null 2>&1 || true
+RUN [ -f prebuilt.jar ] || mvn -B -ntp -q -Pquick package >/dev/null 2>&1 || true
 COPY src/main src/main
 COPY cli cli
 # The commit that the server reports; the build context has no .git.
 ARG REVISION=""
-RUN mvn -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"
+RUN if [ -f prebuilt.jar ]; then install -D prebuilt.jar target/holdfast.jar; else mvn -B -ntp -q -Pquick package "-Dholdfast.commit=$REVISION"; fi
 COPY docker/trim ./
 RUN java -Djarmode=tools -jar target/holdfast.jar extract --layers --destination layers \
     && ./trim layers/dependencies/lib

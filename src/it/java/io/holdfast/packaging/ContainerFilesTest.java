@@ -47,6 +47,14 @@ class ContainerFilesTest {
     }
 
     @Test
+    void noJarOfTheCheckoutReplacesTheBuildFromSource() throws IOException {
+        assertThat(Files.readAllLines(Path.of(".dockerignore")))
+                .contains("*")
+                .filteredOn(line -> line.startsWith("!"))
+                .noneMatch(line -> line.contains("*") || line.endsWith(".jar"));
+    }
+
+    @Test
     void filesCopiedByTheDockerfileAreNotIgnored() throws IOException {
         var let = Files.readAllLines(Path.of(".dockerignore"));
         var copied = Files.readAllLines(Path.of("Dockerfile")).stream()
@@ -55,6 +63,7 @@ class ContainerFilesTest {
                     var words = List.of(line.split(" "));
                     return words.subList(1, words.size() - 1).stream();
                 })
+                .filter(path -> !path.equals("prebuilt.jar*"))
                 .toList();
 
         assertThat(copied)

@@ -1,0 +1,29 @@
+package io.holdfast.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how the scripts that build the packages and the image check their input. */
+@EnabledOnOs(OS.LINUX)
+class PackageScriptsTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"packages/build", "packages/build-image"})
+    void jarThatIsMissingOrLacksItsBillOfMaterialsIsRefused(String script, @TempDir Path home) throws Exception {
+        var repository = new ScratchRepository(home, "packages cli/holdfast");
+
+        var missing = repository.run(script);
+        var incomplete = repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast.jar; " + script);
+
+        assertThat(missing.exitCode()).isOne();
+        assertThat(missing.output()).endsWith("is missing: run ./mvnw package -Pquick first");
+        assertThat(incomplete.exitCode()).isOne();
+        assertThat(incomplete.output()).contains("lacks the bill of materials").hasLineCount(1);
+    }
+}
