@@ -136,6 +136,11 @@ class OpenApiCustomizationTest {
     }
 
     @Test
+    void startPageLinksToSwaggerUi() {
+        assertThat(http.get("/").json().at("/links/explore").asString()).isEqualTo("/swagger-ui.html");
+    }
+
+    @Test
     void swaggerUiAsksForForwarding() {
         assertThat(http.get("/swagger-ui.html").header("Location")).isEqualTo("/swagger-ui/index.html");
         assertThat(http.get("/swagger-ui/index.html").status()).isEqualTo(200);
