@@ -5,7 +5,6 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Metrics for the heap usage of the replicated state and its limit. */
@@ -14,18 +13,14 @@ class MemoryMeters implements MeterBinder {
 
     private static final String BYTES = "bytes";
 
-    private final ObjectProvider<StateMemory> memory;
+    private final StateMemory memory;
 
-    MemoryMeters(ObjectProvider<StateMemory> memory) {
+    MemoryMeters(StateMemory memory) {
         this.memory = memory;
     }
 
     @Override
     public void bindTo(MeterRegistry meters) {
-        memory.ifAvailable(known -> bind(meters, known));
-    }
-
-    private static void bind(MeterRegistry meters, StateMemory memory) {
         Gauge.builder("holdfast.state.memory.used", memory, StateMemory::usedBytes)
                 .description("Estimated heap size of the replicated state on this node")
                 .baseUnit(BYTES)

@@ -1,7 +1,14 @@
 package io.holdfast.web;
 
+import io.holdfast.cache.access.CoherenceInspector;
+import io.holdfast.cache.access.DirectEntryAccess;
+import io.holdfast.cache.access.EntryAccess;
+import io.holdfast.cache.access.EntryRouter;
+import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cluster.LeaderResponder;
 import io.holdfast.cluster.NodeRuntime;
+import io.holdfast.cluster.NodeChannels;
+import io.holdfast.cluster.StateMemory;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.Scope;
 import java.util.List;
@@ -44,6 +51,31 @@ public class EdgeApplication {
     @Bean
     ReplicaDataGroups dataGroups(List<Primitive<?, ?>> primitives, ObjectProvider<LeaderResponder> desks) {
         return new ReplicaDataGroups(DATA_GROUPS, primitives, desks.stream().toList());
+    }
+
+    @Bean
+    EntryAccess entryAccess(EntryRouter entryRouter) {
+        return new DirectEntryAccess(entryRouter);
+    }
+
+    @Bean
+    VictimSelection victimSelection() {
+        return VictimSelection.BY_WRITE_ORDER;
+    }
+
+    @Bean
+    CoherenceInspector coherenceInspector() {
+        return new EmptyCoherenceInspector();
+    }
+
+    @Bean
+    NodeChannels nodeChannels() {
+        return _ -> new DisconnectedMessenger();
+    }
+
+    @Bean
+    StateMemory stateMemory() {
+        return new EmptyStateMemory();
     }
 
     @Bean

@@ -99,10 +99,7 @@ public interface CoherenceInspector {
      * @param meanMillis average time until a node acknowledged a batch of invalidations
      * @param leaseWaits how often changes had to wait until a node's lease expired
      */
-    record InvalidationCounts(long sent, long acknowledged, double meanMillis, long leaseWaits) {
-
-        public static final InvalidationCounts NONE = new InvalidationCounts(0, 0, 0, 0);
-    }
+    record InvalidationCounts(long sent, long acknowledged, double meanMillis, long leaseWaits) {}
 
     /** Counters of this node's refresh requests for entries of the cache, since it started. */
     RefreshCounts refreshCounts(CacheName cache);
@@ -113,42 +110,5 @@ public interface CoherenceInspector {
      * @param kept requests whose new value was cached
      * @param vain requests whose new value was not received or not cached
      */
-    record RefreshCounts(long kept, long vain) {
-
-        public static final RefreshCounts NONE = new RefreshCounts(0, 0);
-    }
-
-    /** Used if no node keeps copies. */
-    CoherenceInspector NONE = new CoherenceInspector() {
-
-        @Override
-        public Views of(CacheKey key, List<String> nodes) {
-            return new Views(null, List.of());
-        }
-
-        @Override
-        public Map<String, List<CopyCounts>> copyCountsByNode(Set<String> nodes) {
-            return Map.of();
-        }
-
-        @Override
-        public long leaseLapses() {
-            return 0;
-        }
-
-        @Override
-        public Map<String, Long> lines(CacheName cache) {
-            return Map.of();
-        }
-
-        @Override
-        public InvalidationCounts invalidationCounts(CacheName cache) {
-            return InvalidationCounts.NONE;
-        }
-
-        @Override
-        public RefreshCounts refreshCounts(CacheName cache) {
-            return RefreshCounts.NONE;
-        }
-    };
+    record RefreshCounts(long kept, long vain) {}
 }

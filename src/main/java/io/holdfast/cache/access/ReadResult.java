@@ -1,8 +1,13 @@
 package io.holdfast.cache.access;
 
 import io.holdfast.cache.CacheCommand.Reload;
+import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.CacheQuery.OfEntry;
+import io.holdfast.cache.CacheQueryResult.EntryLookup;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.Freshness;
+import io.holdfast.cluster.DataGroup;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +74,49 @@ public record ReadResult(
     public static ReadResult unknown() {
         return new ReadResult(
                 State.UNKNOWN, 0, null, Freshness.NEVER_EXPIRES, List.of(), 0, 0, false, 0, Source.LOCAL, 'I');
+    }
+
+    /**
+     * Returns an entry from this node's replica of the group, which may be outdated; null if the caller does not accept
+     * that.
+     *
+     * @param staleIfError how long the entry may have been stale; with zero, nothing is returned, not even a fresh
+     *     entry
+     */
+    public static @Nullable ReadResult suspect(DataGroup group, CacheKey key, Duration staleIfError) {
+        if (staleIfError.isZero()) {
+            return null;
+        }
+        var entryLookup = group.askLocal(new OfEntry(key, true));
+        if (entryLookup == null
+                || entryLookup.content() == null
+                || -entryLookup.freshMillis() > staleIfError.toMillis()) {
+            return null;
+        }
+        return of(entryLookup, Source.SUSPECT);
+    }
+
+    /** The result of a lookup of which this node keeps no copy. */
+    static ReadResult of(EntryLookup entryLookup, Source source) {
+        var state = switch (entryLookup.kind()) {
+            case PRESENT -> State.PRESENT;
+            // The log may be stalled, in which case the expiry will not be recorded soon.
+            case STALE_IF_ERROR, DUE -> State.STALE_IF_ERROR;
+            case NEGATIVE -> State.NEGATIVE;
+            case MISSING, NO_CACHE -> State.MISSING;
+        };
+        return new ReadResult(
+                state,
+                entryLookup.version(),
+                entryLookup.content(),
+                entryLookup.windows(),
+                entryLookup.tags(),
+                entryLookup.ageMillis(),
+                entryLookup.freshMillis(),
+                entryLookup.mayBeInStore(),
+                entryLookup.changed(),
+                source,
+                'I');
     }
 
     /** The same result with another state. */

@@ -31,7 +31,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Primary;
 
 /** Wires the coherence protocol and its metrics. */
 @Configuration(proxyBeanMethods = false)
@@ -123,9 +122,7 @@ class CoherenceConfiguration {
         return new RoutedClientLeases(groups);
     }
 
-    /** Replaces the direct entry access, which queries the home on every read. */
     @Bean
-    @Primary
     EntryAccess entryAccess(
             CoherentGroups groups,
             SuspendAwareClock clock,
@@ -146,9 +143,7 @@ class CoherenceConfiguration {
         });
     }
 
-    /** Replaces the selection by write order. */
     @Bean
-    @Primary
     VictimSelection victimSelection(CoherentGroups groups) {
         return groups::selectVictims;
     }

@@ -2,7 +2,6 @@ package io.holdfast.cache.coherence;
 
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheQueryResult;
-import io.holdfast.cache.access.DirectEntryAccess;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
@@ -60,7 +59,7 @@ final class CoherentEntryAccess implements EntryAccess {
     private @Nullable ReadResult fallback(LocalCopies localCopies, CacheKey key, ReadConsistency readConsistency) {
         var cachedCopy = readConsistency.staleIfError().isZero() ? null : localCopies.suspect(key);
         if (cachedCopy == null || cachedCopy.value().lookup().content() == null) {
-            return DirectEntryAccess.suspect(localCopies.group(), key, readConsistency.staleIfError());
+            return ReadResult.suspect(localCopies.group(), key, readConsistency.staleIfError());
         }
         var readResult = readResult(cachedCopy.value(), ReadResult.Source.SUSPECT, CopyState.INVALID);
         boolean isRecent =

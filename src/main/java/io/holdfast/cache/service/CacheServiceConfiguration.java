@@ -4,12 +4,10 @@ import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.CoherenceInspector;
 import io.holdfast.cache.access.CountersByCache;
-import io.holdfast.cache.access.DirectEntryAccess;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.FillLeases;
 import io.holdfast.cache.access.LookupLeases;
-import io.holdfast.cache.access.VictimSelection;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
 import io.holdfast.cache.catalog.CacheCatalogPrimitive;
 import io.holdfast.cluster.CoordinationGroup;
@@ -40,16 +38,6 @@ class CacheServiceConfiguration {
     @Bean
     EntryRouter entryRouter(DataGroups groups) {
         return new EntryRouter(groups);
-    }
-
-    @Bean
-    EntryAccess directEntryAccess(EntryRouter entryRouter) {
-        return new DirectEntryAccess(entryRouter);
-    }
-
-    @Bean
-    VictimSelection selectionByWriteOrder() {
-        return VictimSelection.BY_WRITE_ORDER;
     }
 
     @Bean
@@ -95,8 +83,8 @@ class CacheServiceConfiguration {
     }
 
     @Bean
-    EntryInspection entryInspection(CoordinationGroup coordinationGroup, ObjectProvider<CoherenceInspector> views) {
-        return new EntryInspection(coordinationGroup, views.getIfAvailable(() -> CoherenceInspector.NONE));
+    EntryInspection entryInspection(CoordinationGroup coordinationGroup, CoherenceInspector views) {
+        return new EntryInspection(coordinationGroup, views);
     }
 
     @Bean
@@ -119,11 +107,10 @@ class CacheServiceConfiguration {
                 "cache-counter-reconciler", CacheMeters.PAUSE, () -> owners.forEach(owner -> owner.retain(exists)));
     }
 
-    /** @param memory missing if the web layer runs without a cluster */
     @Bean
     MemoryEviction memoryEviction(
-            CacheRouter cacheRouter, Eviction eviction, ObjectProvider<StateMemory> memory, MeterRegistry meters) {
-        return new MemoryEviction(cacheRouter, eviction, memory.getIfAvailable(), meters);
+            CacheRouter cacheRouter, Eviction eviction, StateMemory memory, MeterRegistry meters) {
+        return new MemoryEviction(cacheRouter, eviction, memory, meters);
     }
 
     @Bean

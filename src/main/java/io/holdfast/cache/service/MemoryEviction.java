@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shrinks the largest caches when the replicated state nears a node's memory limit, well before requests are rejected.
@@ -45,11 +44,11 @@ final class MemoryEviction {
 
     private final CacheRouter cacheRouter;
     private final Eviction eviction;
-    private final @Nullable StateMemory memory;
+    private final StateMemory memory;
     private final Counter evicted;
     private volatile long excessPercent;
 
-    MemoryEviction(CacheRouter cacheRouter, Eviction eviction, @Nullable StateMemory memory, MeterRegistry meters) {
+    MemoryEviction(CacheRouter cacheRouter, Eviction eviction, StateMemory memory, MeterRegistry meters) {
         this.cacheRouter = cacheRouter;
         this.eviction = eviction;
         this.memory = memory;
@@ -73,18 +72,18 @@ final class MemoryEviction {
     /** Runs one round, and returns the pause before the next. */
     Duration round() {
         long deadline = System.nanoTime() + ROUND.toNanos();
-        if (memory != null && cacheRouter.supports(FeatureBound.RECLAMATION)) {
-            relieve(memory, deadline);
+        if (cacheRouter.supports(FeatureBound.RECLAMATION)) {
+            relieve(deadline);
         }
         return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
 
-    private void relieve(StateMemory state, long deadline) {
+    private void relieve(long deadline) {
         var groups = cacheRouter.groups();
         var excess = groups.stream()
-                .map(group -> state.excessBytes(cacheRouter.group(group).name(), START_PERCENT))
+                .map(group -> memory.excessBytes(cacheRouter.group(group).name(), START_PERCENT))
                 .toList();
-        long percent = Math.max(1, state.maxBytes() / 100);
+        long percent = Math.max(1, memory.maxBytes() / 100);
         long worst = excess.stream().reduce(0L, Math::max);
         excessPercent = Math.min(worst / percent, DELAY_PERCENT_MAX);
         if (worst == 0) {

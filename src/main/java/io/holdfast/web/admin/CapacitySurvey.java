@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,23 +24,18 @@ final class CapacitySurvey {
     private final NodeUsage usage;
     private final CoordinationGroup coordinationGroup;
     private final FeatureLevel featureLevel;
-    private final @Nullable NodeMessenger messenger;
+    private final NodeMessenger messenger;
 
-    /** @param channels missing if the web layer runs without a cluster */
     CapacitySurvey(
             NodeUsage usage,
             CoordinationGroup coordinationGroup,
             FeatureLevel featureLevel,
-            ObjectProvider<NodeChannels> channels) {
+            NodeChannels channels) {
         this.usage = usage;
         this.coordinationGroup = coordinationGroup;
         this.featureLevel = featureLevel;
-        var available = channels.getIfAvailable();
-        messenger = available == null ? null : available.channel(NodeChannels.Channel.CAPACITY);
-        if (messenger != null) {
-            messenger.receive(
-                    _ -> new Payload(JsonMapper.shared().writeValueAsBytes(new CapacityView(own(), List.of()))));
-        }
+        messenger = channels.channel(NodeChannels.Channel.CAPACITY);
+        messenger.receive(_ -> new Payload(JsonMapper.shared().writeValueAsBytes(new CapacityView(own(), List.of()))));
     }
 
     CapacityView report() {
@@ -69,7 +62,7 @@ final class CapacitySurvey {
     }
 
     private CompletableFuture<Payload> ask(String node) {
-        return messenger == null || featureLevel.agreed() < FeatureBound.RECLAMATION
+        return featureLevel.agreed() < FeatureBound.RECLAMATION
                 ? CompletableFuture.completedFuture(Payload.NONE)
                 : messenger
                         .ask(node, Payload.NONE, messenger.timeoutFor(node, TIMEOUT))

@@ -10,21 +10,19 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Provides the event feed of each data group: that of the local replica, or else a {@link FeedCopy}. */
 final class DataGroupFeeds {
 
     private final DataGroups groups;
-    private final @Nullable NodeMessenger messenger;
+    private final NodeMessenger messenger;
     private final FeatureLevel featureLevel;
     private final FeedCopy.Limits limits;
     private final Map<Integer, FeedCopy> copies = new HashMap<>();
     private boolean stopping;
 
-    /** @param messenger null if the web layer runs without a cluster */
     DataGroupFeeds(
-            DataGroups groups, @Nullable NodeMessenger messenger, FeatureLevel featureLevel, FeedCopy.Limits limits) {
+            DataGroups groups, NodeMessenger messenger, FeatureLevel featureLevel, FeedCopy.Limits limits) {
         this.groups = groups;
         this.messenger = messenger;
         this.featureLevel = featureLevel;
@@ -42,24 +40,24 @@ final class DataGroupFeeds {
         if (local != null) {
             return () -> local;
         }
-        if (messenger == null || featureLevel.agreed() < FeatureBound.TOPOLOGY) {
+        if (featureLevel.agreed() < FeatureBound.TOPOLOGY) {
             var leader = group.leader();
             throw new NoLeaderException("this node has no replica of " + group.name()
                     + ", and cannot copy its events until all nodes are upgraded; "
                     + (leader == null ? "its leader is not known" : "ask " + leader.node() + ", which leads it"));
         }
-        var copy = copyOf(number, messenger);
+        var copy = copyOf(number);
         // Otherwise, an id that the client got from another node could be taken for one of an earlier cluster.
         copy.catchUp(Duration.ZERO);
         return copy::use;
     }
 
-    private synchronized FeedCopy copyOf(int number, NodeMessenger peers) {
+    private synchronized FeedCopy copyOf(int number) {
         if (stopping) {
             throw new NoLeaderException("this node is stopping");
         }
         return copies.computeIfAbsent(number, _ -> {
-            var copy = new FeedCopy(number, groups.group(number), peers, limits);
+            var copy = new FeedCopy(number, groups.group(number), messenger, limits);
             Thread.ofVirtual().name("feed-copy").start(() -> follow(number, copy));
             return copy;
         });

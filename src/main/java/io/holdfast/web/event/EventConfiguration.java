@@ -7,7 +7,6 @@ import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.ShutdownPhases;
 import java.util.List;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -20,15 +19,11 @@ class EventConfiguration {
         return new EventReader(coordinationGroup, forms);
     }
 
-    /** @param channels missing if the web layer runs without a cluster */
     @Bean
     DataGroupFeeds dataGroupFeeds(
-            ObjectProvider<NodeChannels> channels, DataGroups groups, FeatureLevel featureLevel, EventReader reader) {
-        var available = channels.getIfAvailable();
-        var messenger = available == null ? null : available.channel(NodeChannels.Channel.EVENTS);
-        if (messenger != null) {
-            messenger.receive(new FeedSource(groups, reader::form)::respond);
-        }
+            NodeChannels channels, DataGroups groups, FeatureLevel featureLevel, EventReader reader) {
+        var messenger = channels.channel(NodeChannels.Channel.EVENTS);
+        messenger.receive(new FeedSource(groups, reader::form)::respond);
         return new DataGroupFeeds(groups, messenger, featureLevel, FeedCopy.Limits.DEFAULT);
     }
 

@@ -11,7 +11,6 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
 import java.util.List;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -26,20 +25,15 @@ class HistoryConfiguration {
         return new SampleHistory(properties.interval(), runtime.clock());
     }
 
-    /** @param channels missing if the web layer runs without a cluster */
     @Bean
     PeriodicTask historyCollection(
-            ObjectProvider<NodeChannels> channels,
+            NodeChannels channels,
             CoordinationGroup coordinationGroup,
             FeatureLevel featureLevel,
             List<HistorySource> sources,
             SampleHistory history,
             HistoryProperties properties) {
-        var available = channels.getIfAvailable();
-        if (available == null) {
-            return new PeriodicTask("history", properties.interval(), () -> {});
-        }
-        var messenger = available.channel(NodeChannels.Channel.HISTORY);
+        var messenger = channels.channel(NodeChannels.Channel.HISTORY);
         var collector = new SampleCollector(messenger, sources, history, System::nanoTime);
         messenger.receive(collector::respond);
         return PeriodicTask.selfPaced("history", properties.interval(), () -> {

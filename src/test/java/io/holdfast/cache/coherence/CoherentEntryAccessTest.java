@@ -132,7 +132,7 @@ class CoherentEntryAccessTest {
         writeUntilRefreshed(List.of("n1", "n3"), value -> cluster.store(key("a"), value));
 
         assertThat(cluster.read("n2", "a", ONLY_IF_CACHED).state()).isEqualTo(State.UNKNOWN);
-        assertThat(cluster.refreshCounts("n2")).isEqualTo(RefreshCounts.NONE);
+        assertThat(cluster.refreshCounts("n2")).isEqualTo(new RefreshCounts(0, 0));
     }
 
     /**
@@ -256,7 +256,7 @@ class CoherentEntryAccessTest {
         assertThat(NODES)
                 .filteredOn(node -> !node.equals(home))
                 .allSatisfy(node -> assertThat(cluster.invalidationCounts(node))
-                        .isEqualTo(CoherenceInspector.InvalidationCounts.NONE));
+                        .isEqualTo(new CoherenceInspector.InvalidationCounts(0, 0, 0, 0)));
     }
 
     @Test

@@ -66,7 +66,7 @@ class HomeMetersTest {
 
     @Test
     void cacheWithoutCopiesHasZeroCounts() {
-        assertThat(meters.of(USERS)).isEqualTo(InvalidationCounts.NONE);
+        assertThat(meters.of(USERS)).isEqualTo(new InvalidationCounts(0, 0, 0, 0));
     }
 
     @Test
@@ -84,6 +84,6 @@ class HomeMetersTest {
                 .containsOnly("users", "(others)", null);
         assertThat(count("holdfast.cache.lease.waits", "users")).isEqualTo(1);
         assertThat(meters.of(USERS).leaseWaits()).isEqualTo(2);
-        assertThat(meters.of(new CacheName("deleted-0"))).isEqualTo(InvalidationCounts.NONE);
+        assertThat(meters.of(new CacheName("deleted-0"))).isEqualTo(new InvalidationCounts(0, 0, 0, 0));
     }
 }
