@@ -16,11 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests how the launcher manages the unpacked jar and the AOT cache. {@link StubNode} replaces the server and the JVM.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Isolated("the launcher's ports are not reserved")
 class LauncherFilesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

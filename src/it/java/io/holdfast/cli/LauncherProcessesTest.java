@@ -16,9 +16,11 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the launcher's process management, with {@link StubNode} in place of the server. */
 @DisabledOnOs(OS.WINDOWS)
+@Isolated("the launcher's ports are not reserved")
 class LauncherProcessesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

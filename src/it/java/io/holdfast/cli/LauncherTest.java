@@ -15,12 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the launcher's messages and argument checks without a running node. */
 @DisabledOnOs(OS.WINDOWS)
+@Isolated("the launcher's ports are not reserved")
 class LauncherTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

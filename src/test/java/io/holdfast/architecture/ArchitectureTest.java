@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.holdfast.cluster.CircuitBreakers;
+import io.holdfast.testing.Concurrent;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks the architecture rules. {@link ArchitectureViolationsTest} shows that each of them can fail. */
+@Concurrent
 class ArchitectureTest {
 
     @TestFactory

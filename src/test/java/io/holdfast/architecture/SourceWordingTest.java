@@ -2,6 +2,7 @@ package io.holdfast.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the naming rules of CONTRIBUTING.md in every source tree, whether or not this build compiles it. */
+@Concurrent
 class SourceWordingTest {
 
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(

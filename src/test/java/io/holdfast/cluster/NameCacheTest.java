@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The JVM reads its DNS cache settings only once, so each case runs in its own process with its own hosts file. */
 @Timeout(60)
 @Slow
+@Concurrent
 class NameCacheTest {
 
     @TempDir

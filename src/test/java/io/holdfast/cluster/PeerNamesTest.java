@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 @Timeout(60)
 class PeerNamesTest {
@@ -75,6 +77,7 @@ class PeerNamesTest {
 
     @Test
     @Speed
+    @ResourceLock(Resources.GLOBAL)
     void aHangingLookupDoesNotDelayEveryCall() {
         assertThat(resolved()).isEqualTo("10.0.0.1");
         hangs = true;

@@ -15,6 +15,7 @@ import io.holdfast.lock.LockMove.ReleaseMove;
 import io.holdfast.lock.LockMove.Reload;
 import io.holdfast.lock.LockMove.RevokeMove;
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * operation. A failure reports its seed and a minimal failing sequence.
  */
 @Randomized
+@Concurrent
 class LockModelTest {
 
     private static final int MOVES = 500;

@@ -3,6 +3,7 @@ package io.holdfast.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests rebalancing an existing assignment of groups to nodes. */
 @Randomized
+@Concurrent
 class BalancedReplicasTest {
 
     private static final Seeds SEEDS = Seeds.count(50).from(0);

@@ -2,6 +2,7 @@ package io.holdfast.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Simulates clusters of up to 100 nodes that move one group at a time. Nodes are named REGION/ZONE/NUMBER. */
 @Randomized
+@Concurrent
 class ZonePlacementSimulationTest {
 
     private static final int GROUPS = 16;

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** The log output of the other nodes while one node is down, at the default log levels. */
 @Slow
+@Isolated
 class AbsentNodeLogTest {
 
     /** Long enough for Ratis to repeat its warnings. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.ratis.RatisSettings;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ import org.springframework.util.unit.DataSize;
  * pending appends only by their first index, and so also acknowledged other appends that started at the same index.
  */
 @Slow
+@Concurrent
 class AppendOrderTest {
 
     private static final ByteString CLIENT = ClientId.randomId().toByteString();

@@ -22,6 +22,7 @@ import io.holdfast.nodes.NodeCommand.PreferRegions;
 import io.holdfast.nodes.NodePrimitive;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests backing up real Raft groups on loopback, and restoring clusters from those backups. */
 @Slow
+@Concurrent
 class ClusterRestoreTest {
 
     private static final int GROUPS = 2;

@@ -17,6 +17,7 @@ import io.holdfast.lock.LockName;
 import io.holdfast.raft.storage.DiskSpace;
 import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a three-node cluster in which some nodes are low on disk space. */
 @Slow
+@Concurrent
 class DiskLimitTest {
 
     private static final long RESERVE = 800;

@@ -10,6 +10,7 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Tests Raft groups with on-disk stores. */
 @Slow
+@Concurrent
 class DiskStoreClusterTest {
 
     private static final int VALUE_BYTES = 1_000;

@@ -18,6 +18,7 @@ import io.holdfast.raft.storage.Divergence;
 import io.holdfast.session.SessionCommand;
 import io.holdfast.store.Quarantine;
 import io.holdfast.store.SnapshotCopy;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.ByteArrayOutputStream;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The state of one replica is changed outside the log, as by a defect or a failing memory module. */
 @Timeout(300)
 @Slow
+@Concurrent
 class DivergenceTest {
 
     private static final String DATA = "data-0";

@@ -4,6 +4,7 @@ import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.storage.DiskSpace;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests restarting a node that stopped on a full disk, and that can free space by cleaning up its own directory. */
 @Slow
+@Concurrent
 class FullDiskStartTest {
 
     private static final long RESERVE = 800;

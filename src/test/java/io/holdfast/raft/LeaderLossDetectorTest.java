@@ -6,6 +6,7 @@ import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerResponse.LeaderLoss;
 import io.holdfast.raft.peer.RoundTrips;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
@@ -21,10 +22,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.springframework.test.util.ReflectionTestUtils;
 
 @Timeout(120)
 @Slow
+@Concurrent
 class LeaderLossDetectorTest {
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(8);
@@ -35,6 +39,7 @@ class LeaderLossDetectorTest {
     /** With this timeout, only the broken connection can trigger an election. */
     @Test
     @Speed
+    @ResourceLock(Resources.GLOBAL)
     void aFollowerReplacesALeaderWhoseProcessHasEnded() throws IOException {
         try (var cluster = new LocalCluster(root, 3)
                 .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))
@@ -55,6 +60,7 @@ class LeaderLossDetectorTest {
     /** As in the loss of a zone: the others defer to a follower that then fails before it starts the election. */
     @Test
     @Speed
+    @ResourceLock(Resources.GLOBAL)
     void anotherFollowerTakesOverIfTheChosenCandidateAlsoFails() throws Exception {
         try (var cluster = new LocalCluster(root, 5)
                 .electingAfter(ELECTION_TIMEOUT, ELECTION_TIMEOUT.plusSeconds(1))

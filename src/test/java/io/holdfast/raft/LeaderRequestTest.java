@@ -23,6 +23,7 @@ import io.holdfast.raft.peer.PeerResponse.Executed;
 import io.holdfast.raft.peer.PeerResponse.Failed;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.counter.CounterCommand.Take;
 import io.holdfast.testing.counter.CounterPrimitive;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests requests from a node without a replica of the group to two nodes with scripted responses. */
+@Concurrent
 class LeaderRequestTest {
 
     private static final Duration TIME = Duration.ofSeconds(10);

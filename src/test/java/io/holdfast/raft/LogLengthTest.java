@@ -7,6 +7,7 @@ import io.holdfast.cluster.OverloadedException;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConsensusProperties;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.springframework.util.unit.DataSize;
 
 /** Tests the log's size on disk and its retention while large entries are appended. */
 @Slow
+@Concurrent
 class LogLengthTest {
 
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");

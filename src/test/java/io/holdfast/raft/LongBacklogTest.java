@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A queue on disk, filled to its default capacity with small messages; quick runs use a twentieth of that. */
 @Slow
+@Isolated
 class LongBacklogTest {
 
     private static final int BATCH = 100;

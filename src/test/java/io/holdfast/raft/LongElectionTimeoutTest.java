@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** A long election timeout determines when a silent leader is replaced. Nothing else takes longer because of it. */
 @Timeout(120)
@@ -67,6 +69,7 @@ class LongElectionTimeoutTest {
     @Test
     @Order(1)
     @Speed
+    @ResourceLock(Resources.GLOBAL)
     void aNodeThatLostItsDiskCatchesUpQuicklyFromTheLog() throws IOException {
         assertThat(timeToRejoin()).isLessThan(TIMEOUT_MAX);
     }
@@ -74,6 +77,7 @@ class LongElectionTimeoutTest {
     @Test
     @Order(2)
     @Speed
+    @ResourceLock(Resources.GLOBAL)
     void aNodeThatLostItsDiskCatchesUpQuicklyFromSnapshots() throws IOException {
         for (var node : cluster.running()) {
             LocalCluster.acrossElections(cluster.raftNode(node).backup()::take).close();

@@ -20,6 +20,7 @@ import io.holdfast.nodes.NodeCommand.Cause;
 import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.nodes.NodeResult;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests adding nodes to an existing cluster and removing nodes from it. */
 @Slow
+@Concurrent
 class MembershipChangeTest {
 
     private static final SessionId ALICE = new SessionId(1, 1);

@@ -29,6 +29,7 @@ import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.Shard;
 import io.holdfast.session.SessionCommand.EndSession;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a three-node cluster in which one node has far less memory than the others. */
 @Slow
+@Concurrent
 class MemoryLimitTest {
 
     private static final SessionId WORKER = new SessionId(7, 7);

@@ -3,6 +3,7 @@ package io.holdfast.raft;
 import static io.holdfast.raft.StoreTestPrimitive.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ratis leaves its metadata files empty if the disk is full. */
 @Slow
+@Concurrent
 class MetadataRepairTest {
 
     @TempDir

@@ -24,6 +24,7 @@ import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests data nodes and edge nodes, which have no replica of the coordination group. */
 @Slow
+@Concurrent
 class NodeRolesTest {
 
     @TempDir

@@ -7,6 +7,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.SessionId;
 import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node's disk is rolled back to an older copy, as when a virtual machine snapshot is restored. */
 @Timeout(180)
 @Slow
+@Concurrent
 class OutdatedDiskTest {
 
     private static final int SESSIONS_EACH = 30;

@@ -17,6 +17,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerSurvey;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.wire.Codec;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node asks the others for their statistics; some of them are down, slow, or not upgraded. */
 @Slow
+@Concurrent
 class PeerSurveyTest {
 
     private static final NodeFigures FIGURES =

@@ -14,6 +14,7 @@ import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.raft.storage.Divergence;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Slow
+@Concurrent
 class ProposalGateTest {
 
     private static final String COUNTER = "sheep";

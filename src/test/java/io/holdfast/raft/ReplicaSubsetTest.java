@@ -15,6 +15,7 @@ import io.holdfast.nodes.NodeCommand.Retire;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests data groups that are replicated on a subset of the nodes, and that migrate when nodes join or leave. */
 @Slow
+@Concurrent
 class ReplicaSubsetTest {
 
     private static final int GROUPS = 3;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Slow
+@Concurrent
 class RestartedNodeTimeTest {
 
     private static final long HOUR = Duration.ofHours(1).toMillis();

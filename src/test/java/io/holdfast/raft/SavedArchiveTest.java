@@ -46,6 +46,7 @@ import io.holdfast.semaphore.SemaphoreCommand;
 import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.semaphore.SemaphorePrimitive;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,6 +68,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * files are never modified. When the archive or snapshot format changes, {@code -Dholdfast.rewrite=true} adds an
  * archive with the next number.
  */
+@Concurrent
 class SavedArchiveTest {
 
     private static final Path ARCHIVES = Path.of("src/test/resources/backups");

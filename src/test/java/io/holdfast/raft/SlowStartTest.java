@@ -13,6 +13,7 @@ import io.holdfast.core.SessionId;
 import io.holdfast.lock.LockPrimitive;
 import io.holdfast.session.SessionCommand.OpenSession;
 import io.holdfast.session.SessionMachine;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterMachine;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that becomes the leader of one group while it is still loading another group's state from disk. */
 @Slow
+@Concurrent
 class SlowStartTest {
 
     private static final Duration LONG = Duration.ofSeconds(7);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.session.SessionPrimitive;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.File;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Aborted snapshot transfers leave no files behind and do not disable the follower's election timeout. */
 @Timeout(120)
 @Slow
+@Concurrent
 class SnapshotReceptionTest {
 
     @TempDir

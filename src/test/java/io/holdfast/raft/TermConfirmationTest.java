@@ -8,6 +8,7 @@ import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReadIndex;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerMessages;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Slow;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 @Slow
+@Concurrent
 class TermConfirmationTest {
 
     @TempDir

@@ -23,6 +23,7 @@ import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.lock.LockResult.Waiting;
 import io.holdfast.lock.LockTicketState;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Concurrent
 class ThreeNodeClusterTest {
 
     private static final SessionId ALICE = new SessionId(1, 1);

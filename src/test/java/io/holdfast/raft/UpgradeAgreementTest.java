@@ -14,6 +14,7 @@ import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerServer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.wire.Codec;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a node determines the feature level that its peers support while they are being upgraded. */
 @Slow
+@Concurrent
 class UpgradeAgreementTest {
 
     @TempDir

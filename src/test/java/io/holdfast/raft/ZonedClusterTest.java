@@ -10,6 +10,7 @@ import io.holdfast.core.Request;
 import io.holdfast.nodes.NodeCommand.PreferRegions;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.membership.LeaderLoadMonitor;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.counter.CounterCommand.Add;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Five nodes in three regions of one zone each. */
 @Slow
+@Concurrent
 class ZonedClusterTest {
 
     private static final int GROUPS = 2;

@@ -42,12 +42,14 @@ import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Operations take about as long with 9,900 items as with 99. */
 @Slow
 @Speed
+@Isolated
 class FlatCostTest {
 
     private static final long WAIT = 60_000;

@@ -52,11 +52,13 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The estimated state size must be close to the actual heap usage, because nodes reject requests based on it. */
 @Slow
+@Isolated
 class HeapBytesTest {
 
     private static final int MANY = 40_000;

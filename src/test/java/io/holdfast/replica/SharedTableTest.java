@@ -23,6 +23,7 @@ import io.holdfast.semaphore.SemaphoreCommand;
 import io.holdfast.semaphore.SemaphoreName;
 import io.holdfast.semaphore.SemaphorePrimitive;
 import io.holdfast.session.SessionCommand;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Snapshot;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Concurrent
 class SharedTableTest {
 
     private static final List<Primitive<?, ?>> PRIMITIVES =

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
@@ -280,6 +282,7 @@ class HostileRequestsTest {
     @Test
     @Slow
     @Speed
+    @ResourceLock(Resources.GLOBAL)
     void aThousandIdleConnectionsDoNotSlowOthersDown() throws IOException {
         best();
         long alone = best();

@@ -3,6 +3,7 @@ package io.holdfast.semaphore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * random operation and each snapshot. A failure reports its seed and a minimal failing sequence.
  */
 @Randomized
+@Concurrent
 class SemaphoreModelTest {
 
     private static final int MOVES = 500;

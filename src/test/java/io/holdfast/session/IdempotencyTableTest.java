@@ -12,6 +12,7 @@ import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Rows;
 import io.holdfast.wire.Codec;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@Concurrent
 class IdempotencyTableTest {
 
     private static final Codec CODEC = new Codec(List.of(QueuePrimitive.QUEUES));

@@ -3,6 +3,7 @@ package io.holdfast.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * that fails; {@code -Dseed=} runs one seed again, and {@code -Dholdfast.soak=true} runs many more.
  */
 @Randomized
+@Concurrent
 class SimulationTest {
 
     static final int TURNS = 2_000;

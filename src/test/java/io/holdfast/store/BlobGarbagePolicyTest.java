@@ -2,6 +2,7 @@ package io.holdfast.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A large database moves its values to other blob files only if that frees space. */
 @Slow
+@Concurrent
 class BlobGarbagePolicyTest {
 
     private static final int VALUE_BYTES = 8_192;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.store.LogRepair.Diagnosis;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * check.
  */
 @Slow
+@Concurrent
 class LogRepairWithRatisTest {
 
     private static final int COMMANDS = 200;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The store on disk behaves like the one on the heap. */
 @Randomized
+@Concurrent
 class RocksKeyValueStoreTest {
 
     private static final int KEYS = 300;

@@ -11,6 +11,7 @@ import io.holdfast.cache.Freshness;
 import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CopyGrant;
 import io.holdfast.core.Payload;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.SeededRandom;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>The requests are synthetic and drawn from a seed. Alternatively they are read from the file that {@code
  * -Dholdfast.trace} names, with one key per line, such as a published trace.
  */
+@Concurrent
 class NearCacheHitsTest {
 
     private static final CacheName CACHE = new CacheName("trace");

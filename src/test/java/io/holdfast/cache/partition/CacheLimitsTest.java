@@ -26,6 +26,7 @@ import io.holdfast.core.FeatureBound;
 import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Concurrent
 class CacheLimitsTest {
 
     private static final Freshness WINDOWS = Freshness.NEVER_EXPIRES;

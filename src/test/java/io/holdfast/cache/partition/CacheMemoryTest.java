@@ -9,9 +9,11 @@ import io.holdfast.testing.DiscardingKeyValueStore;
 import io.holdfast.testing.Slow;
 import io.holdfast.testing.UsedHeap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the heap usage per entry, with a key-value store that discards all writes. */
 @Slow
+@Isolated
 class CacheMemoryTest {
 
     private static final int ENTRIES = 300_000;

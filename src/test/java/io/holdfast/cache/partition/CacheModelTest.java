@@ -3,6 +3,7 @@ package io.holdfast.cache.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.testing.CommandShrinker;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * operation. A failure reports its seed and a minimal failing sequence.
  */
 @Randomized
+@Concurrent
 class CacheModelTest {
 
     private static final int MOVES = 500;

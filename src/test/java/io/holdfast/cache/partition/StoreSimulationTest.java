@@ -7,6 +7,7 @@ import static io.holdfast.cache.partition.StoreRule.WRITES_NAME_THE_STEP;
 import static io.holdfast.cache.partition.StoreRule.WRITES_NAME_THE_TERM;
 
 import io.holdfast.cache.partition.StoreAssumptions.Assumption;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Randomized
+@Concurrent
 class StoreSimulationTest {
 
     /** The included seeds detect the removal of a rule or assumption that few seeds detect. */

@@ -33,6 +33,7 @@ import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.InMemoryKeyValueStore;
+import io.holdfast.testing.Concurrent;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the write-back state of a cache with a backing store. */
+@Concurrent
 class WriteBackStateTest {
 
     private static final String RUN = "run1";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.model.ClientRule;
 import io.holdfast.cache.model.Rule;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Randomized
+@Concurrent
 class CacheSimulationTest {
 
     /** The included seeds detect the removal of a rule that few seeds detect. */

@@ -2,6 +2,7 @@ package io.holdfast.cache.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.MovingAddress;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NeedsRedis
 @Timeout(120)
+@Concurrent
 class FailoverTest {
 
     @TempDir

@@ -15,6 +15,7 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheResult.Written;
 import io.holdfast.cache.Freshness;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a cache whose Redis is out of memory and has eviction disabled. */
 @NeedsRedis
 @Timeout(120)
+@Concurrent
 class FullRedisTest {
 
     private static final Pattern USED = Pattern.compile("used_memory:(\\d+)");

@@ -9,6 +9,7 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.Freshness;
 import io.holdfast.cache.access.BackingStore.Unreachable;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.springframework.boot.health.contributor.Status;
 /** Tests the health status of the Redis backing store, and which caches a failed write delays. */
 @NeedsRedis
 @Timeout(120)
+@Concurrent
 class StoreFailureTest {
 
     private static final CacheName ANIMALS = new CacheName("animals");

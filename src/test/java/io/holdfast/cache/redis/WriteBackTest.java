@@ -23,6 +23,7 @@ import io.holdfast.cache.access.BackingStore.Unreachable;
 import io.holdfast.cache.access.ReadResult.State;
 import io.holdfast.cache.catalog.CacheCatalogCommand;
 import io.holdfast.core.Request;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests write-back to a real Redis, including Redis failures. */
 @NeedsRedis
 @Timeout(120)
+@Concurrent
 class WriteBackTest {
 
     private static final Freshness MINUTE = new Freshness(60_000, 0, 0);

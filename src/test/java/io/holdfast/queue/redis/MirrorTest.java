@@ -26,6 +26,7 @@ import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.catalog.QueueCatalogCommand;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueDefinition;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.NeedsRedis;
 import io.holdfast.testing.RedisServer;
@@ -49,6 +50,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the mirror with a real Redis, failures of Redis and of the cluster included. */
 @NeedsRedis
 @Timeout(120)
+@Concurrent
 class MirrorTest {
 
     @TempDir

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.MovingAddress;
 import io.holdfast.testing.NeedsRedis;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the mirror with a Redis that has become a replica, or is too old. */
 @NeedsRedis
 @Timeout(120)
+@Concurrent
 class MirroredFailoverTest {
 
     @TempDir

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 @Randomized
+@Concurrent
 class DeduplicationTest {
 
     private static final int STEPS = 20_000;

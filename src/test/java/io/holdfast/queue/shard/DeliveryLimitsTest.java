@@ -16,6 +16,7 @@ import io.holdfast.queue.QueueQueryResult.Availability;
 import io.holdfast.queue.QueueQueryResult.Waiting;
 import io.holdfast.queue.Settlement.Verdict;
 import io.holdfast.queue.WaitReason;
+import io.holdfast.testing.Concurrent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the concurrency of message groups, and rates. */
+@Concurrent
 class DeliveryLimitsTest {
 
     private static final DeliveryRate ONE_A_MINUTE = DeliveryRate.of(1, 60_000);

@@ -18,9 +18,11 @@ import io.holdfast.testing.UsedHeap;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the heap use of a message, with a key-value store that discards everything. */
 @Slow
+@Isolated
 class QueueMemoryTest {
 
     private static final int MESSAGES = 1_000_000;

@@ -3,12 +3,14 @@ package io.holdfast.raft.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.testing.Concurrent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Concurrent
 class PeerFrameTest {
 
     private final PeerFrame.Marshaller marshaller = new PeerFrame.Marshaller();

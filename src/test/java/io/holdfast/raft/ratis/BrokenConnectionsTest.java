@@ -2,6 +2,7 @@ package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every connection to the only follower breaks after a few messages, in the middle of a request or of a reply. */
 @Slow
+@Concurrent
 class BrokenConnectionsTest {
 
     private static final int ENTRIES = 300;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.holdfast.testing.Authority;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the socket transport with a two-member group, in which every election and commit needs both members. */
 @Slow
+@Concurrent
 class SocketTransportTest {
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.holdfast.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A follower fails to persist its term, as on a full disk, and the new leader retries its request. */
 @Slow
+@Concurrent
 class StoredTermTest {
 
     private static final long TERM = 4;
