@@ -202,6 +202,17 @@ final class LocalCluster implements AutoCloseable {
                 () -> node + ": " + node(node).view());
     }
 
+    /** Waits until each running node knows that the voters of every group are exactly the running nodes. */
+    void awaitSettledMembers() {
+        Eventually.until(
+                () -> running().stream()
+                        .flatMap(node -> raftNode(node).groups().stream())
+                        .allMatch(group -> group.isMember()
+                                && !group.isInTransition()
+                                && group.division().getRaftConf().getCurrentPeers().size() == nodes.size()),
+                this::describe);
+    }
+
     /** Waits until the failure detector of each running node considers all the others alive. */
     void awaitContact() {
         Eventually.until(

@@ -7,6 +7,7 @@ import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
@@ -21,32 +22,60 @@ import org.springframework.util.FileSystemUtils;
 /** A cluster has grown from one node, whose configuration still lists only itself. */
 @Timeout(180)
 @Slow
+@Concurrent
 class SoleFounderTest {
 
     @TempDir
     private Path root;
 
     @Test
-    void founderNeverServesASecondCluster() throws IOException {
+    void emptyFounderFormsNoSecondClusterWhileTheOtherVotersRun() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+            cluster.grow("n2", "n3");
+            var original = cluster.raftNode("n1").clusterId();
+            stopFounder(cluster);
+            cluster.wipe("n1");
+
+            cluster.start("n1");
+            cluster.awaitReady("n1");
+
+            assertThat(cluster.raftNode("n1").clusterId()).isEqualTo(original);
+            assertThat(cluster.exitCode("n1")).isNull();
+        }
+    }
+
+    @Test
+    void founderWithADiskFromBeforeTheGrowthStops() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.stop("n1");
             FileSystemUtils.copyRecursively(cluster.data("n1"), root.resolve("alone"));
             cluster.start("n1");
             cluster.grow("n2", "n3");
-            var original = cluster.raftNode("n1").clusterId();
-            assertThat(exposure(cluster)).contains("set holdfast.cluster.join=127.0.0.1:");
-
             cluster.stop("n1");
             cluster.wipe("n1");
             FileSystemUtils.copyRecursively(root.resolve("alone"), cluster.data("n1"));
-            cluster.start("n1");
-            awaitExit(cluster, StorageRefusedException.EXIT_CODE);
 
+            cluster.start("n1");
+
+            awaitExit(cluster, StorageRefusedException.EXIT_CODE);
+        }
+    }
+
+    /** While the other voters are down, nothing tells an empty founder that its cluster exists. */
+    @Test
+    void secondClusterStopsForGoodWhenTheOtherVotersReturn() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+            cluster.grow("n2", "n3");
+            var original = cluster.raftNode("n1").clusterId();
+            assertThat(exposure(cluster)).contains("set holdfast.cluster.join=127.0.0.1:");
+
+            stopFounder(cluster);
             cluster.stop("n2");
             cluster.stop("n3");
             cluster.wipe("n1");
             cluster.start("n1");
             cluster.awaitReady("n1");
+            assertThat(cluster.raftNode("n1").clusterId()).isNotEqualTo(original);
             cluster.join("n2");
             cluster.join("n3");
             awaitExit(cluster, ConfigurationRefusedException.EXIT_CODE);
@@ -85,6 +114,12 @@ class SoleFounderTest {
 
     private static PeerRequest.ClusterNotice notice(String cluster, String node, String address) {
         return new PeerRequest.ClusterNotice(cluster, "id", node, address, "127.0.0.1:" + Ports.free(), false);
+    }
+
+    private static void stopFounder(LocalCluster cluster) {
+        cluster.awaitSettledMembers();
+        cluster.stop("n1");
+        cluster.awaitLeader();
     }
 
     private static String exposure(LocalCluster cluster) {
