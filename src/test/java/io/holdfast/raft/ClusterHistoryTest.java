@@ -1,0 +1,207 @@
+package io.holdfast.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.IdempotencyKey;
+import io.holdfast.core.Payload;
+import io.holdfast.core.Request;
+import io.holdfast.core.SessionId;
+import io.holdfast.session.SessionCommand;
+import io.holdfast.session.SessionPrimitive;
+import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.Eventually;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
+import io.holdfast.testing.Slow;
+import io.holdfast.testing.counter.CounterCommand;
+import io.holdfast.testing.counter.CounterQuery;
+import io.holdfast.testing.counter.CounterQueryResult;
+import io.holdfast.testing.counter.CounterResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs random sequences of faults on three nodes while clients write. The cluster recovers from each fault before the
+ * next. A seed determines the founding, the faults and the roles of their victims, but not the timing of threads.
+ */
+@Slow
+@Concurrent
+@Randomized
+@Timeout(600)
+class ClusterHistoryTest {
+
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+    private static final int GROUPS = 2;
+    private static final int STEPS = 5;
+    private static final String COUNTER = "writes";
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterHistoryTest.class);
+
+    private enum Step {
+        TRANSFER_LEADERSHIP,
+        RESTART_LEADER,
+        /** The leader stops without a handover. Unlike a killed process, it closes its files. */
+        LOSE_LEADER,
+        WIPE_FOLLOWER,
+        /** A follower misses enough entries for the others to take snapshots and purge their logs. */
+        LEAVE_FOLLOWER_BEHIND,
+        RESTART_ALL
+    }
+
+    @TempDir
+    private Path data;
+
+    private final long[] counts = new long[GROUPS];
+    private int sessions;
+    private LocalCluster cluster;
+    private boolean isGrown;
+
+    static Stream<Named<Long>> seeds() {
+        return Seeds.count(4).thorough(12).soak(100).arguments();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void acknowledgedWritesSurviveAndRecoveredNodesServe(long seed) throws IOException {
+        var random = new SplittableRandom(seed);
+        found(random.nextBoolean());
+        assertEveryNodeServes();
+
+        for (int i = 0; i < STEPS; i++) {
+            var step = Step.values()[random.nextInt(Step.values().length)];
+            int group = random.nextInt(LocalCluster.COORDINATION, GROUPS);
+            var leader = cluster.awaitLeader(group);
+            var follower = cluster.others(leader).get(random.nextInt(2));
+            LOG.info("seed={} step={} group={} leader={} follower={}", seed, step, group, leader, follower);
+            run(step, group, leader, follower);
+            assertEveryNodeServes();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void found(boolean byGrowth) throws IOException {
+        isGrown = byGrowth;
+        cluster = LocalCluster.open(data, byGrowth ? 1 : NODES.size(), GROUPS);
+        cluster.startAll();
+        if (byGrowth) {
+            write("n1");
+            cluster.grow("n2", "n3");
+            cluster.discover("n2");
+        }
+    }
+
+    private void run(Step step, int group, String leader, String follower) throws IOException {
+        switch (step) {
+            case TRANSFER_LEADERSHIP -> whileWriting(leader, () -> cluster.transferLeadership(group, follower));
+            case RESTART_LEADER ->
+                whileWriting(follower, () -> {
+                    new NodeLifecycle.Handover(cluster.raftNode(leader)).stop();
+                    cluster.stop(leader);
+                });
+            case LOSE_LEADER -> whileWriting(follower, () -> cluster.stop(leader));
+            case WIPE_FOLLOWER -> {
+                whileWriting(leader, () -> cluster.stop(follower));
+                cluster.wipe(follower);
+            }
+            case LEAVE_FOLLOWER_BEHIND -> {
+                cluster.stop(follower);
+                for (int i = 0; i < LocalCluster.SMALL.snapshotThreshold(); i++) {
+                    add(leader, Math.max(0, group));
+                }
+            }
+            case RESTART_ALL -> cluster.close();
+        }
+        if (!cluster.running().isEmpty()) {
+            write(cluster.running().getFirst());
+        }
+        NODES.stream().filter(node -> !cluster.running().contains(node)).forEach(this::start);
+    }
+
+    private void start(String node) {
+        if (isGrown && !node.equals("n1")) {
+            cluster.join(node);
+        } else {
+            cluster.start(node);
+        }
+    }
+
+    /** Injects the fault while one client for each data group writes through the node. */
+    private void whileWriting(String node, Runnable fault) {
+        var isOver = new AtomicBoolean();
+        var clients = IntStream.range(0, GROUPS)
+                .mapToObj(group -> CompletableFuture.runAsync(
+                        () -> {
+                            do {
+                                add(node, group);
+                                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+                            } while (!isOver.get());
+                        },
+                        Thread::startVirtualThread))
+                .toList();
+        try {
+            fault.run();
+        } finally {
+            isOver.set(true);
+        }
+        clients.forEach(CompletableFuture::join);
+    }
+
+    private void write(String node) {
+        cluster.submit(new SessionCommand.OpenSession(new SessionId(++sessions, 1), "", 3_600_000, Map.of()));
+        IntStream.range(0, GROUPS).forEach(group -> add(node, group));
+    }
+
+    /** Increments the group's counter. Its new value reveals any lost or repeated write. */
+    private void add(String node, int group) {
+        long next = ++counts[group];
+        var command = new CounterCommand.Add(COUNTER, 1, new Payload(new byte[1_000]));
+        var request = new Request(new IdempotencyKey("", "add-" + next), 1, null, command);
+        var reply = LocalCluster.acrossElections(() -> cluster.group(node, group).submit(request));
+        assertThat(reply.result()).as("group %d through %s", group, node).isEqualTo(new CounterResult.Added(next));
+    }
+
+    private void assertEveryNodeServes() {
+        NODES.forEach(cluster::awaitReady);
+        cluster.awaitSettledMembers();
+        for (var node : NODES) {
+            write(node);
+            int found = LocalCluster.acrossElections(
+                    () -> cluster.node(node).read(SessionPrimitive.SESSIONS, (all, _) -> all.count()));
+            assertThat(found).as("sessions on %s", node).isEqualTo(sessions);
+            IntStream.range(0, GROUPS).forEach(group -> assertHasAllWrites(node, group));
+            assertThat(cluster.exitCode(node)).as("exit code of %s", node).isNull();
+        }
+    }
+
+    private void assertHasAllWrites(String node, int number) {
+        var group = cluster.group(node, number);
+        var query = new CounterQuery.ValueOf(COUNTER);
+        var expected = new CounterQueryResult.Value(counts[number]);
+        assertThat(LocalCluster.acrossElections(() -> group.ask(query)))
+                .as("%s through %s", group.name(), node)
+                .isEqualTo(expected);
+        Eventually.until(
+                () -> expected.equals(group.askLocal(query)),
+                () -> group.name() + " on " + node + " has " + group.askLocal(query) + " instead of " + expected);
+    }
+}
