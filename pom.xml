@@ -74,11 +74,14 @@
         <!-- If true, expensive randomized tests use more seeds, and process tests try all faults with unthrottled clients. -->
         <holdfast.thorough>false</holdfast.thorough>
         <!-- The default build is the fast tier; the profiles below add the rest. -->
-        <errorprone.test-checks>-XepDisableAllChecks</errorprone.test-checks>
+        <test.compiler-option>-proc:none</test.compiler-option>
         <test.excluded-tags>slow,speed</test.excluded-tags>
         <system-tests.skip>true</system-tests.skip>
         <processes.skip>true</processes.skip>
         <containers.skip>true</containers.skip>
+        <test.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.huge-pages>
+        <!-- Concurrent tests share these pools, and one test must not occupy all of their threads. -->
+        <test.pools>-Djdk.virtualThreadScheduler.parallelism=8 -Djava.util.concurrent.ForkJoinPool.common.parallelism=8</test.pools>
         <test.processes>1</test.processes>
         <!-- To distribute tests over several JVMs, Maven loads the test classes, which requires it to run on JDK 25. -->
         <test.processes-max>1</test.processes-max>
@@ -363,6 +366,12 @@
                         <!-- The compiler is done before a second tier of the JIT pays off. -->
                         <arg>-J-XX:TieredStopAtLevel=1</arg>
                         <arg>-J-XX:+UseParallelGC</arg>
+                        <arg>-J-XX:MetaspaceSize=256m</arg>
+                        <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+                        <!-- Huge pages where the system offers them, and no warning elsewhere. -->
+                        <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                        <arg>-J-XX:+UseTransparentHugePages</arg>
+                        <arg>-J-Xlog:pagesize=off</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <!-- Editors complete the properties from its metadata, and a node refuses those that are not in it. -->
@@ -414,7 +423,7 @@
                         <id>default-testCompile</id>
                         <configuration>
                             <compilerArgs combine.children="append">
-                                <arg>-Xplugin:ErrorProne ${errorprone.test-checks} -Xep:NullAway:OFF</arg>
+                                <arg>${test.compiler-option}</arg>
                             </compilerArgs>
                         </configuration>
                     </execution>
@@ -432,7 +441,7 @@
                     <!-- C1 only: halves the CPU time of controller tests, and does not slow the simulation. -->
                     <!-- With the default room for code and classes, the JVM collects the whole heap again and again. -->
                     <!-- Full collections leave no garbage in place, so that UsedHeap needs fewer of them. -->
-                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:MarkSweepAlwaysCompactCount=1</argLine>
+                    <argLine>@{argLine} -Dholdfast.test-process=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.huge-pages} ${test.pools} -Xms1g -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:MarkSweepAlwaysCompactCount=1</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <holdfast.soak>${holdfast.soak}</holdfast.soak>
@@ -580,8 +589,8 @@
                 <jdk>[25,)</jdk>
             </activation>
             <properties>
-                <!-- The slow tests spend half of their time waiting, so more JVMs than processors pay off. -->
-                <test.processes-max>4</test.processes-max>
+                <!-- With several JVMs, each runs one class at a time, and only its tests overlap. -->
+                <test.processes-max>3</test.processes-max>
             </properties>
             <build>
                 <plugins>
@@ -669,7 +678,7 @@
         <profile>
             <id>full</id>
             <properties>
-                <errorprone.test-checks>${errorprone.checks}</errorprone.test-checks>
+                <test.compiler-option>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler-option>
                 <test.excluded-tags/>
                 <test.processes>${test.processes-max}</test.processes>
                 <system-tests.skip>false</system-tests.skip>
