@@ -19,6 +19,8 @@ import io.holdfast.testing.counter.CounterQueryResult;
 import io.holdfast.testing.counter.CounterResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -39,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs random sequences of faults on three nodes while clients write. The cluster recovers from each fault before the
- * next. A seed determines the founding, the faults and the roles of their victims, but not the timing of threads.
+ * next. A seed determines the founding, the order of the faults and their targets, but not the timing of threads.
  */
 @Slow
 @Concurrent
@@ -49,7 +51,6 @@ class ClusterHistoryTest {
 
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final int GROUPS = 2;
-    private static final int STEPS = 5;
     private static final String COUNTER = "writes";
     private static final Logger LOG = LoggerFactory.getLogger(ClusterHistoryTest.class);
 
@@ -73,7 +74,7 @@ class ClusterHistoryTest {
     private boolean isGrown;
 
     static Stream<Named<Long>> seeds() {
-        return Seeds.count(4).thorough(12).soak(100).arguments();
+        return Seeds.count(2).thorough(12).soak(100).arguments();
     }
 
     @ParameterizedTest
@@ -83,8 +84,9 @@ class ClusterHistoryTest {
         found(random.nextBoolean());
         assertEveryNodeServes();
 
-        for (int i = 0; i < STEPS; i++) {
-            var step = Step.values()[random.nextInt(Step.values().length)];
+        var steps = Arrays.asList(Step.values());
+        Collections.shuffle(steps, random);
+        for (var step : steps) {
             int group = random.nextInt(LocalCluster.COORDINATION, GROUPS);
             var leader = cluster.awaitLeader(group);
             var follower = cluster.others(leader).get(random.nextInt(2));

@@ -403,7 +403,8 @@ final class LocalCluster implements AutoCloseable {
                         return true;
                     }
                     try {
-                        replica(leader, group).handOver(to, 5_000);
+                        var peer = node(to).view().coordination().peer();
+                        replica(leader, group).handOver(peer, 5_000);
                     } catch (IllegalStateException | UncheckedIOException e) {
                         failure.set(e);
                     }
