@@ -43,11 +43,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests calls to an echo service over real sockets. */
 @Slow
+@Isolated("depends on the latency of connections")
 class PeerChannelTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
