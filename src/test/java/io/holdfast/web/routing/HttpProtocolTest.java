@@ -167,7 +167,7 @@ class HttpProtocolTest {
         tomcat.setConnector(connector);
         var context = tomcat.addContext("", directory.toString());
         Tomcat.addServlet(context, "echo", new Echo());
-        context.addServletMappingDecoded("/", "echo");
+        context.addServletMapping("/", "echo");
         tomcat.start();
     }
 
