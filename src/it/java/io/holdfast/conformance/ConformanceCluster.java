@@ -88,11 +88,19 @@ final class ConformanceCluster implements AutoCloseable {
         nodes.killIfRunning(node);
     }
 
-    /** Kills a node, and waits until it is ready again. */
+    /** Kills a node, and waits until it serves a write and a read again. */
     void crash(String node) {
         kill(node);
         nodes.start(node);
         awaitReady(node);
+        var entry = "/api/v1/caches/ready/entries/" + node;
+        var key = UUID.randomUUID().toString();
+        Await.until(
+                START_TIMEOUT,
+                node + " to serve again",
+                () -> List.of(api.put(node, entry, Map.of(), key), api.get(node, entry)),
+                replies -> replies.stream()
+                        .allMatch(reply -> reply instanceof Reply.Answered answered && answered.status() < 300));
     }
 
     Path directory() {

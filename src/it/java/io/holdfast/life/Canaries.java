@@ -69,6 +69,12 @@ final class Canaries {
         altered.clear();
     }
 
+    /** Whether the node responds successfully to a read in each of these groups. */
+    boolean areServedBy(Deployment deployment, String node, List<String> groups) {
+        return groups.stream()
+                .allMatch(group -> Deployment.isSuccess(deployment.get(node, latest.get(group).path())));
+    }
+
     /** Asserts that the node returns each canary of these groups, and each altered one, or else no result at all. */
     void check(Deployment deployment, String node, List<String> groups) {
         Stream.concat(

@@ -308,6 +308,12 @@ final class ClusterLife implements AutoCloseable {
             awaitReadiness();
             model.intactNodes().forEach(node -> canaries.check(deployment, node, groups));
             canaries.renew(deployment, Deployment.COORDINATION);
+            if (model.faults.isEmpty() || action.kind() == Kind.REPAIR) {
+                awaitIntactNodes("serve reads", node -> {
+                    canaries.check(deployment, node, groups);
+                    return report.standing(node).equals("SPARE") || canaries.areServedBy(deployment, node, groups);
+                });
+            }
             sawClientCopies();
         }
         if (usesNewFeatures && groups.equals(Deployment.GROUPS)) {

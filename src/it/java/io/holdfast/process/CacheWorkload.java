@@ -54,7 +54,8 @@ final class CacheWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         var run = "%s-%d".formatted(fault.name(), seed);
@@ -73,7 +74,7 @@ final class CacheWorkload implements Workload {
                     pool.repeat(run + "-" + number, client::turn);
                 }
             }
-            pool.live(cluster, fault, operations, TRAFFIC_TIMEOUT);
+            pool.live(cluster, cycle, operations, TRAFFIC_TIMEOUT);
             var last = new Client(pool, cluster.names().getFirst(), number, random.split());
             cluster.names().forEach(last::readEverything);
         }
@@ -105,9 +106,11 @@ final class CacheWorkload implements Workload {
 
         private void turn() {
             var key = "k" + random.nextInt(KEYS);
+            var phase = pool.phases().current();
             boolean done = random.nextInt(100) < WRITES_PERCENT ? write(key) : read(node, key);
             if (done) {
-                pool.countRound();
+                phase.countOperation();
+                phase.countSuccess(node);
             } else {
                 LockSupport.parkNanos(PAUSE.toNanos());
             }

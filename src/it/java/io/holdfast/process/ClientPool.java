@@ -22,13 +22,14 @@ final class ClientPool implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger rounds = new AtomicInteger();
+    private final LoadPhases phases = new LoadPhases(this::rethrow);
     private final LoadThrottle throttle = new LoadThrottle();
     private volatile boolean stopping;
 
     ClientPool(ProcessCluster cluster, String name, int clients) {
         this.http = new HttpApi(cluster::url, REQUEST_TIMEOUT);
         for (int number = 1; number <= clients; number++) {
-            this.clients.add(new SessionClient(http, cluster.names(), name + "-" + number, number));
+            this.clients.add(new SessionClient(http, cluster.names(), name + "-" + number, number, phases));
         }
     }
 
@@ -50,15 +51,17 @@ final class ClientPool implements AutoCloseable {
         for (var client : clients) {
             var own = random.split();
             repeat(client.name(), () -> {
+                var phase = phases.current();
                 round.accept(client, own);
-                countRound();
+                phase.countOperation();
+                rounds.incrementAndGet();
             });
         }
     }
 
-    /** Counts a round completed outside this pool. */
-    void countRound() {
-        rounds.incrementAndGet();
+    /** The phases to which an action passed to {@link #repeat} reports its operations. */
+    LoadPhases phases() {
+        return phases;
     }
 
     /** Repeats the action until the pool is stopped. */
@@ -75,24 +78,11 @@ final class ClientPool implements AutoCloseable {
         }));
     }
 
-    /**
-     * Injects the fault after a third of the rounds, heals it after two thirds, and returns when all clients have
-     * finished.
-     */
-    void live(ProcessCluster cluster, Fault fault, int roundsMin, Duration limit) {
-        awaitRounds(roundsMin / 3, limit);
-        var node = fault.inject().get();
-        awaitRounds(roundsMin * 2 / 3, limit);
-        fault.heal().accept(node);
-        throttle.during(cluster::awaitReady);
-        awaitRounds(roundsMin, limit);
+    /** Takes the clients through the fault, and returns when all have finished. */
+    void live(ProcessCluster cluster, FaultCycle cycle, int roundsMin, Duration limit) {
+        cycle.run(cluster, phases, throttle, roundsMin, limit);
         stop();
         clients.forEach(SessionClient::leave);
-    }
-
-    private void awaitRounds(int wanted, Duration limit) {
-        Await.until(limit, wanted + " rounds", this::rounds, done -> done >= wanted || !failures.isEmpty());
-        rethrow();
     }
 
     private void stop() {
@@ -112,7 +102,7 @@ final class ClientPool implements AutoCloseable {
 
     private void rethrow() {
         if (!failures.isEmpty()) {
-            throw new AssertionError("a visitor failed", failures.peek());
+            throw new AssertionError("a client failed", failures.peek());
         }
     }
 

@@ -157,7 +157,7 @@ class ClusterContainerIT {
                 cluster.awaitReady();
             });
         }
-        load.awaitWrites(WRITES, TRAFFIC_TIMEOUT);
+        load.awaitWritesThroughAllNodes(WRITES, TRAFFIC_TIMEOUT);
         System.out.printf("containers %s: %s%n", name, load);
     }
 
@@ -167,7 +167,7 @@ class ClusterContainerIT {
     void nothingIsLostInARollingRestart() {
         try (var load = new MixedLoad(cluster.names(), cluster::url, "roll-" + System.nanoTime(), CLIENTS)) {
             for (var node : cluster.names()) {
-                load.awaitWrites(WRITES, TRAFFIC_TIMEOUT);
+                load.awaitWritesThroughAllNodes(WRITES, TRAFFIC_TIMEOUT);
                 cluster.stop(node);
                 load.awaitWrites(WRITES, TRAFFIC_TIMEOUT);
                 load.spare(() -> {
@@ -175,7 +175,7 @@ class ClusterContainerIT {
                     cluster.awaitReady();
                 });
             }
-            load.awaitWrites(WRITES, TRAFFIC_TIMEOUT);
+            load.awaitWritesThroughAllNodes(WRITES, TRAFFIC_TIMEOUT);
             load.conclude();
             System.out.printf("containers roll: %s%n", load);
             assertThat(load.writes()).isGreaterThan(6 * WRITES);

@@ -90,7 +90,7 @@ class DataNodeTrial {
             Thread.ofVirtual().start(sender);
             long start = System.nanoTime();
             try {
-                changeNodes(processes, cluster, active);
+                changeNodes(processes, cluster, active, clients);
             } finally {
                 stopping = true;
             }
@@ -105,17 +105,24 @@ class DataNodeTrial {
         }
     }
 
-    private static void changeNodes(ProcessCluster processes, RoleCluster cluster, List<String> active) {
+    private static void changeNodes(
+            ProcessCluster processes, RoleCluster cluster, List<String> active, MixedClients clients) {
+        clients.awaitService();
         var added = List.of("d1", "d2");
         added.forEach(node -> cluster.join(node, "data"));
         processes.awaitReady();
         active.addAll(added);
         cluster.awaitBalance(5);
+        clients.awaitService();
         var leader = processes.awaitLeader();
         for (var node : List.of("d1", leader)) {
             processes.kill(node);
+            active.remove(node);
+            clients.awaitService();
             processes.start(node);
             processes.awaitReady();
+            active.add(node);
+            clients.awaitService();
         }
         for (var node : added) {
             active.remove(node);
@@ -128,6 +135,7 @@ class DataNodeTrial {
             processes.stop(node);
         }
         cluster.awaitBalance(3);
+        clients.awaitService();
     }
 
     private Map<String, List<Integer>> sendInOrder(RoleCluster cluster, List<String> active)

@@ -40,14 +40,15 @@ final class DeadlockWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         run = "rings-%s-%d".formatted(fault.name(), seed);
         try (var pool = new ClientPool(cluster, run, CLIENTS)) {
             long before = found(pool.http(), cluster.names().getFirst());
             pool.start(seed, this::close);
-            pool.live(cluster, fault, RINGS_MIN, TRAFFIC_TIMEOUT);
+            pool.live(cluster, cycle, RINGS_MIN, TRAFFIC_TIMEOUT);
             System.out.printf(
                     "deadlocks %s: seed %d, %d rings, %d closed, of these %d by their victim, %d abandoned, %.1f s%n",
                     fault.name(),

@@ -45,7 +45,8 @@ final class ElectionWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         var run = "office-%s-%d".formatted(fault.name(), seed);
@@ -59,7 +60,7 @@ final class ElectionWorkload implements Workload {
                     pool.repeat("observer of " + election + " at " + node, new Observer(pool.http(), node, election));
                 }
             });
-            pool.live(cluster, fault, ROUNDS_MIN, TRAFFIC_TIMEOUT);
+            pool.live(cluster, cycle, ROUNDS_MIN, TRAFFIC_TIMEOUT);
             System.out.printf(
                     "election %s: seed %d, %d rounds, %d terms, %d transfers, %d refused, %d passed on, %d undecided,"
                             + " %d looks, %.1f s%n",

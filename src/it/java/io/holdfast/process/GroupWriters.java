@@ -34,6 +34,7 @@ final class GroupWriters implements AutoCloseable {
     private final Duration interval;
     private final List<Writer> writers = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final LoadPhases phases = new LoadPhases(() -> {});
     private volatile List<String> nodes;
     private volatile boolean stopping;
 
@@ -48,6 +49,11 @@ final class GroupWriters implements AutoCloseable {
     /** Sends further requests to these nodes in turn. */
     void use(List<String> others) {
         nodes = others;
+    }
+
+    /** Waits for new writes through each node in use. */
+    void awaitService(Duration limit) {
+        phases.await(writers.size(), nodes, limit);
     }
 
     /** Starts a client of the coordination group. */
@@ -107,7 +113,11 @@ final class GroupWriters implements AutoCloseable {
     private List<String> run(IntFunction<String> write, Collection<Long> successNanos) {
         var acknowledged = new ArrayList<String>();
         while (!stopping) {
+            var phase = phases.current();
+            var node = node(acknowledged.size());
             acknowledged.add(write.apply(acknowledged.size()));
+            phase.countOperation();
+            phase.countSuccess(node);
             successNanos.add(System.nanoTime());
             LockSupport.parkNanos(interval.toNanos());
         }

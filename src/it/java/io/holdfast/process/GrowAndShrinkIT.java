@@ -54,22 +54,29 @@ class GrowAndShrinkIT {
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
             http = api;
             try (var clients = new MixedClients(http, "grow", () -> active).start(6, 5, 5)) {
+                clients.awaitService();
                 long begun = System.nanoTime();
                 join("n4");
                 awaitEven();
+                clients.awaitService();
                 join("n5");
                 awaitEven();
+                clients.awaitService();
                 remove("n4");
+                clients.awaitService();
                 var leader = cluster.awaitLeader();
                 remove(leader);
+                clients.awaitService();
                 var gaps = clients.gaps(begun, System.nanoTime());
                 System.out.printf(
                         "3 to 5 to 3 nodes in %d ms with %d requests done, longest gaps %s%n",
                         (System.nanoTime() - begun) / 1_000_000, clients.count(), gaps);
 
                 killTheNewcomer("n4");
-                killTheLeaderWhileJoining(leader);
+                clients.awaitService();
+                killTheLeaderWhileJoining(leader, clients);
                 awaitEven();
+                clients.awaitService();
 
                 assertThat(clients.audit()).isEmpty();
                 assertThat(gaps.values()).allSatisfy(gap -> assertThat(gap).isLessThan(GAP_MAX));
@@ -85,15 +92,18 @@ class GrowAndShrinkIT {
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
             http = api;
             try (var clients = new MixedClients(http, "wipe", () -> active).start(2, 2, 2)) {
+                clients.awaitService();
                 for (int cycle = 0; cycle < CYCLES; cycle++) {
                     var victim = cluster.namesWithout(cluster.awaitLeader()).get(cycle % 2);
                     active.remove(victim);
                     cluster.kill(victim);
+                    clients.awaitService();
                     cluster.wipe(victim);
                     cluster.start(victim);
                     awaitStanding(victim, "VOTER");
                     cluster.awaitReady(victim);
                     active.add(victim);
+                    clients.awaitService();
                 }
                 Await.until(
                         TIMEOUT,
@@ -105,6 +115,7 @@ class GrowAndShrinkIT {
                 awaitSecondMoveTo("n4");
                 remove("n4");
                 awaitEven();
+                clients.awaitService();
 
                 assertThat(clients.audit()).isEmpty();
             }
@@ -119,22 +130,26 @@ class GrowAndShrinkIT {
         try (var api = new HttpApi(cluster::url, Duration.ofSeconds(5))) {
             http = api;
             try (var clients = new MixedClients(http, "move", () -> active).start(3, 5, 5)) {
+                clients.awaitService();
                 cluster.join("n4");
                 var destination = awaitMove().destination();
                 cluster.kill(destination);
                 cluster.start(destination);
                 awaitVoter("n4");
                 awaitEven();
+                clients.awaitService();
 
                 cluster.join("n5");
                 var leader = awaitMove().leader();
                 active.remove(leader);
                 cluster.kill(leader);
                 awaitVoter("n5");
+                clients.awaitService();
                 cluster.start(leader);
                 cluster.awaitReady(leader);
                 active.add(leader);
                 awaitEven();
+                clients.awaitService();
 
                 assertThat(clients.audit()).isEmpty();
             }
@@ -182,13 +197,14 @@ class GrowAndShrinkIT {
         join(node);
     }
 
-    private void killTheLeaderWhileJoining(String node) {
+    private void killTheLeaderWhileJoining(String node, MixedClients clients) {
         startJoining(node);
         var leader = cluster.awaitLeader();
         active.remove(leader);
         cluster.kill(leader);
         awaitStanding(node, "VOTER");
         active.add(node);
+        clients.awaitService();
         cluster.start(leader);
         cluster.awaitReady();
         active.add(leader);

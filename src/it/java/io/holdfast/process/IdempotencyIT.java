@@ -57,6 +57,7 @@ class IdempotencyIT {
     private static LocksApi hastyLocks;
     private static String session;
 
+    private final LoadPhases phases = new LoadPhases(() -> {});
     private final AtomicBoolean overcome = new AtomicBoolean();
     private final AtomicInteger attempts = new AtomicInteger();
     private final AtomicInteger unheard = new AtomicInteger();
@@ -119,10 +120,11 @@ class IdempotencyIT {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var running = requests.stream().map(threads::submit).toList();
             try {
-                Await.until(TIMEOUT, "every request to be under way", attempts::get, count -> count > REQUESTS);
+                phases.await(requests.size(), List.of(), TIMEOUT);
                 var leader = cluster.awaitLeader();
                 inject.accept(leader);
                 cluster.awaitLeaderOtherThan(leader);
+                phases.await(requests.size(), List.of(), TIMEOUT);
                 heal.accept(leader);
                 Await.until(TIMEOUT, "attempts whose answer did not arrive", unheard::get, count -> count > REQUESTS);
             } finally {
@@ -249,7 +251,9 @@ class IdempotencyIT {
         List<String> nodes = new ArrayList<>(cluster.names());
         Collections.rotate(nodes, key.hashCode());
         for (int turn = 0; !overcome.get(); turn++) {
+            var phase = phases.current();
             var reply = attempt.apply(hastyHttp, nodes.get(turn % nodes.size()));
+            phase.countOperation();
             attempts.incrementAndGet();
             if (reply instanceof Reply.Unknown) {
                 unheard.incrementAndGet();
@@ -282,7 +286,9 @@ class IdempotencyIT {
         List<String> nodes = new ArrayList<>(cluster.names());
         Collections.rotate(nodes, key.hashCode());
         for (int turn = 0; !overcome.get(); turn++) {
+            var phase = phases.current();
             var answer = attempt.apply(hastyLocks).apply(nodes.get(turn % nodes.size()));
+            phase.countOperation();
             attempts.incrementAndGet();
             if (answer instanceof Unknown) {
                 unheard.incrementAndGet();

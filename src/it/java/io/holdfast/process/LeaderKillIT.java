@@ -33,7 +33,7 @@ class LeaderKillIT {
     private static final SpeedBound LONGEST_ON_RETURN =
             new SpeedBound("longest outage on return", Duration.ofSeconds(5));
 
-    private static final int WRITES_WITHOUT_THE_NODE = 20;
+    private static final int WRITES_PER_PHASE = 20;
     private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(30);
     private static final int WARM_WRITES = LoadThrottle.THOROUGH ? 1_000 : 300;
     private static final Duration WARM_TIMEOUT = Duration.ofMinutes(3);
@@ -78,19 +78,19 @@ class LeaderKillIT {
         var leaving = new ArrayList<Duration>();
         var returning = new ArrayList<Duration>();
         try (var probe = new WriteProbe(cluster, locks, how)) {
-            Await.until(WARM_TIMEOUT, "a warm cluster", probe::count, count -> count > WARM_WRITES);
+            probe.awaitWrites(WARM_WRITES, cluster.names(), WARM_TIMEOUT);
             for (int time = 1; time <= times; time++) {
                 var leader = cluster.awaitLeader();
                 long struck = System.nanoTime();
                 inject.accept(leader);
                 cluster.awaitLeaderOtherThan(leader);
-                long wanted = probe.count() + (long) WRITES_WITHOUT_THE_NODE;
-                Await.until(RESUME_TIMEOUT, "writes to resume", probe::count, count -> count >= wanted);
+                probe.awaitWrites(WRITES_PER_PHASE, cluster.namesWithout(leader), RESUME_TIMEOUT);
                 LockSupport.parkNanos(CALM.toNanos());
                 long begun = System.nanoTime();
                 cluster.start(leader);
                 cluster.awaitReady();
                 cluster.names().forEach(heldLocks::assertAllReportedBy);
+                probe.awaitWrites(WRITES_PER_PHASE, cluster.names(), RESUME_TIMEOUT);
                 LockSupport.parkNanos(CALM.toNanos());
                 long over = System.nanoTime();
 

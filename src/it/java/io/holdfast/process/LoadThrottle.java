@@ -1,10 +1,12 @@
 package io.holdfast.process;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Throttles clients while nodes start, so that the nodes get the CPU and are ready sooner. {@code
+ * Throttles clients while nodes start or other workloads catch up, so that those get the CPU. {@code
  * -Dholdfast.thorough=true} disables throttling, as in {@code ./holdfast prove}.
  */
 final class LoadThrottle {
@@ -17,29 +19,33 @@ final class LoadThrottle {
     /** The number of workloads that share a cluster, and the request rate, in {@link SharedFault}. */
     static final int WORKLOADS = 4;
 
-    private volatile boolean nodesStart;
+    private volatile CountDownLatch unthrottled = new CountDownLatch(0);
 
-    /** Throttles the clients while {@code start} runs; it must block until the nodes are ready. */
-    void during(Runnable start) {
-        nodesStart = true;
+    /** Throttles the clients while the action runs. They resume as soon as it ends. */
+    void during(Runnable action) {
+        unthrottled = new CountDownLatch(1);
         try {
-            start.run();
+            action.run();
         } finally {
-            nodesStart = false;
+            unthrottled.countDown();
         }
     }
 
-    /** If nodes are starting, pauses the calling client in proportion to the client and request counts. */
+    /** While throttled, pauses the calling client in proportion to the client and request counts. */
     void rest(int clients, int requests) {
-        if (nodesStart) {
-            restAlways(clients, requests);
+        try {
+            var _ = unthrottled.await(pauseNanos(clients, requests), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
+    }
+
+    static void restAlways(int clients, int requests) {
+        LockSupport.parkNanos(pauseNanos(clients, requests));
     }
 
     /** The pause that keeps all clients together at the target rate. */
-    static void restAlways(int clients, int requests) {
-        if (!THOROUGH) {
-            LockSupport.parkNanos(Duration.ofSeconds((long) clients * requests).toNanos() / REQUESTS_PER_SECOND);
-        }
+    private static long pauseNanos(int clients, int requests) {
+        return THOROUGH ? 0 : Duration.ofSeconds((long) clients * requests).toNanos() / REQUESTS_PER_SECOND;
     }
 }

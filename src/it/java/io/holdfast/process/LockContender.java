@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,7 @@ final class LockContender implements Runnable {
             History<LockInput, LockOutput> history,
             FencedResource resource,
             Queue<String> unexpectedResponses,
+            LoadPhases phases,
             Runnable rest,
             AtomicBoolean stopping) {}
 
@@ -180,19 +182,25 @@ final class LockContender implements Runnable {
         note(new LockInput.Inspect(lock), node -> sharedState.locks().inspect(node, lock));
     }
 
-    private LockAnswer note(LockInput input, Function<String, LockAnswer> attempt) {
+    private LockAnswer note(LockInput input, Function<String, LockAnswer> request) {
+        var phase = sharedState.phases().current();
+        Function<String, LockAnswer> attempt = node -> phase.observe(node, request.apply(node));
         List<String> nodes = new ArrayList<>(sharedState.nodes());
         Collections.rotate(nodes, random.nextInt(SWITCH_NODE_ONE_IN) == 0 ? random.nextInt(nodes.size()) : number);
         var invocation = sharedState.history().invoke(number, input);
+        Consumer<LockOutput> complete = output -> {
+            invocation.completed(output);
+            phase.countOperation();
+        };
         var answer = input instanceof LockInput.Release
                 ? RequestRetry.decided(nodes, RETRY_TIMEOUT, attempt)
                 : RequestRetry.decidedIfBegun(nodes, RETRY_TIMEOUT, attempt);
         switch (answer) {
-            case Granted granted -> invocation.completed(new LockOutput.Granted(granted.token(), granted.holdCount()));
-            case Held _, TimedOut _, Deadlocked _ -> invocation.completed(new LockOutput.Refused());
-            case Released released -> invocation.completed(new LockOutput.Released(released.holdCount()));
-            case Lost _ -> invocation.completed(new LockOutput.Lost());
-            case Seen seen -> invocation.completed(seen.seen());
+            case Granted granted -> complete.accept(new LockOutput.Granted(granted.token(), granted.holdCount()));
+            case Held _, TimedOut _, Deadlocked _ -> complete.accept(new LockOutput.Refused());
+            case Released released -> complete.accept(new LockOutput.Released(released.holdCount()));
+            case Lost _ -> complete.accept(new LockOutput.Lost());
+            case Seen seen -> complete.accept(seen.seen());
             case Unavailable _ -> invocation.withdrawn();
             case Unknown _, Waiting _ -> inDoubt.add(input.lock());
             case Unclaimed _ -> {

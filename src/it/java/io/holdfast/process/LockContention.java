@@ -1,5 +1,7 @@
 package io.holdfast.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.holdfast.linearizability.FencedResource;
 import io.holdfast.linearizability.History;
 import io.holdfast.linearizability.LinearizabilityChecker;
@@ -50,6 +52,7 @@ final class LockContention implements AutoCloseable {
                 new History<>(),
                 new FencedResource(),
                 new ConcurrentLinkedQueue<>(),
+                new LoadPhases(() -> assertThat(unexpectedResponses()).isEmpty()),
                 this::rest,
                 new AtomicBoolean());
     }
@@ -66,9 +69,9 @@ final class LockContention implements AutoCloseable {
         throttle.rest(plan.clients(), LoadThrottle.WORKLOADS);
     }
 
-    /** Throttles the clients until every node is ready. */
-    void awaitReady() {
-        throttle.during(cluster::awaitReady);
+    /** Takes the clients through the fault. */
+    void undergo(FaultCycle cycle, int operations, Duration limit) {
+        cycle.run(cluster, sharedState.phases(), throttle, operations, limit);
     }
 
     private String session(int number) {

@@ -37,7 +37,8 @@ final class LockWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         System.out.printf("%s: seed %d%n", fault.name(), seed);
@@ -46,25 +47,14 @@ final class LockWorkload implements Workload {
                 new LockContention(cluster, new LockContention.Plan(fault.name() + "-" + seed, CLIENTS, locks, seed))) {
             contention.start();
             for (int inject = 1; inject <= INJECTIONS; inject++) {
-                awaitShare(contention, 3 * inject - 2);
-                var node = fault.inject().get();
-                awaitShare(contention, 3 * inject - 1);
-                fault.heal().accept(node);
-                contention.awaitReady();
+                contention.undergo(cycle, Math.ceilDiv(operations, INJECTIONS), TRAFFIC_TIMEOUT);
             }
-            awaitShare(contention, 3 * INJECTIONS);
             contention.stop();
             everyNodeServes(fault.name() + "-" + seed);
             contention.readEverythingFromEveryNode();
             report(fault, contention, begun);
             judge(fault, contention);
         }
-    }
-
-    /** Waits until the clients have completed the given number of phases; faults divide a run into phases. */
-    private void awaitShare(LockContention contention, int parts) {
-        long wanted = (long) operations * parts / (3L * INJECTIONS);
-        Await.until(TRAFFIC_TIMEOUT, wanted + " completed operations", contention::completed, done -> done >= wanted);
     }
 
     private void everyNodeServes(String run) {

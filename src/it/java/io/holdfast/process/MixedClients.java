@@ -1,5 +1,7 @@
 package io.holdfast.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.process.LockAnswer.Granted;
 import io.holdfast.process.LockAnswer.Released;
@@ -43,6 +45,7 @@ final class MixedClients implements AutoCloseable {
     private final Set<String> sent = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> written = new ConcurrentHashMap<>();
     private final Map<String, Long> tokens = new ConcurrentHashMap<>();
+    private final LoadPhases phases = new LoadPhases(() -> assertThat(findings).isEmpty());
     private final List<Thread> threads = new ArrayList<>();
     private volatile int clients;
     private volatile boolean stopping;
@@ -83,7 +86,9 @@ final class MixedClients implements AutoCloseable {
     private void repeat(String kind, int client, Turn turn) {
         threads.add(Thread.ofVirtual().name(kind + client).start(() -> {
             for (int count = 0; !stopping; count++) {
+                var phase = phases.current();
                 turn.run(client, count);
+                phase.countOperation();
                 successes.get(kind).add(System.nanoTime());
                 LockSupport.parkNanos(REST.toNanos());
                 LoadThrottle.restAlways(clients, 1);
@@ -106,7 +111,8 @@ final class MixedClients implements AutoCloseable {
 
     private LockAnswer held(int first, Function<String, LockAnswer> request) {
         for (int attempt = first; ; attempt++) {
-            var answer = request.apply(nodeOf(attempt));
+            var node = nodeOf(attempt);
+            var answer = phases.current().observe(node, request.apply(node));
             switch (answer) {
                 case Granted _, Released _ -> {
                     return answer;
@@ -145,7 +151,8 @@ final class MixedClients implements AutoCloseable {
     private Answered decided(int first, Function<String, Reply> request) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         for (int attempt = first; ; attempt++) {
-            if (request.apply(nodeOf(attempt)) instanceof Answered answered) {
+            var node = nodeOf(attempt);
+            if (phases.current().observe(node, request.apply(node)) instanceof Answered answered) {
                 return answered;
             }
             if (System.nanoTime() - end > 0) {
@@ -158,6 +165,16 @@ final class MixedClients implements AutoCloseable {
     private String nodeOf(int attempt) {
         var there = nodes.get();
         return there.get(attempt % there.size());
+    }
+
+    /** Waits for this many new operations, and for successful requests through each of these nodes. */
+    void awaitOperations(int count, List<String> through) {
+        phases.await(count, through, TIMEOUT.multipliedBy(2));
+    }
+
+    /** Waits for new operations through every available node. */
+    void awaitService() {
+        awaitOperations(clients, nodes.get());
     }
 
     int count() {

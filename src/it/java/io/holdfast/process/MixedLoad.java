@@ -51,6 +51,7 @@ final class MixedLoad implements AutoCloseable {
     private final Queue<String> findings = new ConcurrentLinkedQueue<>();
     private final AtomicInteger requests = new AtomicInteger();
     private final ConcurrentMap<String, Integer> failures = new ConcurrentHashMap<>();
+    private final LoadPhases phases = new LoadPhases(() -> assertThat(findings).isEmpty());
     private final LoadThrottle throttle = new LoadThrottle();
     private volatile boolean stopping;
 
@@ -106,10 +107,14 @@ final class MixedLoad implements AutoCloseable {
         return ServiceGap.longest(fromNanos, toNanos, writes);
     }
 
+    /** Waits for this many new writes, through any nodes. */
     void awaitWrites(int more, Duration limit) {
-        int wanted = writes() + more;
-        Await.until(limit, wanted + " writes", this::writes, done -> done >= wanted || !findings.isEmpty());
-        assertThat(findings).isEmpty();
+        phases.await(more, List.of(), limit);
+    }
+
+    /** Also requires successful requests through every node. There must be at least as many clients as nodes. */
+    void awaitWritesThroughAllNodes(int more, Duration limit) {
+        phases.await(more, nodes, limit);
     }
 
     /** Waits for all clients to stop; fails if acknowledged data is missing or unexpected data is present. */
@@ -164,7 +169,7 @@ final class MixedLoad implements AutoCloseable {
 
         private Client(String name, int number) {
             this.name = name;
-            this.requestSender = new RequestSender(nodes, number);
+            this.requestSender = new RequestSender(nodes, number, phases);
             this.session = RequestRetry.opened(new LocksApi(http), nodes, name, SESSION_TTL);
         }
 
@@ -276,9 +281,11 @@ final class MixedLoad implements AutoCloseable {
         }
 
         private JsonNode write(String what, Function<String, Reply> attempt) {
+            var phase = phases.current();
             var answered = decided(what, attempt);
             if (answered.status() / 100 == 2) {
                 writes.add(System.nanoTime());
+                phase.countOperation();
             } else {
                 findings.add(name + " got an unexpected response to " + what + ": " + answered);
             }

@@ -49,7 +49,8 @@ final class MultiLockWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         var run = "pairs-%s-%d".formatted(fault.name(), seed);
@@ -57,7 +58,7 @@ final class MultiLockWorkload implements Workload {
         try (var pool = new ClientPool(cluster, run, CLIENTS)) {
             pool.start(seed, (client, random) -> visit(client, random));
             pool.repeat("observer", () -> inspectAll(pool));
-            pool.live(cluster, fault, ROUNDS_MIN, TRAFFIC_TIMEOUT);
+            pool.live(cluster, cycle, ROUNDS_MIN, TRAFFIC_TIMEOUT);
             inspectRemaining(pool.http());
             assertThat(deadlocked(pool.http())).isEmpty();
             System.out.printf(

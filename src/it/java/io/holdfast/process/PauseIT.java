@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.fixture.Lane;
 import io.holdfast.process.Reply.Answered;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -88,6 +89,9 @@ class PauseIT {
         assertThat(cluster.awaitExit(node, TIMEOUT)).isEqualTo(EXIT_ENGINE_DIED);
         cluster.start(node);
         cluster.awaitReady(node, TIMEOUT);
+        var after = new HeldLocks(cluster, new LocksApi(http), "after-exit", List.of(node));
+        after.take(3);
+        after.assertAllReportedBy(node);
     }
 
     private record Resumption(String leaderBefore, String leaderAfter, Duration worstStall) {}
@@ -123,7 +127,8 @@ class PauseIT {
             assertThat(timeOf(leased)).as("a leased hold").isBetween(LEASE, LEASE.plus(LATE_MAX));
             assertThat(living.refusals).isEmpty();
             assertThat(living.renewals.get()).isGreaterThan(2);
-            assertThat(inspect(run + "-kept").body().path("token").asString()).isEqualTo(token);
+            var kept = decided(_ -> http.get(paused, "/api/v1/locks/" + run + "-kept"));
+            assertThat(kept.body().path("token").asString()).isEqualTo(token);
         }
     }
 

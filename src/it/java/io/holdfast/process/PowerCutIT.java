@@ -92,7 +92,8 @@ class PowerCutIT {
         var leader = cluster.awaitLeader();
         var followers = cluster.namesWithout(leader);
         var locks = new LocksApi(http);
-        new HeldLocks(cluster, locks, "before").take(CLIENTS);
+        var before = new HeldLocks(cluster, locks, "before");
+        before.take(CLIENTS);
         var request = new AcquireRequest("unwritten", null, "alice", HoldMode.X, Duration.ZERO, LOAD_TIMEOUT);
 
         cutDisks(followers);
@@ -101,6 +102,7 @@ class PowerCutIT {
         start(followers);
 
         assertThat(answer).isNotInstanceOf(LockAnswer.Granted.class);
+        followers.forEach(before::assertAllReportedBy);
     }
 
     /** A node that forgets its vote could elect a second leader for the term. */
@@ -125,6 +127,9 @@ class PowerCutIT {
         start(List.of(voter));
 
         assertThat(kept).contains("term=" + term, "votedFor=" + leader);
+        var after = new HeldLocks(cluster, new LocksApi(http), "after-vote", List.of(voter));
+        after.take(CLIENTS);
+        after.assertAllReportedBy(voter);
     }
 
     private interface Victims {
@@ -136,17 +141,21 @@ class PowerCutIT {
         List<Long> starts = new ArrayList<>();
         for (int done = 0; done < cuts; done += CUTS_PER_LOAD) {
             try (var load = new MixedLoad(cluster.names(), cluster::url, which + "-" + done, CLIENTS)) {
+                load.awaitWritesThroughAllNodes(WRITES_BETWEEN, LOAD_TIMEOUT);
                 for (int cut = done; cut < Math.min(cuts, done + CUTS_PER_LOAD); cut++) {
-                    load.awaitWrites(WRITES_BETWEEN, LOAD_TIMEOUT);
                     try (var keepers = new LockKeepers(cluster, new LocksApi(http), which + "-" + cut)) {
                         keepers.awaitLocks(CLIENTS);
                         LockSupport.parkNanos(RANDOM.nextInt(RANDOM_MILLIS) * 1_000_000L);
                         var nodes = victims.next();
                         inject(nodes);
                         keepers.stop();
+                        if (nodes.size() == 1) {
+                            load.awaitWrites(WRITES_BETWEEN, LOAD_TIMEOUT);
+                        }
                         load.spare(() -> starts.add(start(nodes)));
                         keepers.conclude();
                     }
+                    load.awaitWritesThroughAllNodes(WRITES_BETWEEN, LOAD_TIMEOUT);
                     System.out.printf(
                             "power cut %d of %s: ready after %d ms; %d acknowledged%n",
                             cut + 1, which, starts.getLast(), load.writes());

@@ -54,7 +54,8 @@ final class QueueWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         var run = "%s-%d".formatted(fault.name(), seed);
@@ -63,15 +64,15 @@ final class QueueWorkload implements Workload {
             define(pool.http(), run);
             var random = new SplittableRandom(seed);
             for (int number = 0; number < PRODUCERS; number++) {
-                var producer = new Producer(pool.http(), run, number, random.split());
+                var producer = new Producer(pool, run, number, random.split());
                 pool.repeat(producer.name, () -> producer.turn(pool));
             }
             for (int number = 0; number < CONSUMERS; number++) {
-                var consumer = new Consumer(pool.http(), run, number, random.split());
+                var consumer = new Consumer(pool, run, number, random.split());
                 pool.repeat(consumer.name, consumer::turn);
             }
-            pool.live(cluster, fault, SENDS_MIN, TRAFFIC_TIMEOUT);
-            drain(pool.http(), run);
+            pool.live(cluster, cycle, SENDS_MIN, TRAFFIC_TIMEOUT);
+            drain(pool, run);
             recordDeadLetters(pool.http());
         }
         System.out.printf(
@@ -106,8 +107,8 @@ final class QueueWorkload implements Workload {
     }
 
     /** Receives until every accepted message is settled. */
-    private void drain(HttpApi http, String run) {
-        var last = new Consumer(http, run, CONSUMERS, new SplittableRandom(1));
+    private void drain(ClientPool pool, String run) {
+        var last = new Consumer(pool, run, CONSUMERS, new SplittableRandom(1));
         last.careful = true;
         Await.until(
                 DRAIN_TIMEOUT,
@@ -137,10 +138,10 @@ final class QueueWorkload implements Workload {
         private int requests;
         private int sent;
 
-        private Producer(HttpApi http, String run, int number, SplittableRandom random) {
-            this.http = http;
+        private Producer(ClientPool pool, String run, int number, SplittableRandom random) {
+            this.http = pool.http();
             this.name = run + "-p" + number;
-            this.requestSender = new RequestSender(cluster.names(), number);
+            this.requestSender = new RequestSender(cluster.names(), number, pool.phases());
             this.random = random;
         }
 
@@ -148,8 +149,9 @@ final class QueueWorkload implements Workload {
             if (audit.outstanding() > BACKLOG_MAX) {
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             } else {
+                var phase = pool.phases().current();
                 send();
-                pool.countRound();
+                phase.countOperation();
             }
         }
 
@@ -210,10 +212,10 @@ final class QueueWorkload implements Workload {
         private int requests;
         private boolean careful;
 
-        private Consumer(HttpApi http, String run, int number, SplittableRandom random) {
-            this.http = http;
+        private Consumer(ClientPool pool, String run, int number, SplittableRandom random) {
+            this.http = pool.http();
             this.name = run + "-c" + number;
-            this.requestSender = new RequestSender(cluster.names(), number);
+            this.requestSender = new RequestSender(cluster.names(), number, pool.phases());
             this.random = random;
         }
 

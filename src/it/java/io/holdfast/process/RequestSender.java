@@ -16,18 +16,36 @@ final class RequestSender {
     private static final int ACCEPTED = 202;
 
     private final List<String> nodes;
+    private final String home;
+    private final LoadPhases phases;
 
     /** @param number the index of the first node to use */
     RequestSender(List<String> nodes, int number) {
+        this(nodes, number, new LoadPhases(() -> {}));
+    }
+
+    /** Reports its successes to the current phase, and returns to its first node if the phase requires that node. */
+    RequestSender(List<String> nodes, int number, LoadPhases phases) {
         this.nodes = new ArrayList<>(nodes);
         Collections.rotate(this.nodes, number);
+        this.home = this.nodes.getFirst();
+        this.phases = phases;
+    }
+
+    private LoadPhases.Phase enterPhase() {
+        var phase = phases.current();
+        if (phase.requires(home)) {
+            Collections.rotate(nodes, -nodes.indexOf(home));
+        }
+        return phase;
     }
 
     /** Returns the response, which may be a ticket; empty on timeout. */
     Optional<Answered> answered(Duration limit, Function<String, Reply> attempt) {
+        var phase = enterPhase();
         long askedNanos = System.nanoTime();
         while (System.nanoTime() - askedNanos < limit.toNanos()) {
-            if (attempt.apply(nodes.getFirst()) instanceof Answered answered) {
+            if (phase.observe(nodes.getFirst(), attempt.apply(nodes.getFirst())) instanceof Answered answered) {
                 return Optional.of(answered);
             }
             Collections.rotate(nodes, -1);
@@ -41,9 +59,10 @@ final class RequestSender {
      * some node reports it as waiting.
      */
     Optional<Answered> decided(Duration limit, Function<String, Reply> attempt) {
+        var phase = enterPhase();
         long heardNanos = System.nanoTime();
         while (System.nanoTime() - heardNanos < limit.toNanos()) {
-            var reply = attempt.apply(nodes.getFirst());
+            var reply = phase.observe(nodes.getFirst(), attempt.apply(nodes.getFirst()));
             if (reply instanceof Answered answered) {
                 if (answered.status() != ACCEPTED) {
                     return Optional.of(answered);

@@ -47,7 +47,7 @@ class RollingRestartIT {
                     cluster.start(node);
                     cluster.awaitReady();
                 });
-                load.awaitWrites(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
+                load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TRAFFIC_TIMEOUT);
             }
             var whole = new ServiceGap(from, System.nanoTime());
             var gap = load.longestGap(from, whole.toNanos()).length();

@@ -233,23 +233,18 @@ class SecuredClusterIT {
     @Test
     void securedClusterStaysAvailableWhenTheLeaderIsKilled() {
         try (var clients = new MixedClients(writers, "secured", () -> NODES).start(2, 2, 2)) {
-            awaitMore(clients);
+            clients.awaitOperations(DONE, NODES);
             var old = cluster.awaitLeader();
 
             cluster.kill(old);
 
             cluster.awaitLeaderOtherThan(old);
-            awaitMore(clients);
+            clients.awaitOperations(DONE, NODES.stream().filter(node -> !node.equals(old)).toList());
             cluster.start(old);
             cluster.awaitReady(old);
-            awaitMore(clients);
+            clients.awaitOperations(DONE, NODES);
             assertThat(clients.audit()).isEmpty();
         }
-    }
-
-    private static void awaitMore(MixedClients clients) {
-        int wanted = clients.count() + DONE;
-        Await.until(TIMEOUT, wanted + " requests", clients::count, count -> count >= wanted);
     }
 
     private static Reply acquire(HttpApi by, String node, String lock, String key) {

@@ -39,7 +39,8 @@ final class SemaphoreWorkload implements Workload {
     }
 
     @Override
-    public void under(Fault fault) {
+    public void under(FaultCycle cycle) {
+        var fault = cycle.fault();
         long seed = Long.getLong("seed", System.nanoTime());
         long begun = System.nanoTime();
         var run = "permits-%s-%d".formatted(fault.name(), seed);
@@ -47,7 +48,7 @@ final class SemaphoreWorkload implements Workload {
         try (var pool = new ClientPool(cluster, run, CLIENTS)) {
             define(pool.http(), run);
             pool.start(seed, this::visit);
-            pool.live(cluster, fault, ROUNDS_MIN, TRAFFIC_TIMEOUT);
+            pool.live(cluster, cycle, ROUNDS_MIN, TRAFFIC_TIMEOUT);
             System.out.printf(
                     "semaphore %s: seed %d, %d rounds, %d grants, at most %d out, %d refused, %d passed on, %d undecided,"
                             + " %.1f s%n",

@@ -28,10 +28,10 @@ final class SessionClient {
     private volatile String session;
 
     /** @param number the index of the first node to use */
-    SessionClient(HttpApi http, List<String> nodes, String name, int number) {
+    SessionClient(HttpApi http, List<String> nodes, String name, int number, LoadPhases phases) {
         this.http = http;
         this.nodes = List.copyOf(nodes);
-        this.requestSender = new RequestSender(nodes, number);
+        this.requestSender = new RequestSender(nodes, number, phases);
         this.name = name;
         this.session = opened();
     }

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class SharedFault {
 
     private final Fault fault;
+    private final Phaser phaseEnds;
     private final Phaser workloads;
     private volatile String node = "";
     private volatile @Nullable Throwable failure;
 
     private SharedFault(Fault fault, int workloads) {
         this.fault = fault;
+        this.phaseEnds = new Phaser(workloads);
         this.workloads = new Phaser(workloads) {
             @Override
             protected boolean onAdvance(int phase, int left) {
@@ -42,10 +44,12 @@ final class SharedFault {
             var name = workload.getClass().getSimpleName();
             threads.add(Thread.ofPlatform().name(name).start(() -> {
                 try {
-                    workload.under(new Fault(fault.name(), shared::awaitInjection, _ -> shared.awaitNext()));
+                    var common = new Fault(fault.name(), shared::awaitInjection, _ -> shared.awaitNext());
+                    workload.under(new FaultCycle(common, shared.phaseEnds::arriveAndAwaitAdvance));
                 } catch (RuntimeException | AssertionError e) {
                     failures.add(new AssertionError(name + " under " + fault.name() + ": " + e.getMessage(), e));
                 } finally {
+                    shared.phaseEnds.arriveAndDeregister();
                     shared.workloads.arriveAndDeregister();
                 }
             }));

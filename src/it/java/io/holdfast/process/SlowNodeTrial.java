@@ -114,7 +114,7 @@ class SlowNodeTrial {
             long to = System.nanoTime();
             int during = load.writes() - writes;
             var after = cluster.awaitLeader();
-            load.awaitWrites(200, WRITES_TIMEOUT);
+            load.awaitWritesThroughAllNodes(200, WRITES_TIMEOUT);
             var gap = load.longestGap(from, to).length();
             System.out.printf(
                     "%s: %d writes in %d s, longest time without one %d ms, leader %s, then %s%n",

@@ -27,8 +27,11 @@ class TopicFailoverIT {
     private static final String TOPIC = "failover";
     private static final String QUEUE = "/api/v1/queues/failover-";
     private static final int PUBLISHERS = 4;
+    private static final int PUBLICATIONS = 10 * PUBLISHERS;
 
     private final Set<String> published = ConcurrentHashMap.newKeySet();
+    private final LoadPhases phases = new LoadPhases(() -> {});
+    private final LoadThrottle throttle = new LoadThrottle();
     private volatile boolean finished;
     private ProcessCluster cluster;
     private HttpApi http;
@@ -60,11 +63,18 @@ class TopicFailoverIT {
                     .mapToObj(_ -> threads.submit(this::publish))
                     .toList();
             try {
-                awaitMorePublications();
+                phases.await(PUBLICATIONS, cluster.names(), TIMEOUT);
                 assertThat(post(QUEUE + "rated/receive", Map.of("max", 2)).path("messages"))
                         .hasSize(2);
                 cluster.kill(leader);
-                awaitMorePublications();
+                phases.await(PUBLICATIONS, cluster.namesWithout(leader), TIMEOUT);
+                assertThat(post(QUEUE + "rated/receive", Map.of("max", 10)).path("messages"))
+                        .hasSize(1);
+                throttle.during(() -> {
+                    cluster.start(leader);
+                    cluster.awaitReady();
+                });
+                phases.await(PUBLICATIONS, cluster.names(), TIMEOUT);
             } finally {
                 finished = true;
             }
@@ -73,25 +83,20 @@ class TopicFailoverIT {
             }
         }
 
-        assertThat(post(QUEUE + "rated/receive", Map.of("max", 10)).path("messages"))
-                .hasSize(1);
         assertThat(ids("plain"))
                 .containsExactlyInAnyOrderElementsOf(published)
                 .isEqualTo(ids("temporary"))
                 .isEqualTo(ids("rated"));
-        cluster.start(leader);
     }
 
     private void publish() {
         while (!finished) {
+            var phase = phases.current();
             var publication = post("/api/v1/topics/" + TOPIC + "/messages", Map.of());
             assertThat(published.add(publication.path("id").asString())).isTrue();
+            phase.countOperation();
+            throttle.rest(PUBLISHERS, LoadThrottle.WORKLOADS);
         }
-    }
-
-    private void awaitMorePublications() {
-        int goal = published.size() + 10 * PUBLISHERS;
-        Await.until(TIMEOUT, "more publications", published::size, count -> count >= goal);
     }
 
     private List<String> ids(String queue) {
@@ -124,7 +129,7 @@ class TopicFailoverIT {
     /** Retries under one idempotency key, starting at a random node. */
     private JsonNode call(BiFunction<String, String, Reply> attempt) {
         var key = UUID.randomUUID().toString();
-        var answer = new RequestSender(cluster.names(), key.charAt(0))
+        var answer = new RequestSender(cluster.names(), key.charAt(0), phases)
                 .decided(TIMEOUT, node -> attempt.apply(node, key))
                 .orElseThrow();
         assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 201);

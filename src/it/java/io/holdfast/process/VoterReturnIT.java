@@ -40,6 +40,7 @@ class VoterReturnIT {
 
             ELECTION.check(timeToCommit(cluster, candidate, committed));
             heldLocks.assertAllReportedBy(candidate);
+            heldLocks.assertAllReportedBy(late);
         }
     }
 

@@ -8,5 +8,10 @@ interface Workload {
      *
      * @throws AssertionError if the cluster violated a guarantee
      */
-    void under(Fault fault);
+    void under(FaultCycle cycle);
+
+    /** Runs as the only workload under this fault. */
+    default void under(Fault fault) {
+        under(new FaultCycle(fault, () -> {}));
+    }
 }

@@ -29,6 +29,7 @@ final class WriteProbe implements AutoCloseable {
     private final Collection<Long> successes = new ConcurrentLinkedQueue<>();
     private final Map<Long, String> failures = new ConcurrentSkipListMap<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final LoadPhases phases = new LoadPhases(() -> {});
     private volatile boolean stopping;
 
     WriteProbe(ProcessCluster cluster, LocksApi locks, String name) {
@@ -42,20 +43,25 @@ final class WriteProbe implements AutoCloseable {
 
     private void beat(String node, String client, String session) {
         for (long turn = 0; !stopping; turn++) {
+            var phase = phases.current();
             var acquire = new AcquireRequest(client, session, client, HoldMode.X, Duration.ZERO, TTL);
             var answer = locks.acquire(node, acquire, client + "-take-" + turn);
-            note(node, answer);
+            note(phase, node, answer);
             if (answer instanceof Granted granted) {
                 var release = new ReleaseRequest(client, session, client, granted.token(), true);
-                note(node, locks.release(node, release, client + "-give-" + turn));
+                note(phase, node, locks.release(node, release, client + "-give-" + turn));
             }
             LockSupport.parkNanos(REST.toNanos());
         }
     }
 
-    private void note(String node, LockAnswer answer) {
+    private void note(LoadPhases.Phase phase, String node, LockAnswer answer) {
         switch (answer) {
-            case Granted _, Released _ -> successes.add(System.nanoTime());
+            case Granted _, Released _ -> {
+                successes.add(System.nanoTime());
+                phase.countOperation();
+                phase.countSuccess(node);
+            }
             // An earlier release took effect, but its response was lost.
             case LockAnswer.Lost _ -> {}
             default ->
@@ -63,8 +69,9 @@ final class WriteProbe implements AutoCloseable {
         }
     }
 
-    int count() {
-        return successes.size();
+    /** Waits for this many new writes, including some through each of these nodes. */
+    void awaitWrites(int count, List<String> nodes, Duration limit) {
+        phases.await(count, nodes, limit);
     }
 
     ServiceGap longestGap(long fromNanos, long toNanos) {

@@ -62,7 +62,6 @@ class ZoneLossTrial {
     private List<Duration> loseZone(
             ProcessCluster cluster, RetryingClient client, List<String> zone, GroupWriters writers)
             throws InterruptedException {
-        cluster.repair();
         survivors =
                 cluster.names().stream().filter(node -> !zone.contains(node)).toList();
         writers.use(survivors);
@@ -81,6 +80,10 @@ class ZoneLossTrial {
         System.out.printf(
                 "killed %s; leaders were %s; longest gaps in ms: %s%n",
                 zone, leaders, gaps.stream().map(Duration::toMillis).toList());
+        writers.awaitService(TIMEOUT);
+        cluster.repair();
+        writers.use(cluster.names());
+        writers.awaitService(TIMEOUT);
         return gaps;
     }
 

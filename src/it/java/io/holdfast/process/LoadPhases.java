@@ -1,0 +1,101 @@
+package io.holdfast.process;
+
+import io.holdfast.process.Reply.Answered;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Divides a continuous load into phases, none of which can be empty. A client takes the {@link #current} phase before
+ * an operation and reports to it afterwards, so an operation counts only for the phase in which it began.
+ */
+final class LoadPhases {
+
+    /** Each node that a phase requires must serve this many requests, and at least a tenth of its operation count. */
+    static final int SUCCESSES_MIN = 10;
+
+    private final Runnable checkClients;
+    private volatile Phase current = new Phase(List.of());
+
+    /** @param checkClients throws if a client has failed, which ends the wait for a phase */
+    LoadPhases(Runnable checkClients) {
+        this.checkClients = checkClients;
+    }
+
+    Phase current() {
+        return current;
+    }
+
+    /** Begins a phase, and waits for this many operations and for successful requests through each of these nodes. */
+    void await(int operations, List<String> nodes, Duration limit) {
+        if (operations < 1) {
+            throw new IllegalArgumentException("a phase must have at least one operation");
+        }
+        int successes = Math.max(SUCCESSES_MIN, operations / 10);
+        var goal = operations + " operations" + (nodes.isEmpty() ? "" : " and " + successes + " successes at " + nodes);
+        var phase = new Phase(nodes);
+        current = phase;
+        try {
+            Await.until(limit, goal, phase::toString, _ -> {
+                checkClients.run();
+                return phase.hasReached(operations, successes);
+            });
+        } finally {
+            current = new Phase(List.of());
+        }
+    }
+
+    /** The counts of one phase. An operation may consist of several requests. */
+    static final class Phase {
+
+        private final List<String> required;
+        private final AtomicInteger operations = new AtomicInteger();
+        private final Map<String, Integer> successes = new ConcurrentSkipListMap<>();
+
+        private Phase(List<String> required) {
+            this.required = List.copyOf(required);
+        }
+
+        boolean requires(String node) {
+            return required.contains(node);
+        }
+
+        void countOperation() {
+            operations.incrementAndGet();
+        }
+
+        /** Counts a successful request that was sent to this node, which may have redirected it. */
+        void countSuccess(String node) {
+            successes.merge(node, 1, Integer::sum);
+        }
+
+        /** Counts the reply if it is a success, and returns it. */
+        Reply observe(String node, Reply reply) {
+            if (reply instanceof Answered answered && answered.status() / 100 == 2) {
+                countSuccess(node);
+            }
+            return reply;
+        }
+
+        /** Counts the answer if it is a success, and returns it. */
+        LockAnswer observe(String node, LockAnswer answer) {
+            switch (answer) {
+                case LockAnswer.Granted _, LockAnswer.Released _, LockAnswer.Seen _ -> countSuccess(node);
+                default -> {}
+            }
+            return answer;
+        }
+
+        private boolean hasReached(int operationsMin, int successesMin) {
+            return operations.get() >= operationsMin
+                    && required.stream().allMatch(node -> successes.getOrDefault(node, 0) >= successesMin);
+        }
+
+        @Override
+        public String toString() {
+            return operations + " operations, successes " + successes;
+        }
+    }
+}
