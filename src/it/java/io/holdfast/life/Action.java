@@ -35,6 +35,7 @@ record Action(Kind kind, List<String> arguments) {
         HEAL(""),
         IDLE(""),
         BUSY(""),
+        AWAIT_REFUSAL(":n\\d+"),
         WAIT(":\\d{1,4}");
 
         private final String syntax;

@@ -58,7 +58,9 @@ class ActionGeneratorTest {
                 .flatMap(seed -> ActionGenerator.generate(seed, 30).stream())
                 .toList();
 
-        assertThat(actions).extracting(Action::kind).containsAll(EnumSet.complementOf(EnumSet.of(Kind.WAIT)));
+        assertThat(actions)
+                .extracting(Action::kind)
+                .containsAll(EnumSet.complementOf(EnumSet.of(Kind.AWAIT_REFUSAL, Kind.WAIT)));
         assertThat(actions).flatExtracting(Action::arguments).contains("auto", "data", "edge");
     }
 

@@ -30,6 +30,7 @@ final class ClusterLife implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
+    private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
     private static final Pattern DELETE_ADVICE =
             Pattern.compile("WRONG (\\w+) .* delete (quarantine/\\S+) in its data directory");
 
@@ -54,7 +55,7 @@ final class ClusterLife implements AutoCloseable {
     private boolean sawClientCopies;
     private boolean passed;
 
-    /** @param releaseOnly whether all nodes run the latest release */
+    /** @param releaseOnly whether all nodes run 0.1.0-M3, as a negative control */
     ClusterLife(Path directory, ApplicationLoader loader, boolean releaseOnly) throws IOException, JOSEException {
         this.directory = directory;
         this.releaseOnly = releaseOnly;
@@ -85,7 +86,7 @@ final class ClusterLife implements AutoCloseable {
         long begun = System.nanoTime();
         perform(action);
         if (deployment != null) {
-            if (!usesNewFeatures && model.released.isEmpty() && model.faults.isEmpty()) {
+            if (!usesNewFeatures && !releaseOnly && model.faults.isEmpty()) {
                 useNewFeatures();
             }
             // Nodes cannot forward requests across a skew of hours.
@@ -121,11 +122,7 @@ final class ClusterLife implements AutoCloseable {
             case PAUSE -> deployment.processes.pause(node);
             case LOSE_ZONE -> model.inZone(action.target()).forEach(deployment::kill);
             case REPLACE_DISK -> deployment.replaceDisk(node);
-            case COPY_DISK -> {
-                deployment.processes.pause(node);
-                copy(deployment.processes.dataDirectory(node), directory.resolve(node));
-                deployment.processes.resume(node);
-            }
+            case COPY_DISK -> copyDisk(node);
             case ROLL_BACK -> {
                 deployment.kill(node);
                 copy(directory.resolve(node), deployment.processes.dataDirectory(node));
@@ -162,6 +159,8 @@ final class ClusterLife implements AutoCloseable {
                 awaitStability();
             }
             case HEAL -> heal();
+            case AWAIT_REFUSAL ->
+                await(node + " to withhold a replica", () -> deployment.processes.logs(node), REFUSAL.asPredicate());
             case WAIT -> observe(Duration.ofSeconds(action.number()), () -> false);
             case SET, IDLE, BUSY -> {}
         }
@@ -182,7 +181,7 @@ final class ClusterLife implements AutoCloseable {
         connect();
     }
 
-    /** Starts to use the features that the latest release lacks. */
+    /** Starts to use the features that 0.1.0-M3 lacks. */
     private void useNewFeatures() {
         deployment.put("/caches/" + Application.CONFIGURATION, Map.of("eviction", "none"));
         var subscription = Map.of(
@@ -208,7 +207,7 @@ final class ClusterLife implements AutoCloseable {
 
     private void startFounders(Map<String, String> properties) {
         try (var _ = deployment) {
-            deployment = new Deployment(model, external);
+            deployment = new Deployment(model, external, releaseOnly);
         }
         external.certify(model.nodes());
         model.nodes().forEach(node -> deployment.start(node, properties, Map.of()));
@@ -258,6 +257,17 @@ final class ClusterLife implements AutoCloseable {
 
     private String archive() {
         return directory.resolve("backup.tar").toString();
+    }
+
+    private void copyDisk(String node) throws IOException {
+        boolean isUp = deployment.isUp(node);
+        if (isUp) {
+            deployment.processes.pause(node);
+        }
+        copy(deployment.processes.dataDirectory(node), directory.resolve(node));
+        if (isUp) {
+            deployment.processes.resume(node);
+        }
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -59,7 +59,7 @@ final class ClusterModel {
                 redisStopped = false;
             }
             case IDLE, BUSY -> idle = action.kind() == Kind.IDLE;
-            case SKEW_CLOCK, ROTATE_KEY, ROTATE_TOKEN, ROTATE_CERTIFICATES, BACK_UP, WAIT -> {}
+            case SKEW_CLOCK, ROTATE_KEY, ROTATE_TOKEN, ROTATE_CERTIFICATES, BACK_UP, AWAIT_REFUSAL, WAIT -> {}
         }
     }
 

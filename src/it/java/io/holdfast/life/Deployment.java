@@ -44,6 +44,7 @@ final class Deployment implements AutoCloseable {
     private static final String API = "/api/v1";
     private static final String ADMIN_KEY = "hf_00000000000000aa_" + "A".repeat(43);
     private static final Path RELEASE = Path.of("target", "release", "holdfast.jar");
+    private static final Path CONTROL_RELEASE = Path.of("target", "release-a0a4df2", "holdfast.jar");
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
     /** Each vote needs a TLS handshake, which can take seconds on a machine that is too busy for bounds on speed. */
@@ -56,12 +57,15 @@ final class Deployment implements AutoCloseable {
 
     private final ClusterModel model;
     private final ExternalSystems external;
+    private final boolean isControl;
     private final ClientAccess admin;
     private final HttpApi http;
     private final Set<String> supervised = new TreeSet<>();
     private final Set<String> withSigningKeys = new TreeSet<>();
 
-    Deployment(ClusterModel model, ExternalSystems external) {
+    /** @param isControl whether released nodes run 0.1.0-M3 instead of the latest release */
+    Deployment(ClusterModel model, ExternalSystems external, boolean isControl) {
+        this.isControl = isControl;
         this.model = model;
         this.external = external;
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
@@ -110,13 +114,14 @@ final class Deployment implements AutoCloseable {
             var contact = others.stream().filter(this::isUp).findFirst().orElse(others.getFirst());
             processes.prepareJoin(node);
             properties.put("holdfast.cluster.join", processes.peerAddress(contact));
-        } else if (!isReleased && !model.members.values().stream().allMatch(Member::isFounder)) {
+        } else if (!isControl && !model.members.values().stream().allMatch(Member::isFounder)) {
             properties.put(
                     "holdfast.cluster.discover",
                     others.stream().map(processes::peerAddress).collect(Collectors.joining(",")));
         }
+        var release = isControl ? CONTROL_RELEASE : RELEASE;
         processes.start(
-                node, isReleased ? PackagedJar.prepared(RELEASE) : PackagedJar.prepared(), properties, environment);
+                node, isReleased ? PackagedJar.prepared(release) : PackagedJar.prepared(), properties, environment);
         supervised.add(node);
         withSigningKeys.remove(node);
     }

@@ -58,7 +58,7 @@ class LifeTrial {
     }
 
     private void run(Regression regression) {
-        var actions = Action.parse(regression.actions);
+        var actions = Action.parse(RELEASE_ONLY ? regression.controlActions() : regression.actions);
         if (RELEASE_ONLY) {
             assertThatThrownBy(() -> run(regression.toString(), actions))
                     .cause()

@@ -64,7 +64,7 @@ final class Traffic implements AutoCloseable {
         workers.forEach(worker -> worker.thread.start());
     }
 
-    /** Adds the operations that the latest release lacks. */
+    /** Adds the operations that 0.1.0-M3 lacks. */
     void useNewFeatures() {
         var producer = applications.getFirst();
         var consumer = applications.getLast();
