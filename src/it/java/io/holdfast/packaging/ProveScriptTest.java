@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -37,8 +38,12 @@ class ProveScriptTest {
                 mkdir ~/bin
                 stub ~/bin/javac 'echo javac 25'
                 stub ~/bin/docker 'exit 1'
+                stub prove/build-release true
+                stub prove/find-bugs true
                 stub prove/kubernetes 'echo "$*" >>~/calls'
                 stub mvnw 'case "$*" in *package*) exit ;; esac
+                  echo "$*" >>~/maven-calls
+                  [ ! -f ~/hook ] || . ~/hook
                   echo "[INFO] Running io.holdfast.process.PauseIT"
                   echo "an expected stack trace" >&2
                   mkdir -p target/failsafe-reports
@@ -102,6 +107,82 @@ class ProveScriptTest {
         var report = SKIPPED.replace("System property", "Can&apos;t read &quot;&lt;a&amp;lt;&gt;&quot;");
 
         assertThat(prove("faults", report).output()).contains("Can't read \"<a&lt;>\"");
+    }
+
+    @Test
+    void everyTierHasADeadlineIncludesLifeAndUsesProcesses() throws Exception {
+        meetAllPrerequisites();
+        for (var tier : Map.of("minutes", 900, "hour", 3_600, "night", 28_800).entrySet()) {
+            assertThat(prove(tier.getKey() + " -Dseed=1", PASSED).output())
+                    .contains("deadline: " + tier.getValue() + " s", "passed  operator actions", " 0 failed");
+        }
+        assertThat(Files.readAllLines(home.resolve("maven-calls")))
+                .allMatch(call -> call.contains("-Dholdfast.nodes=processes"));
+    }
+
+    @Test
+    void overrunIsStoppedWithItsProcessesAndMountsAndLaterStepsStillRun() throws Exception {
+        repository.output("""
+                printf '#!/bin/sh\\ncat ~/mounts\\n' >~/bin/findmnt
+                printf '#!/bin/sh\\necho "$*" >>~/cleanup\\n' | tee ~/bin/umount >~/bin/fsfreeze
+                chmod +x ~/bin/*
+                echo "$(pwd -P)/target/older" >~/mounts
+                """);
+        Files.writeString(home.resolve("hook"), """
+                printf '%s\\n' "$(pwd -P)/target/disk" "$HOME/other" >>~/mounts
+                trap '' TERM
+                sleep 100 &
+                echo $! >~/child
+                wait
+                """);
+
+        var run = prove("faults kubernetes --deadline=80", PASSED);
+
+        assertThat(run.output()).contains("TIMEOUT faults", "passed  Kubernetes", "1 passed, 1 failed");
+        assertThat(run.exitCode()).isOne();
+        assertThat(repository.output("child=$(cat ~/child); cat /proc/$child/cmdline 2>/dev/null || true"))
+                .isEmpty();
+        var disk = home.toRealPath().resolve("repository/target/disk");
+        assertThat(home.resolve("cleanup")).hasContent("--unfreeze " + disk + "\n--lazy " + disk);
+    }
+
+    @Test
+    void roundsUseNewSeedsUntilOneFails() throws Exception {
+        meetAllPrerequisites();
+        Files.writeString(home.resolve("hook"), "case $* in *first-seed=3*) exit 1 ;; esac\n");
+
+        assertThat(prove("life", PASSED).output()).containsPattern("FAILED  operator actions, \\d+ s, 3 rounds");
+    }
+
+    /** Each round advances the script's clock by 100 s. By its weight alone, the step would get less than 300 s. */
+    @Test
+    void roundsFillTheTimeThatEarlierStepsLeaveAndEndBeforeTheDeadline() throws Exception {
+        meetAllPrerequisites();
+        repository.output("""
+                echo 'run_until() { "${@:2}"; [ "$3" != life_seed ] || SECONDS=$((SECONDS + 100)); }' >>prove/deadline.sh
+                """);
+
+        assertThat(prove("bugs life --deadline=720", PASSED).output())
+                .containsPattern("passed  operator actions, \\d+ s, 5 rounds");
+    }
+
+    @Test
+    void deadlineIncludesTheBuild() throws Exception {
+        repository.output("printf '#!/bin/sh\\nsleep 100\\n' >mvnw");
+
+        var run = prove("faults --deadline=3", PASSED);
+
+        assertThat(run.output()).contains("the build was stopped").doesNotContain("passed");
+        assertThat(run.exitCode()).isOne();
+    }
+
+    @Test
+    void malformedDeadlineIsRejected() throws Exception {
+        assertThat(prove("--deadline=1h", PASSED).exitCode()).isEqualTo(2);
+    }
+
+    private void meetAllPrerequisites() throws Exception {
+        repository.output("echo 'remedy_if_missing() { :; }' >>prove/prerequisites.sh");
     }
 
     private ScratchRepository.Outcome prove(String arguments, String report) throws Exception {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,6 +35,10 @@ class CapacityTrial {
     private static final int LOCKS = Integer.getInteger("holdfast.capacity.locks", 1_000_000);
     private static final int KEYS = Integer.getInteger("holdfast.capacity.keys", 10_000_000);
     private static final int NODES = Integer.getInteger("holdfast.capacity.nodes", 3);
+
+    /** If set, the keys must exceed this share of the heap. */
+    private static final @Nullable Integer STATE_PERCENT = Integer.getInteger("holdfast.capacity.state-percent");
+
     private static final int LOCKS_PER_BATCH = 50;
     private static final int KEYS_PER_BATCH = 1_000;
     private static final int LOCK_THREADS = 32;
@@ -51,6 +57,7 @@ class CapacityTrial {
                 .withJvmOption(ResidentMemory.JVM_OPTION)
                 .withJvmOption("-XX:+ExitOnOutOfMemoryError")
                 .with("holdfast.verify.interval", "10m")
+                .with("holdfast.memory.state-percent", Objects.requireNonNullElse(STATE_PERCENT, 50))
                 .with("holdfast.security.authentication", "required")
                 .with("holdfast.security.cluster-secret", "s".repeat(32))
                 .with("holdfast.security.admin-key", ADMIN.key())
@@ -95,6 +102,12 @@ class CapacityTrial {
                     .as("retries of the other principal")
                     .isSubsetOf("unavailable");
             assertThat(report.path("missing")).isEmpty();
+            if (STATE_PERCENT != null) {
+                var stats = admin.call(_ -> admin.http.get(node, "/api/v1/caches/users/stats"));
+                assertThat(stats.required("entries").asInt())
+                        .as("entries after eviction")
+                        .isLessThan(KEYS);
+            }
             assertThat(cluster.names()).allMatch(cluster::isRunning);
         }
     }
