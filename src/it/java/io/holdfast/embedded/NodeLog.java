@@ -5,6 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.micrometer.core.instrument.binder.logging.LogbackMetrics;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -76,5 +77,13 @@ final class NodeLog implements AutoCloseable {
     @Override
     public void close() {
         target = null;
+        // Micrometer never removes its listener, which refers to the node's meters. It matters only after a reset.
+        var logback = (LoggerContext) LoggerFactory.getILoggerFactory();
+        synchronized (NodeLog.class) {
+            logback.getCopyOfListenerList().stream()
+                    .filter(listener ->
+                            listener != null && listener.getClass().getEnclosingClass() == LogbackMetrics.class)
+                    .forEach(logback::removeListener);
+        }
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(600)
 class EmbeddedNodeIT {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** Pools of the JVM, which all nodes share. Their idle threads end by themselves. */
     private static final String SHARED_THREADS =

@@ -16,11 +16,16 @@ final class InsertBuffer {
     private static final int ROW_BYTES = 100;
 
     private final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-    private final long bytesMax;
+    private final long heapBytes;
     private long bytes;
 
     InsertBuffer(long heapBytes) {
-        this.bytesMax = bytesMax(heapBytes);
+        this.heapBytes = heapBytes;
+    }
+
+    /** Returns an empty buffer of the same capacity. */
+    InsertBuffer successor() {
+        return new InsertBuffer(heapBytes);
     }
 
     /** The capacity for a node with this memory budget. */
@@ -30,7 +35,7 @@ final class InsertBuffer {
 
     /** Adds a row whose key is neither here nor in the database; false if there is no room. */
     synchronized boolean offer(byte[] key, byte[] value) {
-        if (bytes + bytes(key, value) > bytesMax) {
+        if (bytes + bytes(key, value) > bytesMax(heapBytes)) {
             return false;
         }
         rows.put(key, value);

@@ -58,7 +58,6 @@ public final class RocksStorage implements AutoCloseable {
 
     private final Path directory;
     private final RocksSettings settings;
-    private final long heapBytes;
     private final RocksDB database;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final RemovedRanges removed = new RemovedRanges();
@@ -87,7 +86,6 @@ public final class RocksStorage implements AutoCloseable {
             Consumer<UncheckedIOException> alarm) {
         this.directory = directory;
         this.settings = settings;
-        this.heapBytes = heapBytes;
         this.inserts = new InsertBuffer(heapBytes);
         this.frozenInserts = new InsertBuffer(heapBytes);
         this.database = database;
@@ -310,7 +308,7 @@ public final class RocksStorage implements AutoCloseable {
             phase = Phase.FROZEN;
             writeOverlay = new WriteOverlay();
             frozenInserts = inserts;
-            inserts = new InsertBuffer(heapBytes);
+            inserts = frozenInserts.successor();
         }
     }
 

@@ -132,8 +132,13 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
     /** Creates this node's replica of each group; the Raft server may then open them. */
     public List<Prepared> prepare(Identity known) {
         var prepared = new ArrayList<Prepared>();
-        for (var name : names(known.dataGroups())) {
-            prepared.add(prepare(name, idOf(known.clusterId(), name)));
+        try {
+            for (var name : names(known.dataGroups())) {
+                prepared.add(prepare(name, idOf(known.clusterId(), name)));
+            }
+        } catch (RuntimeException e) {
+            prepared.forEach(one -> one.group().close());
+            throw e;
         }
         all = prepared.stream().map(Prepared::group).toList();
         return prepared;

@@ -27,10 +27,7 @@ final class CapacitySurvey {
     private final NodeMessenger messenger;
 
     CapacitySurvey(
-            NodeUsage usage,
-            CoordinationGroup coordinationGroup,
-            FeatureLevel featureLevel,
-            NodeChannels channels) {
+            NodeUsage usage, CoordinationGroup coordinationGroup, FeatureLevel featureLevel, NodeChannels channels) {
         this.usage = usage;
         this.coordinationGroup = coordinationGroup;
         this.featureLevel = featureLevel;

@@ -21,8 +21,7 @@ final class DataGroupFeeds {
     private final Map<Integer, FeedCopy> copies = new HashMap<>();
     private boolean stopping;
 
-    DataGroupFeeds(
-            DataGroups groups, NodeMessenger messenger, FeatureLevel featureLevel, FeedCopy.Limits limits) {
+    DataGroupFeeds(DataGroups groups, NodeMessenger messenger, FeatureLevel featureLevel, FeedCopy.Limits limits) {
         this.groups = groups;
         this.messenger = messenger;
         this.featureLevel = featureLevel;
