@@ -72,7 +72,8 @@ final class Canaries {
     /** Whether the node responds successfully to a read in each of these groups. */
     boolean areServedBy(Deployment deployment, String node, List<String> groups) {
         return groups.stream()
-                .allMatch(group -> Deployment.isSuccess(deployment.get(node, latest.get(group).path())));
+                .allMatch(group -> Deployment.isSuccess(
+                        deployment.get(node, latest.get(group).path())));
     }
 
     /** Asserts that the node returns each canary of these groups, and each altered one, or else no result at all. */

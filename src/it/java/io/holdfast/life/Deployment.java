@@ -32,7 +32,7 @@ import org.springframework.boot.ssl.pem.PemContent;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Runs the members of a {@link ClusterModel} as processes, and gives an administrator access to them. */
+/** Runs the members of a {@link ClusterModel}, and gives an administrator access to them. */
 final class Deployment implements AutoCloseable {
 
     static final String COORDINATION = "coordination";
@@ -120,8 +120,14 @@ final class Deployment implements AutoCloseable {
                     others.stream().map(processes::peerAddress).collect(Collectors.joining(",")));
         }
         var release = isControl ? CONTROL_RELEASE : RELEASE;
-        processes.start(
-                node, isReleased ? PackagedJar.prepared(release) : PackagedJar.prepared(), properties, environment);
+        if (isReleased) {
+            processes.start(node, PackagedJar.prepared(release), properties, environment);
+        } else if (environment.isEmpty()) {
+            processes.start(node, properties);
+        } else {
+            // A skewed clock must also affect the libraries, which needs a process.
+            processes.start(node, PackagedJar.prepared(), properties, environment);
+        }
         supervised.add(node);
         withSigningKeys.remove(node);
     }

@@ -3,6 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.fixture.Lane;
 import io.holdfast.linearizability.HoldMode;
 import io.holdfast.linearizability.LockOutput;
 import io.holdfast.process.LockAnswer.Granted;
@@ -27,8 +28,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -50,20 +52,20 @@ class IdempotencyIT {
     private static final Duration TTL = Duration.ofMinutes(30);
     private static final String OWNER = "retrier";
 
-    private static ProcessCluster cluster;
-    private static HttpApi http;
-    private static LocksApi locks;
-    private static HttpApi hastyHttp;
-    private static LocksApi hastyLocks;
-    private static String session;
+    private ProcessCluster cluster;
+    private HttpApi http;
+    private LocksApi locks;
+    private HttpApi hastyHttp;
+    private LocksApi hastyLocks;
+    private String session;
 
     private final LoadPhases phases = new LoadPhases(() -> {});
     private final AtomicBoolean overcome = new AtomicBoolean();
     private final AtomicInteger attempts = new AtomicInteger();
     private final AtomicInteger unheard = new AtomicInteger();
 
-    @BeforeAll
-    static void open(ProcessCluster shared) {
+    @BeforeEach
+    void open(ProcessCluster shared) {
         cluster = shared;
         http = new HttpApi(cluster::url, Duration.ofSeconds(3));
         locks = new LocksApi(http);
@@ -72,13 +74,14 @@ class IdempotencyIT {
         session = RequestRetry.opened(locks, cluster.names(), OWNER, TTL);
     }
 
-    @AfterAll
-    static void close() {
+    @AfterEach
+    void close() {
         http.close();
         hastyHttp.close();
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void repeatedRequestsHaveOneEffectWhenTheLeaderIsKilled() {
         repeatWhile("kill", cluster::kill, cluster::start);
     }
@@ -89,6 +92,7 @@ class IdempotencyIT {
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void repeatedRequestsHaveOneEffectWhenTheLeaderIsPaused() {
         repeatWhile("pause", cluster::pause, cluster::resume);
     }
@@ -139,7 +143,7 @@ class IdempotencyIT {
         System.out.printf("%s: %d requests, %d attempts, %d unheard%n", what, REQUESTS, attempts.get(), unheard.get());
     }
 
-    private static long enqueuedTwice(String lock) {
+    private long enqueuedTwice(String lock) {
         long token = 0;
         for (int count = 1; count <= 2; count++) {
             var key = lock + "-before-" + count;
@@ -230,7 +234,7 @@ class IdempotencyIT {
     }
 
     /** The retried acquire and release each took effect once: two plus two were acquired, and one was released. */
-    private static void assertPermitsAreHeldOnce(String name) {
+    private void assertPermitsAreHeldOnce(String name) {
         for (var node : cluster.names()) {
             assertThat(told(node, "/api/v1/semaphores/" + name).path("held").asInt())
                     .as("permits of %s at %s", name, node)
@@ -238,7 +242,7 @@ class IdempotencyIT {
         }
     }
 
-    private static JsonNode told(String node, String path) {
+    private JsonNode told(String node, String path) {
         var reply = Await.until(
                 TIMEOUT,
                 node + " to report " + path,
@@ -272,7 +276,7 @@ class IdempotencyIT {
         return decided;
     }
 
-    private static Answered decided(String key, BiFunction<HttpApi, String, Reply> attempt) {
+    private Answered decided(String key, BiFunction<HttpApi, String, Reply> attempt) {
         return new RequestSender(cluster.names(), key.length())
                 .decided(TIMEOUT, node -> attempt.apply(http, node))
                 .orElseThrow(() -> new AssertionError("undecided: " + key));
@@ -304,12 +308,12 @@ class IdempotencyIT {
         return decided;
     }
 
-    private static LockAnswer acquire(LocksApi api, String node, String lock, String key) {
+    private LockAnswer acquire(LocksApi api, String node, String lock, String key) {
         var request = new AcquireRequest(lock, session, OWNER, HoldMode.X, Duration.ZERO, TTL);
         return api.acquire(node, request, key);
     }
 
-    private static void assertHeldOnce(String lock, long token) {
+    private void assertHeldOnce(String lock, long token) {
         for (var node : cluster.names()) {
             var told = Await.until(
                     TIMEOUT, node + " to report " + lock, () -> locks.inspect(node, lock), Seen.class::isInstance);

@@ -73,7 +73,8 @@ class LoadPhasesTest {
 
     private void send(Function<String, Reply> server) {
         for (int i = 0; i < LoadPhases.SUCCESSES_MIN; i++) {
-            responders.add(sender.decided(Duration.ofMinutes(1), server).orElseThrow().node());
+            responders.add(
+                    sender.decided(Duration.ofMinutes(1), server).orElseThrow().node());
             phases.current().countOperation();
         }
     }

@@ -51,7 +51,7 @@ class RollingUpgradeIT {
         var cluster = ARTIFACTS.of(ProcessCluster.open(plan));
         try (var api = new RetryingClient(cluster);
                 var load = new MixedLoad(cluster.names(), cluster::url, "upgrade", CLIENTS)) {
-            load.awaitWrites(WRITES_BETWEEN, TIMEOUT);
+            load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             long from = System.nanoTime();
             for (var node : cluster.names()) {
                 cluster.stop(node);
@@ -59,7 +59,7 @@ class RollingUpgradeIT {
                     cluster.start(node, upgraded);
                     cluster.awaitReady();
                 });
-                load.awaitWrites(WRITES_BETWEEN, TIMEOUT);
+                load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
                 assertNewNamesAreAccepted(cluster, api, node);
                 assertFullChecksMatch(api, node);
             }

@@ -239,7 +239,8 @@ class SecuredClusterIT {
             cluster.kill(old);
 
             cluster.awaitLeaderOtherThan(old);
-            clients.awaitOperations(DONE, NODES.stream().filter(node -> !node.equals(old)).toList());
+            clients.awaitOperations(
+                    DONE, NODES.stream().filter(node -> !node.equals(old)).toList());
             cluster.start(old);
             cluster.awaitReady(old);
             clients.awaitOperations(DONE, NODES);

@@ -178,7 +178,8 @@ class ClusterHistoryTest {
         long next = ++counts[group];
         var command = new CounterCommand.Add(COUNTER, 1, new Payload(new byte[1_000]));
         var request = new Request(new IdempotencyKey("", "add-" + next), 1, null, command);
-        var reply = LocalCluster.acrossElections(() -> cluster.group(node, group).submit(request));
+        var reply =
+                LocalCluster.acrossElections(() -> cluster.group(node, group).submit(request));
         assertThat(reply.result()).as("group %d through %s", group, node).isEqualTo(new CounterResult.Added(next));
     }
 

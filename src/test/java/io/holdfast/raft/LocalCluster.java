@@ -209,7 +209,11 @@ final class LocalCluster implements AutoCloseable {
                         .flatMap(node -> raftNode(node).groups().stream())
                         .allMatch(group -> group.isMember()
                                 && !group.isInTransition()
-                                && group.division().getRaftConf().getCurrentPeers().size() == nodes.size()),
+                                && group.division()
+                                                .getRaftConf()
+                                                .getCurrentPeers()
+                                                .size()
+                                        == nodes.size()),
                 this::describe);
     }
 

@@ -40,8 +40,7 @@ class StoreFilesTest {
     void fileIsCopiedIfTheOperatingSystemRefusesTheLink(
             @TempDir Path directory, @TempDir(factory = InSharedMemory.class) Path otherDevice) throws IOException {
         var file = Files.writeString(otherDevice.resolve("1.sst"), "rows");
-        assumeThatCode(() -> Files.createLink(directory.resolve("link"), file))
-                .isInstanceOf(FileSystemException.class);
+        assumeThatCode(() -> Files.createLink(directory.resolve("link"), file)).isInstanceOf(FileSystemException.class);
 
         StoreFiles.link(otherDevice, directory);
 

@@ -10,7 +10,6 @@ import java.util.Set;
 /** Reports that no node keeps copies. */
 final class EmptyCoherenceInspector implements CoherenceInspector {
 
-
     @Override
     public Views of(CacheKey key, List<String> nodes) {
         return new Views(null, List.of());

@@ -32,7 +32,8 @@ public final class DirectEntryAccess implements EntryAccess {
         try {
             return ReadResult.of(ask(key), ReadResult.Source.HOME);
         } catch (ClusterException e) {
-            var suspect = ReadResult.suspect(entryRouter.group(entryRouter.of(key)), key, readConsistency.staleIfError());
+            var suspect =
+                    ReadResult.suspect(entryRouter.group(entryRouter.of(key)), key, readConsistency.staleIfError());
             if (suspect == null) {
                 throw e;
             }

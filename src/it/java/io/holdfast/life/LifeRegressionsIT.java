@@ -1,0 +1,37 @@
+package io.holdfast.life;
+
+import io.holdfast.fixture.Lane;
+import io.holdfast.testing.NeedsRedis;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Applies each {@link Regression} to a cluster with TLS, login, tracing and the mirror. */
+@NeedsRedis
+@Tag(Lane.LIFE)
+@Timeout(900)
+class LifeRegressionsIT {
+
+    private static ApplicationLoader loader;
+
+    @BeforeAll
+    static void compile(@TempDir Path classes) throws Exception {
+        loader = new ApplicationLoader(classes);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void guaranteesHoldAfterEveryAction(Regression regression, @TempDir Path directory) throws Exception {
+        try (var life = new ClusterLife(directory, loader, false)) {
+            for (var action : Action.parse(regression.actions)) {
+                System.out.println(regression + ": " + action);
+                life.apply(action);
+            }
+            System.out.println(regression + " passed: " + life.conclude());
+        }
+    }
+}
