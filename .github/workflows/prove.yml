@@ -12,6 +12,11 @@ jobs:
   prove:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        # The tier, and the parts for which it has no room.
+        parts: ["", speed containers network faults damage load]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -21,4 +26,4 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: sudo apt-get update && sudo apt-get install -y faketime redis-server
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./holdfast prove hour
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./holdfast prove hour ${{ matrix.parts }}

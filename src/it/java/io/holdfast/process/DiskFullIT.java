@@ -96,15 +96,14 @@ class DiskFullIT {
 
         assertThat(run("mount", "-o", "remount,size=" + LARGE, disk.toString())).isTrue();
         cluster.start("n3");
-        cluster.awaitReady("n3", TIMEOUT);
-        sent.addAll(jobs.send(2, BATCH, PADDING));
+        cluster.awaitReady("n3", TIMEOUT); sent.addAll(jobs.send("n3", 2, BATCH, PADDING));
 
         assertThat(takeDiskAway()).isTrue();
         cluster.wipe("n3");
         cluster.start("n3");
         cluster.awaitReady("n3", TIMEOUT);
         // Accepted only after every group has readmitted n3; without it there is no majority.
-        sent.addAll(jobs.send(10, BATCH, PADDING));
+        sent.addAll(jobs.send("n3", 10, BATCH, PADDING));
         cluster.kill("n1");
         cluster.awaitLeaderOtherThan("n1");
 

@@ -10,13 +10,16 @@ import java.util.function.Supplier;
  * A fault that affects one node of a cluster until it is healed.
  *
  * @param inject injects the fault, and returns the affected node
+ * @param slowsClients whether clients make little progress until the fault is healed
  */
-record Fault(String name, Supplier<String> inject, Consumer<String> heal) {
+record Fault(String name, Supplier<String> inject, Consumer<String> heal, boolean slowsClients) {
 
     /** Longer than a node's lease on its cached copies. */
     private static final Duration PAST_THE_LEASE = Duration.ofSeconds(5);
 
     private static final Duration LINK_DELAY = Duration.ofMillis(300);
+
+Fault(String name, Supplier<String> inject, Consumer<String> heal) { this(name, inject, heal, false); }
 
     /** The leader is killed, and restarted after another node has taken over. */
     static Fault kill(ProcessCluster cluster) {
@@ -98,7 +101,7 @@ record Fault(String name, Supplier<String> inject, Consumer<String> heal) {
 
     /** Every node sends to its peers at 5 Mbit/s. */
     static Fault narrowLinks(ProcessCluster cluster) {
-        return forAWhile(
+        return onAllLinks(
                 cluster,
                 "bandwidth",
                 () -> cluster.names().forEach(node -> cluster.links().limit(node, Uplink.ofMegabits(5))));
@@ -106,7 +109,7 @@ record Fault(String name, Supplier<String> inject, Consumer<String> heal) {
 
     /** Every link loses 2% of its TCP segments. */
     static Fault packetLoss(ProcessCluster cluster) {
-        return forAWhile(
+        return onAllLinks(
                 cluster,
                 "loss",
                 () -> cluster.names().forEach(node -> cluster.links().limit(node, Uplink.losing(0.02))));
@@ -114,7 +117,7 @@ record Fault(String name, Supplier<String> inject, Consumer<String> heal) {
 
     /** All existing connections between nodes stay open but silently drop their data; new connections work. */
     static Fault silence(ProcessCluster cluster) {
-        return forAWhile(cluster, "silence", cluster.links()::silenceConnections);
+        return onAllLinks(cluster, "silence", cluster.links()::silenceConnections);
     }
 
     /**
@@ -159,20 +162,17 @@ record Fault(String name, Supplier<String> inject, Consumer<String> heal) {
                 _ -> cluster.names().forEach(node -> WallClocks.set(cluster, node, Duration.ZERO)));
     }
 
-    /** A fault that affects all nodes, and heals automatically. */
-    private static Fault forAWhile(ProcessCluster cluster, String name, Runnable inject) {
+    /** A fault of all links, which lasts for several leases. */
+    private static Fault onAllLinks(ProcessCluster cluster, String name, Runnable inject) {
         return new Fault(
                 name,
                 () -> {
                     inject.run();
                     LockSupport.parkNanos(2 * PAST_THE_LEASE.toNanos());
-                    cluster.healAll();
-                    return "all";
-                },
-                _ -> {});
+                    return "all"; }, _ -> cluster.healAll(), true);
     }
 
-    /** Heals automatically, because clients of the two nodes make little progress during the fault. */
+    /** A fault of the link between the leader and a follower, which lasts for several leases. */
     private static Fault between(ProcessCluster cluster, String name, BiConsumer<String, String> inject) {
         return new Fault(
                 name,
@@ -182,10 +182,7 @@ record Fault(String name, Supplier<String> inject, Consumer<String> heal) {
                     inject.accept(leader, follower);
                     inject.accept(follower, leader);
                     LockSupport.parkNanos(2 * PAST_THE_LEASE.toNanos());
-                    cluster.healAll();
-                    return follower;
-                },
-                _ -> {});
+                    return follower; }, _ -> cluster.healAll(), true);
     }
 
     private static String aFollower(ProcessCluster cluster, Consumer<String> inject) {

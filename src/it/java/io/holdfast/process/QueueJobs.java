@@ -69,7 +69,10 @@ final class QueueJobs {
     }
 
     /** Sends batches of the given size, appending the padding to each message name; returns the names. */
-    List<String> send(int batches, int size, String filling) {
+    List<String> send(int batches, int size, String filling) { return send("n1", batches, size, filling); }
+
+/** Sends such batches through the given node. */
+List<String> send(String node, int batches, int size, String filling) {
         var names = new ArrayList<String>();
         for (int batch = 0; batch < batches; batch++) {
             var drafts = new ArrayList<Map<String, ?>>();
@@ -79,7 +82,7 @@ final class QueueJobs {
                 var body = name + END_OF_NAME + filling;
                 drafts.add(i % 2 == 0 ? Map.of("body", body) : Map.of("body", body, "group", "g" + i % 7));
             }
-            var answer = batch("n1", "/messages/batch", Map.of("messages", drafts));
+            var answer = batch(node, "/messages/batch", Map.of("messages", drafts));
             assertThat(answer.status()).isEqualTo(200);
             assertThat(answer.body().path("messages"))
                     .allSatisfy(one -> assertThat(one.path("status").asInt()).isEqualTo(201));

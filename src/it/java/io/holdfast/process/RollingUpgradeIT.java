@@ -54,7 +54,7 @@ class RollingUpgradeIT {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             long from = System.nanoTime();
             for (var node : cluster.names()) {
-                cluster.stop(node);
+                cluster.stop(node); load.awaitWrites(CLIENTS, TIMEOUT);
                 load.spare(() -> {
                     cluster.start(node, upgraded);
                     cluster.awaitReady();
