@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.lock.LockResult.Deadlocked;
 import io.holdfast.lock.LockResult.Waiting;
+import io.holdfast.testing.Concurrent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deadlock detection: cycles of any length are found by the request that closes them, at a bounded cost. */
+@Concurrent
 class DeadlockTest {
 
     private final LockFixture fixture = new LockFixture();

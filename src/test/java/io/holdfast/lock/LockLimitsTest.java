@@ -27,11 +27,13 @@ import io.holdfast.lock.LockResult.Granted;
 import io.holdfast.lock.LockResult.Reason;
 import io.holdfast.lock.LockResult.Refused;
 import io.holdfast.lock.LockResult.Waiting;
+import io.holdfast.testing.Concurrent;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks every limit at its boundary, except the total number of locks: a million locks would fill most of the heap.
  */
+@Concurrent
 class LockLimitsTest {
 
     private static final FencingToken TOKEN = new FencingToken(1);

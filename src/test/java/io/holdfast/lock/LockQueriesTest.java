@@ -18,10 +18,12 @@ import io.holdfast.core.SessionId;
 import io.holdfast.core.TicketId;
 import io.holdfast.lock.LockQueries.Filter;
 import io.holdfast.lock.LockQueries.HeldLock;
+import io.holdfast.testing.Concurrent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+@Concurrent
 class LockQueriesTest {
 
     private static final Filter ANY = new Filter("", null, null, false);

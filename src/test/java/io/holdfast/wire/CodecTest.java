@@ -20,6 +20,7 @@ import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.lock.LockResult;
 import io.holdfast.replica.LogEntry;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import io.holdfast.testing.counter.CounterPrimitive;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Randomized
+@Concurrent
 class CodecTest {
 
     private static final Seeds SEEDS = Seeds.count(1).from(20_260_711);

@@ -12,7 +12,9 @@ import io.holdfast.cache.catalog.CacheCatalogResult.Refused;
 import io.holdfast.core.CatalogModel;
 import io.holdfast.core.Event;
 import io.holdfast.core.Result;
+import io.holdfast.testing.Concurrent;
 
+@Concurrent
 class CacheCatalogModelTest extends CatalogModel<CacheCatalogCommand, CacheName, CacheDefinition> {
 
     @Override

@@ -21,6 +21,7 @@ import io.holdfast.cache.Freshness;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Redistribution.OldGroup;
 import io.holdfast.core.Stamp;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.InMemoryGroups;
 import io.holdfast.testing.Rows;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Concurrent
 class PartitionRedistributionTest {
 
     private static final long BYTES_MAX = 1_000_000;

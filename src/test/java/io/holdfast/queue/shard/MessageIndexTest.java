@@ -2,6 +2,7 @@ package io.holdfast.queue.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.SeededRandom;
 import io.holdfast.testing.Seeds;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 @Randomized
+@Concurrent
 class MessageIndexTest {
 
     private static final int STEPS = 20_000;
