@@ -12,7 +12,6 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConfigurationRefusedException;
-import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
@@ -168,14 +167,12 @@ class DataGroupsTest {
             Eventually.until(
                     () -> {
                         handover.stop();
-                        return cluster.raftNode(ending).groups().stream().noneMatch(LocalGroup::leads);
+                        // A transfer that times out causes an election, which this node may win.
+                        return IntStream.range(LocalCluster.COORDINATION, GROUPS)
+                                .mapToObj(cluster::awaitLeader)
+                                .noneMatch(ending::equals);
                     },
                     () -> "it still leads: " + cluster.node(ending).view());
-
-            assertThat(cluster.awaitLeader()).isNotEqualTo(ending);
-            for (int group = 0; group < GROUPS; group++) {
-                assertThat(cluster.awaitLeader(group)).isNotEqualTo(ending);
-            }
         }
     }
 
