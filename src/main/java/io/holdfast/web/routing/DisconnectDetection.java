@@ -68,9 +68,10 @@ public final class DisconnectDetection {
             return true;
         }
         try {
-            // Bytes that this reads are kept for the next request; a closed connection throws.
-            var unused = connection.isReadyForRead();
-            return !connection.isClosed();
+            // Reading zero bytes fills Tomcat's buffer, which the next request uses, or reports the end of input.
+            boolean hasEnded = connection.getSocketBufferHandler().isReadBufferEmpty()
+                    && connection.read(false, new byte[0], 0, 0) < 0;
+            return !hasEnded && !connection.isClosed();
         } catch (IOException _) {
             return false;
         }
