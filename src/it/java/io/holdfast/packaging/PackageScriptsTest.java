@@ -15,15 +15,16 @@ class PackageScriptsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"packages/build", "packages/build-image"})
-    void jarThatIsMissingOrLacksItsBillOfMaterialsIsRefused(String script, @TempDir Path home) throws Exception {
+    void missingJarIsRefusedAndAMissingBillOfMaterialsIsAWarning(String script, @TempDir Path home) throws Exception {
         var repository = new ScratchRepository(home, "packages cli/holdfast");
 
         var missing = repository.run(script);
-        var incomplete = repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast.jar; " + script);
+        var incomplete =
+                repository.run("mkdir target; git archive --format=zip HEAD >target/holdfast.jar; packages/check-jar");
 
         assertThat(missing.exitCode()).isOne();
         assertThat(missing.output()).endsWith("is missing: run ./mvnw package -Pquick first");
-        assertThat(incomplete.exitCode()).isOne();
+        assertThat(incomplete.exitCode()).isZero();
         assertThat(incomplete.output()).contains("lacks the bill of materials").hasLineCount(1);
     }
 }
