@@ -96,7 +96,8 @@ class DiskFullIT {
 
         assertThat(run("mount", "-o", "remount,size=" + LARGE, disk.toString())).isTrue();
         cluster.start("n3");
-        cluster.awaitReady("n3", TIMEOUT); sent.addAll(jobs.send("n3", 2, BATCH, PADDING));
+        cluster.awaitReady("n3", TIMEOUT);
+        sent.addAll(jobs.send("n3", 2, BATCH, PADDING));
 
         assertThat(takeDiskAway()).isTrue();
         cluster.wipe("n3");

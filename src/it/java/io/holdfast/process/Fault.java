@@ -19,7 +19,9 @@ record Fault(String name, Supplier<String> inject, Consumer<String> heal, boolea
 
     private static final Duration LINK_DELAY = Duration.ofMillis(300);
 
-Fault(String name, Supplier<String> inject, Consumer<String> heal) { this(name, inject, heal, false); }
+    Fault(String name, Supplier<String> inject, Consumer<String> heal) {
+        this(name, inject, heal, false);
+    }
 
     /** The leader is killed, and restarted after another node has taken over. */
     static Fault kill(ProcessCluster cluster) {
@@ -169,7 +171,10 @@ Fault(String name, Supplier<String> inject, Consumer<String> heal) { this(name, 
                 () -> {
                     inject.run();
                     LockSupport.parkNanos(2 * PAST_THE_LEASE.toNanos());
-                    return "all"; }, _ -> cluster.healAll(), true);
+                    return "all";
+                },
+                _ -> cluster.healAll(),
+                true);
     }
 
     /** A fault of the link between the leader and a follower, which lasts for several leases. */
@@ -182,7 +187,10 @@ Fault(String name, Supplier<String> inject, Consumer<String> heal) { this(name, 
                     inject.accept(leader, follower);
                     inject.accept(follower, leader);
                     LockSupport.parkNanos(2 * PAST_THE_LEASE.toNanos());
-                    return follower; }, _ -> cluster.healAll(), true);
+                    return follower;
+                },
+                _ -> cluster.healAll(),
+                true);
     }
 
     private static String aFollower(ProcessCluster cluster, Consumer<String> inject) {

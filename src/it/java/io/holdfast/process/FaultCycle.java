@@ -16,14 +16,15 @@ record FaultCycle(Fault fault, Runnable awaitOthers) {
      */
     void run(ProcessCluster cluster, LoadPhases phases, LoadThrottle throttle, int operations, Duration limit) {
         int each = Math.ceilDiv(operations, 3);
-// Operations that a slow phase cannot complete move to the last one.
-int duringFault = fault.slowsClients() ? Math.ceilDiv(each, 10) : each;
+        // Operations that a slow phase cannot complete move to the last one.
+        int duringFault = fault.slowsClients() ? Math.ceilDiv(each, 10) : each;
         phases.await(each, cluster.names(), limit);
         throttle.during(awaitOthers);
         var node = fault.inject().get();
         phases.await(duringFault, List.of(), limit);
         throttle.during(awaitOthers);
         fault.heal().accept(node);
-        throttle.during(cluster::awaitReady); phases.await(2 * each - duringFault, cluster.names(), limit);
+        throttle.during(cluster::awaitReady);
+        phases.await(2 * each - duringFault, cluster.names(), limit);
     }
 }

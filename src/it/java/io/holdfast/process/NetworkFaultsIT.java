@@ -143,9 +143,11 @@ class NetworkFaultsIT {
                 SNAPSHOT_MEGABYTES, MEGABITS, since(began).toMillis());
         api.post(leader, "/queues/slow/messages/batch", batch(1));
         assertThat(dataGroup(leader).path("term"))
-                .as("the term after the snapshot").isEqualTo(before.path("term"));
+                .as("the term after the snapshot")
+                .isEqualTo(before.path("term"));
 
-cluster.repair(); followers.forEach(node -> api.post(node, "/queues/slow/messages/batch", batch(1)));
+        cluster.repair();
+        followers.forEach(node -> api.post(node, "/queues/slow/messages/batch", batch(1)));
     }
 
     /** Whether the node is receiving a snapshot of the data group, which is the only group with a database. */

@@ -69,10 +69,12 @@ final class QueueJobs {
     }
 
     /** Sends batches of the given size, appending the padding to each message name; returns the names. */
-    List<String> send(int batches, int size, String filling) { return send("n1", batches, size, filling); }
+    List<String> send(int batches, int size, String filling) {
+        return send("n1", batches, size, filling);
+    }
 
-/** Sends such batches through the given node. */
-List<String> send(String node, int batches, int size, String filling) {
+    /** Sends such batches through the given node. */
+    List<String> send(String node, int batches, int size, String filling) {
         var names = new ArrayList<String>();
         for (int batch = 0; batch < batches; batch++) {
             var drafts = new ArrayList<Map<String, ?>>();

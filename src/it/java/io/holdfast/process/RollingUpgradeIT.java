@@ -54,7 +54,8 @@ class RollingUpgradeIT {
             load.awaitWritesThroughAllNodes(WRITES_BETWEEN, TIMEOUT);
             long from = System.nanoTime();
             for (var node : cluster.names()) {
-                cluster.stop(node); load.awaitWrites(CLIENTS, TIMEOUT);
+                cluster.stop(node);
+                load.awaitWrites(CLIENTS, TIMEOUT);
                 load.spare(() -> {
                     cluster.start(node, upgraded);
                     cluster.awaitReady();

@@ -44,7 +44,8 @@ final class SharedFault {
             var name = workload.getClass().getSimpleName();
             threads.add(Thread.ofPlatform().name(name).start(() -> {
                 try {
-                    var common = new Fault(fault.name(), shared::awaitInjection, _ -> shared.awaitNext(), fault.slowsClients());
+                    var common = new Fault(
+                            fault.name(), shared::awaitInjection, _ -> shared.awaitNext(), fault.slowsClients());
                     workload.under(new FaultCycle(common, shared.phaseEnds::arriveAndAwaitAdvance));
                 } catch (RuntimeException | AssertionError e) {
                     failures.add(new AssertionError(name + " under " + fault.name() + ": " + e.getMessage(), e));

@@ -20,6 +20,7 @@ import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.FeatureBound;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
@@ -117,7 +118,7 @@ final class CoherentCluster implements AutoCloseable {
                     try {
                         result.set(call.get());
                         return condition.test(result.get());
-                    } catch (NoLeaderException | OutcomeUnknownException e) {
+                    } catch (NoLeaderException | OutcomeUnknownException | FeatureMissingException e) {
                         failure.set(e);
                         return false;
                     }
