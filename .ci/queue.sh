@@ -66,7 +66,8 @@ record_node_processes() {
     [[ $command = /*holdfast.jar\ *--server.port=* ]] || continue
     [[ $command = *-Dholdfast.launched-as=* ]] || seconds=0
     for job in "${!session[@]}"; do
-      if [ "${session[$job]}" = "$id" ]; then echo "$seconds" >"$CI_STATE/$job.nodes/$pid"; fi
+      # Unit tests start only stubs.
+      if [[ ${session[$job]} = "$id" && ${STAGE[$job]} != unit ]]; then echo "$seconds" >"$CI_STATE/$job.nodes/$pid"; fi
     done
   done < <(ps -ww -C java -o sid=,pid=,times=,args=)
 }

@@ -105,7 +105,7 @@ class CiScriptTest {
 
     @Test
     void tooManyNodeProcessesFailTheRun() throws IOException {
-        define("wasteful", "unit 1", """
+        define("wasteful", "system 1", """
                 mkdir bin; cp /bin/sh bin/java
                 for i in $(seq 100); do
                   "$PWD/bin/java" -c 'until [ -e done ]; do sleep 1; done' -jar holdfast.jar --server.port=0 &
@@ -114,7 +114,7 @@ class CiScriptTest {
                 touch done; wait
                 """);
 
-        var run = run(".ci/run unit");
+        var run = run(".ci/run system");
 
         assertThat(run.output()).contains("wasteful: passed", "FAILED: the limit is");
         assertThat(run.exitCode()).isOne();
