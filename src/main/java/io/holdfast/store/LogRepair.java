@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Repairs, each with a line in the node's log: it truncates a torn tail of the open segment that was never
  * acknowledged; it renames a damaged snapshot that the log can replace; it completes an interrupted truncation or
- * purge; it deletes segments that two snapshots cover. Any other damage is an {@link UnsafeStorageException}, and then
- * nothing has been changed.
+ * purge; it deletes segments that two snapshots cover, and a log that ends before its snapshot. Any other damage is an
+ * {@link UnsafeStorageException}, and then nothing has been changed.
  */
 public final class LogRepair {
 
@@ -92,7 +92,11 @@ public final class LogRepair {
         checkStart(segments);
         checkEnd();
         checkMetadata();
-        shorten(segments);
+        if (lastIndex != NONE && lastIndex < snapshotIndex && segments.getLast().isOpen()) {
+            discard(segments);
+        } else {
+            shorten(segments);
+        }
         for (var repair : repairs) {
             repair.apply();
         }
@@ -155,6 +159,16 @@ public final class LogRepair {
                 firstIndex = end + 1;
             }
         }
+    }
+
+    /** Removes a log that ends before its snapshot. Ratis would keep the open segment, and then fail to append. */
+    private void discard(List<Segment> segments) {
+        segments.forEach(segment -> repairs.add(() -> Files.delete(segment.file())));
+        repairs.add(() -> {
+            LOG.warn("log that its snapshot covers removed: directory={} lastIndex={}", current, lastIndex);
+            lastIndex = NONE;
+        });
+        firstIndex = NONE;
     }
 
     private void examine(Segment segment, boolean last) throws IOException {

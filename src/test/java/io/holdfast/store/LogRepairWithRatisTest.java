@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -124,6 +125,20 @@ class LogRepairWithRatisTest {
         assertThat(diagnosis.lastIndex()).isBetween(first, last - 1);
         assertThat(countAfterStart()).isLessThan(COMMANDS);
         assertThat(examine(diagnosis.lastIndex()).lastIndex()).isGreaterThan(diagnosis.lastIndex());
+    }
+
+    @Test
+    @Timeout(60)
+    void ratisContinuesAfterDamageThatTheSnapshotCovers() throws Exception {
+        run(COMMANDS, true);
+        long covered = examine(DurableIndex.NONE).snapshotIndex();
+        var open = newest("log_inprogress_*");
+        GroupFiles.flipBit(open, Files.size(open) / 2);
+
+        assertThat(examine(covered)).isEqualTo(new Diagnosis(-1, -1, covered, true, false));
+
+        run(1, false);
+        assertThat(countAfterStart()).isEqualTo(COMMANDS + 1);
     }
 
     @Test
