@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.embedded.EmbeddedNode;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +82,7 @@ class EmbeddedNodeIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void endedNodeLeavesNoThreadDescriptorOrState() {
+    void endedNodeLeavesNoThreadDescriptorOrState() throws IOException {
         // The first run initializes what the JVM keeps.
         useAndEnd(cluster::stop);
         long nodes = reachableNodes();
@@ -89,11 +91,15 @@ class EmbeddedNodeIT {
 
         useAndEnd(cluster::kill);
         useAndEnd(cluster::stop);
+        try (var _ = new ServerSocket(cluster.peerPort("n1"), 1, InetAddress.getLoopbackAddress())) {
+            cluster.start("n1");
+            assertThat(cluster.awaitExit("n1", TIMEOUT))
+                    .as("a peer port in use")
+                    .isNotZero();
+        }
         Node.delete(NodeLogFiles.raftDirectory(cluster, "n1"));
         cluster.start("n1");
-        assertThat(cluster.awaitExit("n1", Duration.ofMinutes(2)))
-                .as("a refused start")
-                .isEqualTo(74);
+        assertThat(cluster.awaitExit("n1", TIMEOUT)).as("a refused start").isEqualTo(74);
 
         Await.until(TIMEOUT, "the threads to end", () -> threadsBesides(threads), List::isEmpty);
         Await.until(

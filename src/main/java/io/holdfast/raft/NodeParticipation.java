@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeParticipation {
 
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LINGER = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 

@@ -68,8 +68,10 @@ final class RatisServerStarter {
                 groups.roundTrips(),
                 service,
                 List.of(interceptor, new DurableReplyInterceptor(groups)));
+        RatisServer created = null;
         try {
             var starting = RatisServer.of(peer, groups::machine, settings, endpoint.parameters(), interceptor);
+            created = starting;
             var opening = prepared.stream()
                     .filter(Prepared::isOnDisk)
                     .map(Prepared::group)
@@ -83,6 +85,10 @@ final class RatisServerStarter {
             return starting;
         } catch (RuntimeException e) {
             var failure = sharedStorage.failure();
+            if (created != null) {
+                // The groups open before the port, and their threads would keep the process alive.
+                created.close(NodeParticipation.CLOSE_TIMEOUT);
+            }
             throw failure == null ? e : new StorageRefusedException(String.valueOf(failure.getMessage()), e);
         }
     }

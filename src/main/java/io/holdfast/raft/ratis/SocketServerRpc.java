@@ -4,6 +4,7 @@ import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.transport.PeerPort;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
@@ -52,14 +53,19 @@ final class SocketServerRpc implements RaftServerRpc {
     }
 
     @Override
-    public void start() throws IOException {
+    public void start() {
         var methods = new ConsensusMethods(server, tieBreak);
         var consensus = ServerInterceptors.intercept(methods, endpoint.interceptors());
         var votes = ServerInterceptors.intercept(VoteStream.service(methods::requestVotes), endpoint.interceptors());
-        port = PeerPort.open(
-                endpoint.address(),
-                List.of(consensus, votes, endpoint.service().definition()),
-                endpoint.tls().certificates());
+        try {
+            port = PeerPort.open(
+                    endpoint.address(),
+                    List.of(consensus, votes, endpoint.service().definition()),
+                    endpoint.tls().certificates());
+        } catch (IOException e) {
+            // After an IOException, Ratis treats its server as never started, and closing it leaves the groups open.
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
         voteStreams.start();
     }
 
