@@ -17,9 +17,11 @@ import io.holdfast.group.MemberGroupResult.Joined;
 import io.holdfast.group.MemberGroupResult.Reason;
 import io.holdfast.group.MemberGroupResult.Refused;
 import io.holdfast.group.MemberGroupResult.Updated;
+import io.holdfast.testing.Concurrent;
 import org.junit.jupiter.api.Test;
 
 /** Tests every limit at its boundary: the last value that is allowed, and the first that is not. */
+@Concurrent
 class MemberGroupLimitsTest {
 
     private static final MemberGroupName WORKERS = new MemberGroupName("workers");

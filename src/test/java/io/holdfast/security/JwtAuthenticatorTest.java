@@ -12,6 +12,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.holdfast.core.Access;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.AccessRule;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.web.Caller;
 import io.holdfast.web.ProblemException;
 import java.security.KeyPair;
@@ -29,6 +30,7 @@ import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
 /** Authentication by JWT, with real signatures. */
+@Concurrent
 class JwtAuthenticatorTest {
 
     private static final KeyPair ISSUER = keys();

@@ -1,10 +1,12 @@
 package io.holdfast.security;
 
+import io.holdfast.testing.Concurrent;
 import io.holdfast.web.EdgeApplication;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.micrometer.metrics.test.autoconfigure.AutoConfigureMetrics;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -24,6 +26,8 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
             "holdfast.security.semaphores-max=10",
             "holdfast.audit.file-max=200KB"
         })
+@Concurrent
+@ResourceLock("secured node")
 @AutoConfigureMetrics
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -6,6 +6,7 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.shard.QueuePrimitive;
 import io.holdfast.session.IdempotencyTable.Answered;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Replicas;
 import io.holdfast.testing.Seeds;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the queue with a plain map of the same results. */
 @Randomized
+@Concurrent
 class AnswerQueueTest {
 
     private final AnswerQueue queue = new AnswerQueue(Replicas.codec(List.of(QueuePrimitive.QUEUES)));

@@ -3,6 +3,7 @@ package io.holdfast.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.SettingErrors;
+import io.holdfast.testing.Concurrent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mock.env.MockEnvironment;
 
+@Concurrent
 class PropertyCheckTest {
 
     private static final KnownProperties KNOWN = KnownProperties.load();

@@ -2,6 +2,7 @@ package io.holdfast.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.testing.Concurrent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -9,6 +10,7 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfigurat
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
+@Concurrent
 class RedisUrlCheckTest {
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Primitive;
 import io.holdfast.replica.LogEntry;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.wire.WireTypes.Frozen;
 import io.holdfast.wire.WireTypes.OneCommand;
 import io.holdfast.wire.WireTypes.OneResult;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * text and as bytes. Run with {@code -Dholdfast.update=true} to add missing files; existing files are never
  * overwritten.
  */
+@Concurrent
 class GoldenBytesTest {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden");

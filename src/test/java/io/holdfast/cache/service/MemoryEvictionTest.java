@@ -26,6 +26,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.Stamp;
+import io.holdfast.testing.Concurrent;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.function.Function;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Concurrent
 class MemoryEvictionTest {
 
     private static final long MEMORY = 4_000_000;

@@ -11,6 +11,7 @@ import io.holdfast.cluster.NodeMessenger;
 import io.holdfast.core.Event;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests a node without a replica against the {@link FeedSource} of a leader. */
 @Timeout(60)
 @Randomized
+@Concurrent
 class DataGroupFeedsTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Ports;
 import io.holdfast.web.Api;
 import io.holdfast.web.FakeLeader;
@@ -40,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Routes mutations to the leader or handles them locally. The other node is a small fake server; the controllers are a filter
  * chain that answers 200 "here".
  */
+@Concurrent
 class LeaderRoutingTest {
 
     private static final String PATH = "/api/v1/locks/demo/acquire";
