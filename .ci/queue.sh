@@ -83,6 +83,8 @@ finish_job() { # job
   if [ "$code" -eq 0 ]; then
     state[$1]=passed
     echo "[$(minutes "$SECONDS")] $1: passed in $elapsed s, with $cpu s of CPU time"
+    # Tests that skipped themselves, each after its reason.
+    grep -E '^org.opentest4j.TestAborted|^\[[0-9]+ s] ABORTED' "$CI_STATE/$1.log" | cut -c 1-300 || true
   else
     state[$1]=failed
     failed+=("$1")

@@ -56,7 +56,9 @@ class DiskFullIT {
         cluster.wipe("n3");
         var data = cluster.dataDirectory("n3");
         Files.createDirectories(data);
-        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + SMALL, "tmpfs", data.toString()), "cannot mount here");
+        boolean isMounted = run("mount", "-t", "tmpfs", "-o", "size=" + SMALL, "tmpfs", data.toString());
+        assumeTrue(isMounted || "required".equals(System.getProperty("holdfast.powercuts")), "cannot mount here");
+        assertThat(isMounted).as("the small disk is mounted").isTrue();
         disk = data;
         cluster.start("n3");
         cluster.awaitReady("n3");

@@ -1,7 +1,6 @@
 package io.holdfast.process;
 
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Takes a workload through the three phases of a fault: before it, during it and after recovery.
@@ -21,7 +20,7 @@ record FaultCycle(Fault fault, Runnable awaitOthers) {
         phases.await(each, cluster.names(), limit);
         throttle.during(awaitOthers);
         var node = fault.inject().get();
-        phases.await(duringFault, List.of(), limit);
+        phases.awaitService(duringFault, limit);
         throttle.during(awaitOthers);
         fault.heal().accept(node);
         throttle.during(cluster::awaitReady);

@@ -78,6 +78,7 @@ class FaultsIT {
     }
 
     @Test
+    @Tag(Lane.SIGNALS)
     void queuesAndCachesHoldWhenAllNodesAreKilled() {
         SharedFault.inject(Fault.blackout(cluster), List.of(new QueueWorkload(cluster), new CacheWorkload(cluster)));
     }

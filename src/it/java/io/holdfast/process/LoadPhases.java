@@ -30,6 +30,15 @@ final class LoadPhases {
 
     /** Begins a phase, and waits for this many operations and for successful requests through each of these nodes. */
     void await(int operations, List<String> nodes, Duration limit) {
+        await(operations, nodes, 0, limit);
+    }
+
+    /** Begins a phase, and waits for this many operations and for successful requests through any nodes. */
+    void awaitService(int operations, Duration limit) {
+        await(operations, List.of(), SUCCESSES_MIN, limit);
+    }
+
+    private void await(int operations, List<String> nodes, int totalSuccesses, Duration limit) {
         if (operations < 1) {
             throw new IllegalArgumentException("a phase must have at least one operation");
         }
@@ -40,7 +49,7 @@ final class LoadPhases {
         try {
             Await.until(limit, goal, phase::toString, _ -> {
                 checkClients.run();
-                return phase.hasReached(operations, successes);
+                return phase.hasReached(operations, successes) && phase.totalSuccesses() >= totalSuccesses;
             });
         } finally {
             current = new Phase(List.of());
@@ -86,6 +95,10 @@ final class LoadPhases {
                 default -> {}
             }
             return answer;
+        }
+
+        private int totalSuccesses() {
+            return successes.values().stream().mapToInt(Integer::intValue).sum();
         }
 
         private boolean hasReached(int operationsMin, int successesMin) {

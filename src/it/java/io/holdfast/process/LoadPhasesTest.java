@@ -48,6 +48,7 @@ class LoadPhasesTest {
         client = () -> send(node -> reply(node, 409));
 
         assertIncomplete(List.of("n1"));
+        assertThatThrownBy(() -> phases.awaitService(1, Duration.ZERO)).hasMessageStartingWith("waited");
     }
 
     @Test
