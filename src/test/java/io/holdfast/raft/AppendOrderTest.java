@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.raft.config.ConsensusProperties;
 import io.holdfast.raft.ratis.RatisSettings;
-import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -45,7 +45,7 @@ import org.springframework.util.unit.DataSize;
  * pending appends only by their first index, and so also acknowledged other appends that started at the same index.
  */
 @Slow
-@Concurrent
+@Isolated("blocks the common pool")
 class AppendOrderTest {
 
     private static final ByteString CLIENT = ClientId.randomId().toByteString();
@@ -136,7 +136,10 @@ class AppendOrderTest {
                     }
                 });
             }
-            assertThat(standing.await(10, TimeUnit.SECONDS)).isTrue();
+            if (!standing.await(10, TimeUnit.SECONDS)) {
+                end();
+                throw new AssertionError("another task occupies the common pool");
+            }
         }
 
         private void end() {
