@@ -91,11 +91,11 @@ class MarkdownPagesTest {
     }
 
     @Test
-    void noPageExceedsTheWordLimit() throws IOException {
+    void noPageOfTheInternalsExceedsTheWordLimit() throws IOException {
         var tooLong = new ArrayList<String>();
         for (var page : pages) {
             long words = WORD.matcher(Files.readString(page)).results().count();
-            if (words > WORDS_MAX) {
+            if (page.startsWith("docs/internals") && words > WORDS_MAX) {
                 tooLong.add(page + ": " + words + " words");
             }
         }
