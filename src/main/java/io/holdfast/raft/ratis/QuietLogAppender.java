@@ -1,5 +1,8 @@
 package io.holdfast.raft.ratis;
 
+import java.time.Duration;
+import io.holdfast.raft.log.ReplicaTrust;
+import io.holdfast.cluster.TrustLevel;
 import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerTls;
@@ -37,12 +40,14 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private static final long HEARTBEAT_MILLIS_MAX = 250;
 
     private static final long CONTACT_MILLIS = 1_000;
+private static final Duration FIRST_COMMIT_WAIT = Duration.ofSeconds(5);
     private static final Logger LOGGER = LoggerFactory.getLogger(QuietLogAppender.class);
 
     private final PeerTls tls;
 
     private final @Nullable ReplicaStateMachine machine;
-    private final AppendPace pace = new AppendPace(System.nanoTime());
+    private final long createdNanos = System.nanoTime();
+private final AppendPace pace = new AppendPace(createdNanos);
     private final Semaphore wakeUps = new Semaphore(0);
 
     /** Guards the stream, the pace and the follower's next index. Ratis' server lock is never taken under it. */
@@ -353,8 +358,14 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     }
 
     private boolean maySendSnapshot() {
-        return machine == null || machine.trust().permits(Duty.SEND_SNAPSHOT);
-    }
+        return machine == null || machine.trust().permits(Duty.SEND_SNAPSHOT) || blocksComparison(machine.trust());
+}
+
+/** A restarted leader is compared after its first commit, which may be impossible without this follower. */
+private boolean blocksComparison(ReplicaTrust trust) {
+return trust.level() == TrustLevel.UNCOMPARED && getRaftLog().getLastCommittedIndex() <= trust.uncomparedIndex()
+ && System.nanoTime() - createdNanos >= FIRST_COMMIT_WAIT.toNanos();
+}
 
     private boolean isNewPeer() {
         return getLeaderState().isFollowerBootstrapping(getFollower());
