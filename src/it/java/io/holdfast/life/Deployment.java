@@ -50,8 +50,8 @@ final class Deployment implements AutoCloseable {
     /** Each vote needs a TLS handshake, which can take seconds on a machine that is too busy for bounds on speed. */
     private static final int ELECTION_MILLIS = Boolean.getBoolean("holdfast.speed") ? 1_500 : 4_000;
 
-    /** The exit codes after which a node needs only a restart: a long pause, an outdated disk and a rebuild. */
-    private static final Set<Integer> RESTART_CODES = Set.of(70, 74, 75);
+    /** The exit codes after which a node needs only a restart: an outdated disk and a rebuild. */
+    private static final Set<Integer> RESTART_CODES = Set.of(74, 75);
 
     final ProcessCluster processes;
 

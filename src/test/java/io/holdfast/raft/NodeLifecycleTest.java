@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeLifecycleTest {
 
-    /** Ratis closes a log after a failed write or a pause of a minute, and the checks that read it then fail. */
+    /** Ratis closes a log after a failed write, and the checks that read it then fail. */
     @Test
     void nodeExitsAlthoughItsOtherChecksFail() {
         var node = mock(RaftNode.class);
