@@ -59,6 +59,9 @@ public final class UpgradeAgreement implements FeatureLevel {
     /** Whether this node knows all nodes of its cluster. */
     private volatile boolean complete;
 
+/** Whether all nodes have answered or are down, or another node's result was adopted instead. */
+private volatile boolean hasPolled;
+
     public UpgradeAgreement(
             PeerDirectory peerDirectory, PeerClients peerClients, Path dataDir, Predicate<String> isEdge) {
         this.isEdge = isEdge;
@@ -90,7 +93,10 @@ public final class UpgradeAgreement implements FeatureLevel {
         return recorded > agreed;
     }
 
-    /** The agreed level as this node reports it to others; {@link #UNDECIDED} until it is confirmed. */
+    @Override
+public boolean isPending() { return agreed < FeatureBound.CURRENT && (isUndecided() || !hasPolled); }
+
+/** The agreed level as this node reports it to others; {@link #UNDECIDED} until it is confirmed. */
     public int reported() {
         return agreed < FeatureBound.CURRENT && (isUndecided() || !complete) ? UNDECIDED : agreed;
     }
@@ -118,13 +124,15 @@ public final class UpgradeAgreement implements FeatureLevel {
                     .min()
                     .orElse(FeatureBound.CURRENT));
         }
-        if (agreed < FeatureBound.CURRENT) {
-            others.forEach(this::ask);
+        if (agreed > FeatureBound.FIRST || (isComplete && others.stream().allMatch(other -> heard.containsKey(other.node()) || isDown(other)))) {
+hasPolled = true;
+}
+if (agreed < FeatureBound.CURRENT) { others.forEach(this::ask);
         }
     }
 
     private int levelOf(ClusterNode other, PeerResponse.@Nullable Features answer) {
-        boolean isDown = unanswered.getOrDefault(other.node(), 0) >= UNANSWERED_MAX;
+        boolean isDown = isDown(other);
         if (isDown && isEdge.test(other.node())) {
             return FeatureBound.CURRENT;
         }
@@ -134,7 +142,9 @@ public final class UpgradeAgreement implements FeatureLevel {
         return isDown ? recorded : FeatureBound.FIRST;
     }
 
-    private void raiseTo(int level) {
+    private boolean isDown(ClusterNode other) { return unanswered.getOrDefault(other.node(), 0) >= UNANSWERED_MAX; }
+
+private void raiseTo(int level) {
         int readable = Math.min(level, FeatureBound.CURRENT);
         if (readable > agreed) {
             agreed = readable;

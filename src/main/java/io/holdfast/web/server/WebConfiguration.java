@@ -226,7 +226,7 @@ class WebConfiguration {
             @Override
             public void addInterceptors(InterceptorRegistry interceptors) {
                 for (var check :
-                        List.of(new QueryParameterCheck(), new HeaderCheck(runtime.clock()), new BodyCheck())) {
+                        List.of(new QueryParameterCheck(), new HeaderCheck(runtime.clock()), new BodyCheck(), new FeatureLevelCheck(featureLevel, () -> coordinationGroup.leader() != null))) {
                     interceptors.addInterceptor(check).order(Ordered.LOWEST_PRECEDENCE);
                 }
             }
