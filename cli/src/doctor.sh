@@ -42,6 +42,8 @@ check_node() { # display name, URL, remedy for a wrong URL, "true" if clients ne
     check_ok "$1 is reached, and its clock agrees with the one here"
   fi
   check_certificate "$1" "$output"
+  [ "$(HOLDFAST_KEY='' http -s -m 5 --connect-timeout 2 -o /dev/null -w '%{http_code}' "${2%/}/readyz")" != 503 ] ||
+    check_failed "$1 is not ready: unless it has just started, check its log and its contact with the other nodes"
 }
 
 # Reports the certificate's expiry date from curl's output; does nothing for plain http.

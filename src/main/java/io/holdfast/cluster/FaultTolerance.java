@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How many further failures leave every group with a majority, in the worst case. It is computed from the groups'
- * actual members; those that have failed, or whose replica is contradicted, count as lost.
+ * actual members; those that have failed, that no leader reaches, or whose replica is contradicted, count as lost.
  *
  * @param limitedBy the group that tolerates the least
  * @param reason why that group tolerates no more
@@ -45,7 +45,13 @@ public record FaultTolerance(
                             .formatted(group, report.node(), report.verdictIn(group)));
                 }
             }
-            groups.add(new Quorum(group, members, lost, view.layout()));
+            for (var node : nodes(view, status -> status.leaderless().contains(group))) {
+if (members.contains(node) && !lost.contains(node)) {
+lost.add(node);
+warnings.add("no leader of %s reaches %s, so it does not count; check the log and the peer address of that node".formatted(group, node));
+}
+}
+groups.add(new Quorum(group, members, lost, view.layout()));
         });
         warnings.addAll(warnings(groups, view.layout()));
         misplacedVote(groups.getFirst(), view).ifPresent(warnings::add);

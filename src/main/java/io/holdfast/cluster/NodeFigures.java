@@ -32,15 +32,13 @@ public record NodeFigures(
      */
     public record Settings(boolean authenticationRequired, List<String> errors) {
 
-        /** Returns these settings with one more error, if there is one. */
-        public Settings with(@Nullable String error) {
-            return new Settings(
-                    authenticationRequired,
-                    Stream.concat(errors.stream(), Stream.ofNullable(error)).toList());
-        }
-    }
+        /** Returns these settings with further errors. */
+public Settings with(Stream<String> more) {
+return new Settings(authenticationRequired, Stream.concat(errors.stream(), more).toList());
+}
+}
 
-    public static final long UNKNOWN = -1;
+public static final long UNKNOWN = -1;
 
     public NodeFigures {
         groups = List.copyOf(groups);

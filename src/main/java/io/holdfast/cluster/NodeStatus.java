@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import java.util.List;
 /**
  * The state of a node of the cluster as this node sees it.
  *
@@ -7,6 +8,13 @@ package io.holdfast.cluster;
  * @param matchIndex the last entry of the coordination group's log that it has; -1 if unknown, as only the leader knows
  *     it of other nodes
  * @param lastContactMillis time since it last answered this node; -1 if it never has
+ * @param leaderless the groups in which no leader reaches it
  */
 public record NodeStatus(
-        ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis) {}
+        ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis, List<String> leaderless) {
+
+/** A node that has reported no lost contact with a leader. */
+public NodeStatus(ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis) {
+this(member, standing, state, matchIndex, lastContactMillis, List.of());
+}
+}

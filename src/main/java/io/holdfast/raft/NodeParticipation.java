@@ -82,7 +82,7 @@ final class NodeParticipation {
     List<Prepared> recover() {
         var known = identity;
         RoleCheck.requireJoinAddresses(setup);
-        clusterMembership.founderGuard().checkAtStart();
+        clusterMembership.conflicts().requireNoRefusal();
         if (known.removed() || known.clusterId().isEmpty()) {
             return List.of();
         }
@@ -91,6 +91,9 @@ final class NodeParticipation {
             throw new ConfigurationRefusedException(reason);
         }
         var prepared = groups.prepare(known);
+clusterMembership.conflicts().restoredFrom(restore.origin(known));
+clusterMembership.greetings().recover(prepared);
+clusterMembership.greetings().checkAtStart(prepared.getFirst().members());
         if (wasQuarantined(prepared)) {
             identity = data.identity(known.node(), null);
             return recover();
@@ -127,8 +130,12 @@ final class NodeParticipation {
             threads.execute(this::join);
             return;
         }
-        LOG.info(
-                "recovered node={} peer={} cluster={} groups={} data={}",
+        var voters = prepared.getFirst().members();
+if (voters.size() == 1) {
+// Two sole voters that start together find each other only now that their ports are open.
+clusterMembership.greetings().checkAtStart(voters);
+}
+LOG.info( "recovered node={} peer={} cluster={} groups={} data={}",
                 known.node(),
                 known.peer(),
                 known.clusterId(),
@@ -162,7 +169,8 @@ final class NodeParticipation {
         if (refusal != null) {
             return;
         }
-        settle(founder);
+        clusterMembership.conflicts().restoredFrom(restore.origin(founder));
+settle(founder);
         LOG.info(
                 "founding node={} cluster={} founders={} data-groups={}",
                 founder.node(),
@@ -270,7 +278,7 @@ final class NodeParticipation {
 
     @Nullable
     String refusal() {
-        return refusal != null ? refusal : clusterMembership.founderGuard().refusal();
+        return refusal != null ? refusal : clusterMembership.conflicts().refusal();
     }
 
     boolean isSpare() {

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
@@ -53,7 +54,7 @@ final class PeerRequestDispatcher {
             BooleanSupplier leaving,
             NodeRegistry nodeRegistry,
             Registrar registrar,
-            FounderGuard founderGuard,
+            FounderGuard founderGuard, GreetingExchange greetings,
             Supplier<List<PeerResponse.Led>> led,
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
@@ -89,7 +90,8 @@ final class PeerRequestDispatcher {
         return switch (peerRequest) {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.ClusterNotice notice -> self.founderGuard().receive(notice);
-            case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
+            case PeerRequest.Greet greet -> self.greetings().answer(greet.own());
+case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
             case PeerRequest.AskLogEnd asked -> PeerLogs.answer(groups.apply(asked.group()));
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import java.util.stream.Stream;
 import io.holdfast.cluster.CarrierWatchdog;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
@@ -152,10 +153,10 @@ class RaftBeans {
 
     @Bean
     NodeSurvey nodeSurvey(RaftNode raftNode, FeatureLevel level, NodeFigures.Settings settings) {
-        var founderGuard = raftNode.clusterMembership().founderGuard();
+        var membership = raftNode.clusterMembership();
         raftNode.figures()
                 .settings(() ->
-                        level.agreed() >= FeatureBound.REVISED_RULES ? settings.with(founderGuard.exposure()) : null);
+                        level.agreed() >= FeatureBound.REVISED_RULES ? settings.with(Stream.concat(Stream.ofNullable(membership.founderGuard().exposure()), membership.conflicts().errors().stream())) : null);
         return raftNode.survey();
     }
 

@@ -89,7 +89,7 @@ final class RaftNode {
         var budget = LogBudget.of(setup.tuning(), volumeBytes, 1 + dataGroups);
         this.disk = new DiskLimit(root, setup.tuning(), budget, sharedStorage, this::memory);
         this.peerClients =
-                new PeerClients(messages, setup.tls(), () -> identity().clusterMark());
+                new PeerClients(messages, setup.tls(), () -> identity().clusterMark(), setup.members()::addressOf);
         this.clusterBootstrap = new ClusterBootstrap(setup, peerClients);
         this.clusterMembership = new ClusterMembership(
                 setup,
@@ -124,6 +124,7 @@ final class RaftNode {
                 clusterMembership.nodeRegistry(),
                 clusterMembership.registrar(),
                 clusterMembership.founderGuard(),
+clusterMembership.greetings(),
                 clusterMembership::led,
                 memory::own,
                 clusterMembership.features()::reported,

@@ -64,7 +64,7 @@ final class RatisServerStarter {
         var interceptor = new ConsensusRequestInterceptor(peer, groups::isHeldBack);
         var endpoint = new SocketTransport.Endpoint(
                 address(),
-                setup.tls(),
+                setup.tls(), setup.members()::addressOf,
                 groups.roundTrips(),
                 service,
                 List.of(interceptor, new DurableReplyInterceptor(groups)));

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import org.apache.ratis.protocol.RaftPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.PeerState;
@@ -51,7 +52,7 @@ class ForeignClusterTest {
 
     private final Codec codec = new Codec(List.of(CounterPrimitive.COUNTERS));
     private final PeerMessages messages = new PeerMessages(codec);
-    private final PeerClients peerClients = new PeerClients(messages, PeerTls.NONE, () -> OURS);
+    private final PeerClients peerClients = new PeerClients(messages, PeerTls.NONE, () -> OURS, RaftPeer::getAddress);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile long cluster = OURS;
@@ -124,9 +125,16 @@ class ForeignClusterTest {
 
         assertThat(ask(new PeerRequest.Ping())).isInstanceOf(PeerResponse.Declined.class);
         assertThat(ask(introduce)).isInstanceOf(PeerResponse.Introduction.class);
-        cluster = 0;
-        assertThat(ask(new PeerRequest.Ping())).isInstanceOf(PeerResponse.Pong.class);
-    }
+        }
+
+/** It would keep the positions, and later hold them against the nodes of its own cluster that have these names. */
+@Test
+void aNodeWithoutAClusterAcceptsNoReports() {
+cluster = 0;
+
+assertThat(ask(new PeerRequest.ReportPositions("n2", List.of()))).isInstanceOf(PeerResponse.Declined.class);
+assertThat(ask(new PeerRequest.Introduce("test", "n1", ""))).isInstanceOf(PeerResponse.Introduction.class);
+}
 
     @Test
     void theAddressIsResolvedAgainIfAnotherNodeAnswers() {

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import org.apache.ratis.protocol.RaftPeer;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -108,7 +109,7 @@ class PeerTlsTest {
     }
 
     private static java.util.concurrent.CompletableFuture<PeerResponse> ask(LocalCluster cluster, PeerTls by) {
-        var peerClients = new PeerClients(new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS))), by, () -> 0);
+        var peerClients = new PeerClients(new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS))), by, () -> 0, RaftPeer::getAddress);
         var address = cluster.raftNode("n1").self().address();
         return peerClients
                 .ask(address, new PeerRequest.TermOf("coordination"), TIMEOUT.toMillis())

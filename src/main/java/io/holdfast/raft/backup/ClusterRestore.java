@@ -1,5 +1,7 @@
 package io.holdfast.raft.backup;
 
+import io.holdfast.store.AtomicFile;
+import java.nio.charset.StandardCharsets;
 import io.holdfast.backup.ArchiveReader;
 import io.holdfast.backup.ArchiveReader.Archive;
 import io.holdfast.backup.DamagedArchiveException;
@@ -147,7 +149,16 @@ public final class ClusterRestore {
                         + " to a backup that this user can read, or remove it if the cluster was restored before";
     }
 
-    /** Whether this founder restores an archive. */
+    /** The id of the cluster whose backup this node has restored; empty if there is none, or it was not recorded. */
+public String origin(Identity self) {
+try {
+return RestoreMark.isRestored(self.founders().values()) && Files.exists(data.originFile()) ? Files.readString(data.originFile()) : "";
+} catch (IOException e) {
+throw new StorageRefusedException(data.originFile() + " cannot be read (" + e + "); delete it", e);
+}
+}
+
+/** Whether this founder restores an archive. */
     public boolean isFor(Identity founder) {
         return file != null && RestoreMark.of(founder.birth()) != null;
     }
@@ -184,8 +195,9 @@ public final class ClusterRestore {
                 var position = install(founder, group, staged.resolve(group), times, peers);
                 LOG.info("restored group={} index={} sequence={}", group, position.index(), position.sequence());
             }
-            SnapshotCopy.deleteAll(staged);
-            return null;
+            var origin = archive.description().clusterId().getBytes(StandardCharsets.UTF_8);
+AtomicFile.write(data.originFile(), out -> out.write(origin));
+SnapshotCopy.deleteAll(staged); return null;
         } catch (IOException | RuntimeException e) {
             LOG.debug("the archive could not be restored", e);
             return file + " could not be restored (" + e + "); fix the cause and restart this node";

@@ -1,11 +1,12 @@
 package io.holdfast.raft.group;
 
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,12 @@ final class GroupLinks {
     private GroupLinks() {}
 
     /** The addresses of the other members. */
-    static List<String> others(RaftServer.@Nullable Division here) {
+    static List<String> others(RaftServer.@Nullable Division here, PeerClients peerClients) {
         return here == null
                 ? List.of()
                 : here.getRaftConf().getCurrentPeers().stream()
                         .filter(peer -> !peer.getId().equals(here.getId()))
-                        .map(RaftPeer::getAddress)
+                        .map(peerClients::addressOf)
                         .toList();
     }
 
@@ -34,7 +35,7 @@ final class GroupLinks {
      * The time between the starts of overlapping entries or read rounds; zero if they should not overlap, because
      * this node reaches its leader and a majority without a long link.
      */
-    static Duration pipelineInterval(RaftServer.@Nullable Division here, RoundTrips roundTrips) {
+    static Duration pipelineInterval(RaftServer.@Nullable Division here, RoundTrips roundTrips, PeerDirectory peerDirectory) {
         if (here == null || !roundTrips.hasLongLinks()) {
             return Duration.ZERO;
         }
@@ -46,12 +47,13 @@ final class GroupLinks {
                 .toList();
         var responding = new ArrayList<String>();
         for (var member : members) {
-            if (member.getId().equals(leader) && roundTrips.isLong(member.getAddress())) {
-                return roundTrips.to(member.getAddress()).dividedBy(STARTS_PER_ROUND_TRIP);
+var address = peerDirectory.addressOf(member);
+            if (member.getId().equals(leader) && roundTrips.isLong(address)) {
+                return roundTrips.to(address).dividedBy(STARTS_PER_ROUND_TRIP);
             }
             if (!member.getId().equals(here.getId())
                     && !silent.contains(member.getId().toString())) {
-                responding.add(member.getAddress());
+                responding.add(address);
             }
         }
         return roundTrips.toMajority(responding, members.size()).dividedBy(STARTS_PER_ROUND_TRIP);

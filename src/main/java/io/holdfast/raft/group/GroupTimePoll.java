@@ -78,7 +78,7 @@ public final class GroupTimePoll {
     }
 
     private long poll(OutageClock clock) {
-        var answers = GroupLinks.others(group.division()).stream()
+        var answers = GroupLinks.others(group.division(), peerClients).stream()
                 .map(address -> ask(address, clock))
                 .toList();
         var measured = new CompletableFuture<Reading>();

@@ -101,7 +101,7 @@ public final class LeaderLossDetector {
         var asked = voters.stream()
                 .filter(voter -> !voter.getId().equals(here.getId())
                         && !voter.getId().toString().equals(leader.peer()))
-                .map(voter -> peerClients.ask(voter.getAddress(), request, timeoutMillis))
+                .map(voter -> peerClients.ask(peerClients.addressOf(voter), request, timeoutMillis))
                 .toList();
         return asked.stream()
                 .map(LeaderLossDetector::lossOf)

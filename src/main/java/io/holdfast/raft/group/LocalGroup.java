@@ -189,7 +189,7 @@ public final class LocalGroup implements AutoCloseable {
         leaderTasks.tick();
         timePoll.tick();
         proposalBatcher.tick();
-        var interval = GroupLinks.pipelineInterval(division(), roundTrips);
+        var interval = GroupLinks.pipelineInterval(division(), roundTrips, peerDirectory);
         proposalBatcher.pipeline(interval);
         readIndex.pipeline(interval);
 

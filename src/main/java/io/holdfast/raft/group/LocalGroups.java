@@ -88,7 +88,7 @@ public final class LocalGroups implements DurableReplyInterceptor.Disk, AutoClos
 
     private List<String> memberAddresses() {
         return all.stream()
-                .flatMap(group -> GroupLinks.others(group.division()).stream())
+                .flatMap(group -> GroupLinks.others(group.division(), groupDependencies.peerClients()).stream())
                 .distinct()
                 .toList();
     }

@@ -170,11 +170,11 @@ public final class ReadIndex implements AutoCloseable {
         BooleanSupplier isReplaced =
                 () -> info.getCurrentTerm() != term || !peer.getId().equals(info.getLeaderId());
         // The term is read after all reads of this round have begun; see confirmedBy.
-        var asker = peerClients.roundTrips().isLong(peer.getAddress()) ? ownTerm.get() : null;
+        var asker = peerClients.roundTrips().isLong(peerClients.addressOf(peer)) ? ownTerm.get() : null;
         PeerRequest request = asker == null
                 ? new PeerRequest.ConfirmIndex(groupName)
                 : new PeerRequest.ConfirmIndexWithTerm(groupName, asker);
-        var answer = await(peerClients.ask(peer.getAddress(), request, timeoutMillis, isReplaced));
+        var answer = await(peerClients.ask(peerClients.addressOf(peer), request, timeoutMillis, isReplaced));
         return switch (answer) {
             case PeerResponse.Confirmed confirmed -> confirmed.index();
             case PeerResponse.Declined declined -> throw new NoLeaderException(declined.reason());
@@ -227,7 +227,7 @@ public final class ReadIndex implements AutoCloseable {
     }
 
     private CompletableFuture<PeerResponse> askTerm(RaftPeer peer) {
-        return peerClients.ask(peer.getAddress(), new PeerRequest.TermOf(groupName), timeoutMillis);
+        return peerClients.ask(peerClients.addressOf(peer), new PeerRequest.TermOf(groupName), timeoutMillis);
     }
 
     private static List<String> idsOf(@Nullable Collection<RaftPeer> peers) {

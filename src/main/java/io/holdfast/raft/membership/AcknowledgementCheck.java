@@ -85,14 +85,14 @@ final class AcknowledgementCheck {
                 atStart.put(prepared.group().name(), prepared);
             }
             for (var member : prepared.members()) {
-                var configured = peerDirectory.nodeOfPeer(member.getId());
+                
                 members.put(
                         PeerDirectory.nodeOf(member.getId().toString()),
-                        configured == null ? member.getAddress() : configured.address());
+                        peerDirectory.addressOf(member));
             }
         }
         members.remove(self.node());
-        members.values().forEach(peerDirectory::hint);
+        
     }
 
     /**

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterMembership {
 
     private static final String REMOVED =
-            "was removed from the cluster; to rejoin it, stop it, delete its data" + " directory and start it";
+            "was removed from the cluster; to rejoin it, stop it, delete its data directory and start it while the other nodes are running";
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
 
     private final MembershipMaintenance.Node node;
@@ -62,6 +62,8 @@ public final class ClusterMembership {
     private final MetadataCopy metadataCopy;
     private final NodeReplacement nodeReplacement;
     private final FounderGuard founderGuard;
+    private final ClusterConflicts conflicts;
+    private final GreetingExchange greetings;
     private final int voters;
 
     /**
@@ -104,7 +106,9 @@ public final class ClusterMembership {
         this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
         this.nodeReplacement = new NodeReplacement(setup, nodeRegistry, failureDetector, leaderHints);
-        this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity());
+        this.conflicts = new ClusterConflicts(setup, node.identity());
+        this.greetings = new GreetingExchange(setup, peerClients, node.identity(), conflicts);
+        this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity(), conflicts);
         var registryReader = new RegistryReader(metadataCopy, groups);
         this.nodeRemoval = new NodeRemoval(
                 peerDirectory, nodeRegistry, registryReader, leaderBalancer, leaderHints, failureDetector);
@@ -115,7 +119,7 @@ public final class ClusterMembership {
                 failureDetector,
                 leaderHints,
                 new ReplicaAssigner.Numbers(voters, dataGroups, dataReplicas));
-        this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, voters);
+        this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, greetings, voters);
         this.leaderLoadMonitor = new LeaderLoadMonitor(
                 peerDirectory.self().node(), nodeRegistry, leaderHints, this::isAlive, features, load);
         this.maintenance = new MembershipMaintenance(
@@ -166,7 +170,11 @@ public final class ClusterMembership {
         return founderGuard;
     }
 
-    public Registrar registrar() {
+    public ClusterConflicts conflicts() { return conflicts; }
+
+public GreetingExchange greetings() { return greetings; }
+
+public Registrar registrar() {
         return registrar;
     }
 
@@ -271,6 +279,8 @@ public final class ClusterMembership {
     public void maintain(long nowMillis) {
         var all = groups.get();
         if (!all.isEmpty()) {
+            // Before the pings: a node of another cluster declines them, which closes the connection.
+            greetings.tick(all, !peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive));
             founderGuard.tick(all.getFirst());
             nodeRemoval.tick(all);
             replicaMigration.tick(all);

@@ -1,7 +1,6 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.raft.config.ClusterProperties;
-import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.NodeSetup;
@@ -10,15 +9,7 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.RestoreMark;
-import io.holdfast.store.AtomicFile;
 import io.holdfast.store.Identity;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,38 +31,19 @@ public final class FounderGuard {
     private final NodeRegistry nodeRegistry;
     private final Supplier<Identity> identity;
 
-    /** Holds the refusal, so that a restart does not serve the second cluster again. */
-    private final Path marker;
+    private final ClusterConflicts conflicts;
+private boolean hasWarned;
 
-    private volatile @Nullable String refusal;
-    private boolean hasWarned;
-
-    FounderGuard(NodeSetup setup, PeerClients peerClients, NodeRegistry nodeRegistry, Supplier<Identity> identity) {
+    FounderGuard(NodeSetup setup, PeerClients peerClients, NodeRegistry nodeRegistry, Supplier<Identity> identity, ClusterConflicts conflicts) {
         this.cluster = setup.cluster();
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
         this.nodeRegistry = nodeRegistry;
         this.identity = identity;
-        this.marker = Objects.requireNonNull(setup.node().dataDir()).resolve("second-cluster");
-    }
+        this.conflicts = conflicts;
+}
 
-    /** Throws if the data directory holds a second cluster. */
-    public void checkAtStart() {
-        try {
-            if (Files.exists(marker)) {
-                throw new ConfigurationRefusedException(Files.readString(marker));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + marker, e);
-        }
-    }
-
-    /** Why this node must stop; null unless it has founded a second cluster. */
-    public @Nullable String refusal() {
-        return refusal;
-    }
-
-    /** A warning if the configured members could form a second cluster while the other voters continue; else null. */
+/** A warning if the configured members could form a second cluster while the other voters continue; else null. */
     public @Nullable String exposure() {
         int founders = Math.max(1, cluster.members().size());
         if (peerDirectory.joins()
@@ -79,9 +51,7 @@ public final class FounderGuard {
                 || founders * 2 > nodeRegistry.currentVoters().size()) {
             return null;
         }
-        return "the cluster has outgrown holdfast.cluster.members, so this node could found a second cluster after a disk loss; set holdfast.cluster."
-                + (cluster.members().size() == 1 ? "join=" : "discover=")
-                + String.join(",", peerDirectory.contactAddresses());
+        return "the cluster has outgrown holdfast.cluster.members, so this node could found a second cluster after a disk loss; set " + conflicts.joinSetting(peerDirectory.contactAddresses());
     }
 
     /** Called about every second. */
@@ -95,21 +65,25 @@ public final class FounderGuard {
         if (self.founders().size() != 1 || self.removed() || !coordination.isMember()) {
             return;
         }
-        for (var other : peerDirectory.others()) {
-            if (self.founders().containsKey(other.node())) {
-                var notice = new PeerRequest.ClusterNotice(
-                        cluster.name(),
-                        self.clusterId(),
-                        other.node(),
-                        other.address(),
-                        peerDirectory.self().address(),
-                        coordination.leads());
-                var unused = peerClients.ask(other.address(), notice, TIMEOUT_MILLIS);
-            }
-        }
-    }
+        var founder = self.founders().keySet().iterator().next();
+var address = addressOf(founder);
+if (address != null && !founder.equals(self.node())) {
+var notice = new PeerRequest.ClusterNotice(cluster.name(), self.clusterId(), founder, address, peerDirectory.self().address(), coordination.leads());
+var unused = peerClients.ask(address, notice, TIMEOUT_MILLIS);
+}
+}
 
-    /** Handles a voter's notice. */
+/** A founder that was removed is notified too, because it rejoins with an empty disk. */
+private @Nullable String addressOf(String founder) {
+var member = peerDirectory.node(founder);
+if (member != null) {
+return member.address();
+}
+var removed = nodeRegistry.row(founder);
+return removed == null ? null : removed.place().address();
+}
+
+/** Handles a voter's notice. */
     public PeerResponse receive(PeerRequest.ClusterNotice notice) {
         var self = identity.get();
         if (!notice.cluster().equals(cluster.name())
@@ -122,21 +96,9 @@ public final class FounderGuard {
         if (self.clusterId().equals(notice.clusterId())
                 || (prevails && self.clusterId().isEmpty())) {
             peerDirectory.hint(notice.sender());
-        } else if (prevails && nodeRegistry.currentVoters().equals(List.of(self.node()))) {
-            refuse("this node has founded a second cluster, although it is a member of cluster " + notice.clusterId()
-                    + ". To rejoin that one, move the contents of " + marker.getParent()
-                    + " elsewhere and set holdfast.cluster.join=" + notice.sender()
-                    + ". To keep the new one, stop all nodes of the old one and delete " + marker);
-        }
-        return new PeerResponse.Noted();
-    }
-
-    private synchronized void refuse(String reason) {
-        try {
-            AtomicFile.write(marker, out -> out.write(reason.getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            LOG.warn("cannot write {}: {}", marker, e.toString());
-        }
-        refusal = reason;
-    }
+        } else if (prevails) {
+conflicts.yieldIfAlone(notice.clusterId(), notice.sender(), nodeRegistry.currentVoters());
+}
+return new PeerResponse.Noted();
+}
 }

@@ -23,13 +23,15 @@ final class NodeStatuses {
     private final PeerDirectory peerDirectory;
     private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
-    private final int voters;
+    private final GreetingExchange greetings;
+private final int voters;
 
-    NodeStatuses(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, FailureDetector failureDetector, int voters) {
+    NodeStatuses(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, FailureDetector failureDetector, GreetingExchange greetings, int voters) {
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
-        this.voters = voters;
+        this.greetings = greetings;
+this.voters = voters;
     }
 
     /**
@@ -51,7 +53,7 @@ final class NodeStatuses {
                     membershipState(clusterNode, contact != null, here != null || hasMetadata),
                     isSelf(clusterNode) ? PeerState.ALIVE : failureDetector.state(clusterNode.node()),
                     contact == null ? own : contact.matchIndex(),
-                    isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node())));
+                    isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node()), greetings.leaderless(clusterNode.node())));
         }
         return found;
     }

@@ -1,5 +1,7 @@
 package io.holdfast.raft.peer;
 
+import java.util.function.Function;
+import org.apache.ratis.protocol.RaftPeer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,7 @@ public final class PeerClients implements AutoCloseable {
     private final PeerMessages messages;
     private final PeerTls tls;
     private final LongSupplier cluster;
+private final Function<RaftPeer, String> addresses;
     private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
     private final Thread watch;
@@ -55,11 +58,15 @@ public final class PeerClients implements AutoCloseable {
     private volatile boolean resting;
 
     public PeerClients(PeerMessages messages) {
-        this(messages, PeerTls.NONE, () -> 0);
+        this(messages, PeerTls.NONE, () -> 0, RaftPeer::getAddress);
     }
 
-    /** @param cluster the short id of this node's cluster, see {@link PeerFrame#cluster} */
-    public PeerClients(PeerMessages messages, PeerTls tls, LongSupplier cluster) {
+    /**
+     * @param cluster the short id of this node's cluster, see {@link PeerFrame#cluster}
+     * @param addresses see {@link PeerDirectory#addressOf}
+     */
+    public PeerClients(PeerMessages messages, PeerTls tls, LongSupplier cluster, Function<RaftPeer, String> addresses) {
+this.addresses = addresses;
         this.messages = messages;
         this.tls = tls;
         this.cluster = cluster;
@@ -125,7 +132,10 @@ public final class PeerClients implements AutoCloseable {
         });
     }
 
-    public RoundTrips roundTrips() {
+    /** The current address of a group's member. */
+public String addressOf(RaftPeer member) { return addresses.apply(member); }
+
+public RoundTrips roundTrips() {
         return roundTrips;
     }
 

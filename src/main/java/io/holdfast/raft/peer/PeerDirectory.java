@@ -1,5 +1,6 @@
 package io.holdfast.raft.peer;
 
+import java.util.stream.Collectors;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeRecord;
@@ -23,7 +24,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes known from configuration or the node registry, with their addresses, and the relation between node names
+ * The nodes known from configuration or the node registry, the only source of their addresses, and the relation between node names
  * and Raft peer ids. A founder's peer id is its node name; a node that joins later, or lost its disk, gets {@code
  * node.incarnation}, a peer id that no Raft configuration has contained before.
  */
@@ -36,7 +37,14 @@ public final class PeerDirectory {
     private final List<String> joinAddresses;
     private final List<String> discoverAddresses;
     private final Set<String> memberHints = ConcurrentHashMap.newKeySet();
-    private volatile Map<String, ClusterNode> byNode;
+    private final Map<String, RaftPeer> announced = new ConcurrentHashMap<>();
+
+/** The configured nodes, overridden by the registry. */
+private volatile Map<String, ClusterNode> registered;
+
+/** The registered nodes at their announced addresses. */
+private volatile Map<String, ClusterNode> byNode;
+
     private volatile boolean hasRegisteredPeers;
 
     private PeerDirectory(ClusterNode self, Map<String, ClusterNode> configured, ClusterProperties cluster) {
@@ -44,7 +52,8 @@ public final class PeerDirectory {
         this.configured = configured;
         this.joinAddresses = cluster.join();
         this.discoverAddresses = cluster.discover();
-        this.byNode = configured;
+        this.registered = configured;
+this.byNode = configured;
     }
 
     /** Reads the properties; throws an exception that suggests a valid value if they are invalid. */
@@ -89,7 +98,7 @@ public final class PeerDirectory {
     }
 
     /** Updates the directory from the node registry, which overrides configuration, except for this node itself. */
-    public void learn(List<NodeRecord> rows) {
+    public synchronized void learn(List<NodeRecord> rows) {
         var known = new TreeMap<>(configured);
         for (var row : rows) {
             if (row.node().equals(self.node())) {
@@ -97,6 +106,7 @@ public final class PeerDirectory {
             }
             if (row.standing() == NodeRecord.Status.REMOVED) {
                 known.remove(row.node());
+announced.values().removeIf(peer -> peer.getId().toString().equals(row.peer()));
             } else {
                 var place = row.place();
                 known.put(
@@ -109,9 +119,57 @@ public final class PeerDirectory {
                                 URI.create(place.forward())));
             }
         }
-        byNode = known;
-        hasRegisteredPeers = !rows.isEmpty() && known.size() > 1;
-    }
+        registered = known;
+applyAnnouncements();
+hasRegisteredPeers = !rows.isEmpty() && known.size() > 1;
+}
+
+/** Records the address that a peer has stated itself. Unlike a change of the registry, this needs no majority. */
+public synchronized void announce(String peer, String address) {
+if (!nodeOf(peer).equals(self.node()) && !address.equals(announcedAddress(peer, ""))) {
+announced.put(nodeOf(peer), peer(peer, address));
+applyAnnouncements();
+}
+}
+
+/** The announced addresses, by peer id. */
+public Map<String, String> announcements() {
+return announced.values().stream().collect(Collectors.toMap(peer -> peer.getId().toString(), RaftPeer::getAddress));
+}
+
+private void applyAnnouncements() {
+var known = new TreeMap<>(registered);
+known.replaceAll((node, one) -> new ClusterNode(node, one.peer(), announcedAddress(one.peer(), one.address()), one.client(), one.forward()));
+byNode = known;
+}
+
+private String announcedAddress(String peer, String otherwise) {
+var latest = announced.get(nodeOf(peer));
+return latest != null && latest.getId().toString().equals(peer) ? latest.getAddress() : otherwise;
+}
+
+/** The current address of a group's member. Its Raft configuration has only the one at which it was added. */
+public String addressOf(RaftPeer member) {
+var peer = member.getId().toString();
+var known = byNode.get(nodeOf(peer));
+return known != null && known.peer().equals(peer) ? known.address() : announcedAddress(peer, member.getAddress());
+}
+
+/** The addresses of other nodes from all sources, including those that a more recent source has overridden. */
+public Set<String> allAddresses() {
+var addresses = new LinkedHashSet<>(configuredAddresses());
+addresses.addAll(memberHints);
+addresses.addAll(announcements().values());
+registered.values().forEach(node -> addresses.add(node.address()));
+addresses.remove(self.address());
+return addresses;
+}
+
+/** Whether {@code holdfast.cluster.members} lists this node at this address, and it has not been removed. */
+public boolean isListed(String node, String address) {
+var entry = configured.get(node);
+return entry != null && entry.address().equals(address) && byNode.containsKey(node);
+}
 
     /** Whether this node is configured to join an existing cluster, so that it never forms one. */
     public boolean joins() {
@@ -212,8 +270,7 @@ public final class PeerDirectory {
                 ? null
                 : new ClusterNode(
                         clusterNode.node(),
-                        peer.toString(),
-                        clusterNode.address(),
+                        peer.toString(), announcedAddress(peer.toString(), clusterNode.address()),
                         clusterNode.client(),
                         clusterNode.forward());
     }

@@ -70,7 +70,7 @@ public final class PeerMessages {
             PeerRequest.AskTime.class,
             PeerResponse.Time.class,
             PeerRequest.AskLogEnd.class,
-            PeerResponse.LogEnd.class);
+            PeerResponse.LogEnd.class, PeerRequest.Greet.class, PeerResponse.Greeted.class);
 
     private final Codec codec;
 

@@ -101,7 +101,7 @@ public final class PeerService {
      */
     private static boolean isAnsweredAtOnce(@Nullable PeerRequest request) {
         return request instanceof PeerRequest.TermOf
-                || request instanceof PeerRequest.Ping
+                || request instanceof PeerRequest.Ping || request instanceof PeerRequest.Greet
                 || request instanceof PeerRequest.AskCapacity;
     }
 
@@ -136,7 +136,7 @@ public final class PeerService {
         long own = cluster.getAsLong();
         return asking == own
                 || asking == 0
-                || own == 0
+                || request instanceof PeerRequest.Greet
                 || request instanceof PeerRequest.Introduce
                 || request instanceof PeerRequest.ClusterNotice;
     }

@@ -1,11 +1,11 @@
 package io.holdfast.raft.ratis;
 
+import java.util.function.Supplier;
 import java.time.Duration;
 import io.holdfast.raft.log.ReplicaTrust;
 import io.holdfast.cluster.TrustLevel;
 import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
-import io.holdfast.raft.peer.PeerTls;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.UUID;
@@ -43,7 +43,7 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
 private static final Duration FIRST_COMMIT_WAIT = Duration.ofSeconds(5);
     private static final Logger LOGGER = LoggerFactory.getLogger(QuietLogAppender.class);
 
-    private final PeerTls tls;
+    private final Supplier<Channel> channel;
 
     private final @Nullable ReplicaStateMachine machine;
     private final long createdNanos = System.nanoTime();
@@ -62,9 +62,9 @@ private final AppendPace pace = new AppendPace(createdNanos);
     /** Whether the thread will wake up within a few milliseconds anyway, and then handle non-urgent work. */
     private volatile boolean wakesSoon;
 
-    QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, PeerTls tls) {
+    QuietLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Supplier<Channel> channel) {
         super(server, leader, follower);
-        this.tls = tls;
+        this.channel = channel;
         this.machine = server.getStateMachine() instanceof ReplicaStateMachine own ? own : null;
     }
 
@@ -146,7 +146,7 @@ private final AppendPace pace = new AppendPace(createdNanos);
         var request = withoutUnsentCommit(made);
         int count = request.getEntriesCount();
         if (open == null) {
-            open = new AppendStream(channel(), this);
+            open = new AppendStream(channel.get(), this);
             open.open(request);
             stream = open;
         } else {
@@ -305,11 +305,11 @@ private final AppendPace pace = new AppendPace(createdNanos);
     private void install(SnapshotInfo snapshot) throws InterruptedException {
         // Ensures that no entry is sent meanwhile, and no late reply moves the follower's indexes.
         locked(this::disconnect);
-        try (var heartbeats = new SnapshotHeartbeats(this, channel(), machine, snapshot.getIndex())) {
+        try (var heartbeats = new SnapshotHeartbeats(this, channel.get(), machine, snapshot.getIndex())) {
             SnapshotTransfer.run(
                     this,
                     heartbeats,
-                    channel(),
+                    channel.get(),
                     newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot));
             locked(() -> {
                 getFollower().setSnapshotIndex(snapshot.getIndex());
@@ -336,9 +336,7 @@ private final AppendPace pace = new AppendPace(createdNanos);
         }
     }
 
-    private Channel channel() {
-        return tls.channelTo(getFollower().getPeer().getAddress());
-    }
+    
 
     private boolean isInContact() {
         var open = stream;

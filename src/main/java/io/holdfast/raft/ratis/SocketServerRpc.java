@@ -49,7 +49,7 @@ final class SocketServerRpc implements RaftServerRpc {
     SocketServerRpc(RaftServer server, SocketTransport.Endpoint endpoint) {
         this.server = server;
         this.endpoint = endpoint;
-        this.voteStreams = new VoteStreams(server, endpoint.tls(), endpoint.roundTrips());
+        this.voteStreams = new VoteStreams(server, endpoint);
     }
 
     @Override
@@ -111,7 +111,7 @@ final class SocketServerRpc implements RaftServerRpc {
         if (peer == null) {
             throw new IOException(id + " is not a member of the group");
         }
-        return peer.getAddress();
+        return endpoint.addresses().apply(peer);
     }
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, RaftRpcRequestProto header, Q request) throws IOException {
@@ -152,7 +152,7 @@ final class SocketServerRpc implements RaftServerRpc {
 
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        // Addresses are looked up in the group's configuration.
+        // Addresses are looked up for each connection.
     }
 
     @Override

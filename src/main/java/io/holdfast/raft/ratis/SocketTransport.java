@@ -1,5 +1,7 @@
 package io.holdfast.raft.ratis;
 
+import java.util.function.Function;
+import org.apache.ratis.protocol.RaftPeer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
@@ -23,12 +25,13 @@ public final class SocketTransport implements RpcType {
     /**
      * The configuration of a node's peer port.
      *
+     * @param addresses the current address of a group's member
      * @param service the service that shares the Raft port
      * @param interceptors applied to each Raft request, in reverse order
      */
     public record Endpoint(
             InetSocketAddress address,
-            PeerTls tls,
+            PeerTls tls, Function<RaftPeer, String> addresses,
             RoundTrips roundTrips,
             PeerService service,
             List<ServerInterceptor> interceptors) {
@@ -55,7 +58,7 @@ public final class SocketTransport implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-            return new QuietLogAppender(server, leader, follower, endpoint.tls());
+            return new QuietLogAppender(server, leader, follower, () -> endpoint.tls().channelTo(endpoint.addresses().apply(follower.getPeer())));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.raft.ratis;
 
+import java.util.function.Function;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
@@ -28,14 +29,16 @@ final class VoteStreams implements AutoCloseable {
 
     private final RaftServer server;
     private final PeerTls tls;
+private final Function<RaftPeer, String> addresses;
     private final RoundTrips roundTrips;
     private final Map<Target, VoteStream> streams = new ConcurrentHashMap<>();
     private final PeriodicTask maintenance = new PeriodicTask("vote-streams", CHECK_INTERVAL, this::maintain);
 
-    VoteStreams(RaftServer server, PeerTls tls, RoundTrips roundTrips) {
+    VoteStreams(RaftServer server, SocketTransport.Endpoint endpoint) {
         this.server = server;
-        this.tls = tls;
-        this.roundTrips = roundTrips;
+        this.tls = endpoint.tls();
+this.addresses = endpoint.addresses();
+        this.roundTrips = endpoint.roundTrips();
     }
 
     void start() {
@@ -72,7 +75,7 @@ final class VoteStreams implements AutoCloseable {
         for (var group : server.getGroupIds()) {
             try {
                 server.getDivision(group).getRaftConf().getCurrentPeers().stream()
-                        .map(RaftPeer::getAddress)
+                        .map(addresses)
                         .filter(roundTrips::isLong)
                         .forEach(address -> targets.add(new Target(group, address)));
             } catch (IOException _) {

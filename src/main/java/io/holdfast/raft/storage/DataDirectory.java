@@ -152,7 +152,10 @@ public final class DataDirectory {
         return root.resolve("restore-unpacked");
     }
 
-    /** The directory for the snapshot copies that a backup reads. */
+    /** The file with the id of the cluster whose backup this node has restored. */
+public Path originFile() { return root.resolve("restored-from"); }
+
+/** The directory for the snapshot copies that a backup reads. */
     public Path backupDirectory() {
         return root.resolve("snapshot-copies");
     }

@@ -149,7 +149,7 @@ public final class RebuildDecision {
         var answers = members.values().stream()
                 .flatMap(Collection::stream)
                 .filter(peer -> !nodeOf(peer).equals(report.node()))
-                .map(RaftPeer::getAddress)
+                .map(peerClients::addressOf)
                 .distinct()
                 .map(address -> reportOf(address, report))
                 .toList();

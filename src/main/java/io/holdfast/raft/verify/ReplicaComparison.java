@@ -117,7 +117,7 @@ final class ReplicaComparison {
         var request = new PeerRequest.AskHash(group.name(), own.index());
         for (var peer : others) {
             var unused = peerClients
-                    .ask(peer.getAddress(), request, RPC_TIMEOUT_MILLIS)
+                    .ask(peerClients.addressOf(peer), request, RPC_TIMEOUT_MILLIS)
                     .whenComplete((answer, failure) -> answered(begun, answer, failure));
         }
     }
