@@ -1,5 +1,8 @@
 package io.holdfast.raft;
 
+import io.holdfast.store.Quarantine;
+import io.holdfast.raft.transport.PeerPort;
+import java.io.IOException;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.backup.ClusterRestore;
@@ -33,7 +36,8 @@ final class NodeParticipation {
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LINGER = Duration.ofSeconds(10);
-    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+    private static final Duration EVIDENCE_INTERVAL = Duration.ofMillis(500);
+private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     /** The data directory, and the components that may replace its contents at startup. */
     record Disk(DataDirectory data, ClusterRestore restore, OutdatedDisk outdated, RebuildDecision rebuild) {}
@@ -54,6 +58,12 @@ final class NodeParticipation {
     private volatile @Nullable CoordinationGroupJoin coordinationGroupJoin;
     private volatile @Nullable String refusal;
     private volatile boolean leaving;
+
+/** The groups that must serve without this node before its outdated disk is replaced; empty if it is not outdated. */
+private volatile List<String> outdatedGroups = List.of();
+
+/** Answers other nodes meanwhile, because they may wait for a response before they vote. */
+private volatile @Nullable PeerPort interimPort;
 
     NodeParticipation(
             NodeSetup setup,
@@ -94,30 +104,58 @@ final class NodeParticipation {
 clusterMembership.conflicts().restoredFrom(restore.origin(known));
 clusterMembership.greetings().recover(prepared);
 clusterMembership.greetings().checkAtStart(prepared.getFirst().members());
-        if (wasQuarantined(prepared)) {
-            identity = data.identity(known.node(), null);
-            return recover();
-        }
-        if (outdatedDisk.wasSetAside(known, prepared)) {
-            identity = restore.identity(known.node());
-            return recover();
-        }
-        RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
-        return prepared;
-    }
-
-    private boolean wasQuarantined(List<Prepared> prepared) {
         var divergence = data.divergence(LocalGroups.COORDINATION);
-        if (divergence == null || !rebuild.approvesNode(prepared)) {
-            return false;
-        }
-        groups.forget();
-        var kept = data.quarantine().moveAll(setup.runtime().clock().instant(), divergence.cause());
-        LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
-        return true;
-    }
+if (divergence != null && rebuild.approvesNode(prepared)) {
+quarantine(divergence.cause());
+return List.of();
+}
+if (outdatedDisk.detect(known, prepared)) {
+outdatedGroups = prepared.stream().filter(one -> one.isOnDisk() || LocalGroups.isCoordination(one.group())).map(one -> one.group().name()).toList();
+groups.forget();
+return List.of();
+}
+RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
+return prepared;
+}
 
-    /** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
+/** Sets all data aside, so that the node joins as if its disk were empty. A majority must have the data. */
+private void quarantine(String cause) {
+groups.forget();
+var kept = data.quarantine().moveAll(setup.runtime().clock().instant(), cause);
+identity = data.identity(identity.node(), null);
+LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
+}
+
+private void replaceOutdatedDisk() {
+try {
+while (!leaving && !outdatedDisk.isDispensable(outdatedGroups)) {
+Thread.sleep(EVIDENCE_INTERVAL);
+clusterBootstrap.learnMembers(identity);
+}
+synchronized (this) {
+if (!leaving) {
+closeInterimPort();
+quarantine(Quarantine.OUTDATED);
+outdatedGroups = List.of();
+start(List.of());
+}
+}
+} catch (InterruptedException e) {
+Thread.currentThread().interrupt();
+} catch (RuntimeException e) {
+refusal = "the outdated data cannot be replaced (" + e + "); fix the cause and restart this node";
+}
+}
+
+private synchronized void closeInterimPort() {
+try (var _ = interimPort) {
+interimPort = null;
+} catch (IOException e) {
+LOG.warn("cannot close the peer port: {}", e.toString());
+}
+}
+
+/** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
     void start(List<Prepared> prepared) {
         var known = identity;
         boolean isIn = !prepared.isEmpty();
@@ -125,7 +163,12 @@ clusterMembership.greetings().checkAtStart(prepared.getFirst().members());
             clusterMembership.logRemoved(known);
             return;
         }
-        ratisServer = engineStart.start(isIn ? known.peer() : known.node(), prepared);
+        if (!outdatedGroups.isEmpty()) {
+interimPort = engineStart.openPortOnly();
+threads.execute(this::replaceOutdatedDisk);
+return;
+}
+ratisServer = engineStart.start(isIn ? known.peer() : known.node(), prepared);
         if (!isIn) {
             threads.execute(this::join);
             return;
@@ -154,7 +197,7 @@ LOG.info( "recovered node={} peer={} cluster={} groups={} data={}",
 
     private void join() {
         boolean wasMember =
-                data.outdated().exists() || !data.quarantine().entries().isEmpty();
+                 !data.quarantine().entries().isEmpty();
         switch (clusterBootstrap.decide(identity, wasMember, () -> leaving)) {
             case ClusterBootstrap.Verdict.Found found -> found(found.identity());
             case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
@@ -301,6 +344,7 @@ settle(founder);
     }
 
     void close() {
+closeInterimPort();
         var running = ratisServer;
         if (running != null) {
             running.close(CLOSE_TIMEOUT);

@@ -1,5 +1,8 @@
 package io.holdfast.raft;
 
+import java.io.UncheckedIOException;
+import io.holdfast.raft.transport.PeerPort;
+import java.io.IOException;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
@@ -93,7 +96,16 @@ final class RatisServerStarter {
         }
     }
 
-    private InetSocketAddress address() {
+    /** Opens the peer port without a Raft server, which would open the groups on disk. */
+PeerPort openPortOnly() {
+try {
+return PeerPort.open(address(), List.of(service.definition()), setup.tls().certificates());
+} catch (IOException e) {
+throw new UncheckedIOException(e.getMessage(), e);
+}
+}
+
+private InetSocketAddress address() {
         var node = setup.node();
         int port = node.peerPort() != 0
                 ? node.peerPort()

@@ -14,18 +14,28 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * The data that a node has moved aside because a replica had diverged. Each time it gets a directory below {@code
- * quarantine}, which has the layout of a data directory and stays until an operator deletes it.
+ * The data that a node has moved aside because a replica had diverged, or its disk was outdated. Each time it gets a
+ * directory below {@code quarantine}, which has the layout of a data directory. Only an operator deletes diverged data.
  */
 public final class Quarantine {
 
     /** The name prefix of the file that holds the verdict on a group's replica. */
     public static final String VERDICT = "diverged-";
 
-    /** One directory of quarantined data. */
-    public record Entry(String name, Instant since, String cause) {}
+    /** The cause for a disk that lacks acknowledged entries. */
+public static final String OUTDATED = "outdated";
+
+/** The file that keeps an outdated disk out of service until its data is moved. */
+public static final String OUTDATED_VERDICT = "outdated-disk";
+
+/** One directory of quarantined data. */
+    public record Entry(String name, Instant since, String cause) {
+
+public boolean isOutdated() { return cause.equals(OUTDATED); }
+}
 
     private static final String DIRECTORY = "quarantine";
+private static final List<String> PREFIXES = List.of("raft", "durable-", "absent-", VERDICT, OUTDATED_VERDICT);
 
     /** The name prefix of a directory into which the data has yet to be moved. */
     private static final String PENDING = "quarantine-pending-";
@@ -89,6 +99,7 @@ public final class Quarantine {
 
     /** Completes an interrupted {@link #moveAll}. One that has moved nothing is cancelled: its approval is out of date. */
     public void complete() throws IOException {
+adoptOutdatedDirectory();
         for (var pending : list(dataDir, PENDING + "*")) {
             if (list(pending, "*").isEmpty()) {
                 Files.delete(pending);
@@ -98,15 +109,66 @@ public final class Quarantine {
         }
     }
 
-    private void finish(Path pending) throws IOException {
-        OutdatedFiles.moveData(dataDir, pending);
+    /** Releases up to 0.1.0-M4 kept outdated data in a directory of its own. */
+private void adoptOutdatedDirectory() throws IOException {
+FileTree.delete(dataDir.resolve("outdated-deleted"));
+var earlier = dataDir.resolve(OUTDATED);
+if (Files.isDirectory(earlier)) {
+if (!Files.exists(earlier.resolve(NodeFiles.IDENTITY))) {
+moveData(earlier);
+}
+var name = name(Files.getLastModifiedTime(earlier).toInstant(), OUTDATED);
+AtomicFile.move(earlier, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
+}
+}
+
+private void finish(Path pending) throws IOException {
+        moveData(pending);
         var name = pending.getFileName().toString().substring(PENDING.length());
         AtomicFile.move(
                 pending, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
         FileTree.forceFile(dataDir);
     }
 
-    /** The quarantined data in which the replica of this group had diverged. */
+    /** Moves the groups and the identity to a directory, which is created first; may be repeated after a crash. */
+    private void moveData(Path directory) {
+        try {
+            Files.createDirectories(directory);
+            AtomicFile.forceDirectoryOf(directory);
+            for (var file : files()) {
+                AtomicFile.move(file, directory.resolve(file.getFileName().toString()));
+            }
+            // The identity is moved last, so that an interrupted move is detected and completed.
+            if (!Files.exists(directory.resolve(NodeFiles.IDENTITY))) {
+                AtomicFile.move(dataDir.resolve(NodeFiles.IDENTITY), directory.resolve(NodeFiles.IDENTITY));
+            }
+            FileTree.forceFile(dataDir);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot move this node's data to " + directory, e);
+        }
+    }
+
+    private List<Path> files() throws IOException {
+        var files = new ArrayList<Path>();
+        try (var all = Files.newDirectoryStream(dataDir)) {
+            for (var file : all) {
+                var name = file.getFileName().toString();
+                if (PREFIXES.stream().anyMatch(name::startsWith)) {
+                    files.add(file);
+                }
+            }
+        }
+        return files;
+    }
+
+    /** Deletes the data that was moved aside as outdated. */
+public void deleteOutdated() throws IOException {
+for (var directory : list(dataDir.resolve(DIRECTORY), "*-" + OUTDATED)) {
+FileTree.delete(directory);
+}
+}
+
+/** The quarantined data in which the replica of this group had diverged. */
     public List<Entry> entriesOf(String group) {
         return entries().stream()
                 .filter(entry -> Files.exists(

@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.store.Quarantine;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,8 +81,8 @@ class OutdatedDiskTest {
                     () -> back.view().toString());
             assertThat(back.view().coordination().peer()).matches(victim + "\\.[0-9a-f]{8}");
             assertThat(sessionsOn(back)).isEqualTo(sessions);
-            var outdated = cluster.data(victim).resolve("outdated");
-            Eventually.until(() -> !Files.exists(outdated), outdated::toString);
+            var quarantine = new Quarantine(cluster.data(victim));
+Eventually.until(() -> quarantine.entries().isEmpty(), "the outdated data is still kept");
         }
     }
 
@@ -114,8 +115,13 @@ class OutdatedDiskTest {
                 assertThat(cluster.node(away).leads()).isFalse();
                 Thread.sleep(100);
             }
-            cluster.start(leader);
-            assertThat(sessionsOn(cluster.leader())).isEqualTo(sessions);
+            assertThat(cluster.data(victim).resolve("quarantine")).as("data that was moved without a majority").doesNotExist();
+cluster.stop(victim);
+cluster.start(victim);
+assertThat(cluster.raftNode(victim).groups()).as("groups that a restart has opened").isEmpty();
+cluster.start(leader);
+cluster.awaitReady(victim);
+assertThat(sessionsOn(cluster.node(victim))).isEqualTo(sessions);
         }
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Releases up to 0.1.0-M4 moved outdated data to a directory of its own, which now becomes part of the quarantine. */
 class OutdatedFilesTest {
 
     private static final List<String> MOVED = List.of("raft", "durable-coordination", "absent-data-0");
@@ -40,8 +41,12 @@ class OutdatedFilesTest {
         var after = new DataDirectory(root, InstantSource.system()).identity("n1", null);
 
         assertThat(after.birth()).isNotEqualTo(before.birth());
-        assertThat(outdated.resolve("raft").resolve("log")).hasContent("entries");
-        assertThat(outdated).isDirectoryContaining(file -> file.endsWith("identity.json"));
+        assertThat(outdated).doesNotExist();
+var entry = data.quarantine().entries().getFirst();
+var kept = root.resolve("quarantine").resolve(entry.name());
+assertThat(entry.isOutdated()).isTrue();
+assertThat(kept.resolve("raft").resolve("log")).hasContent("entries");
+        assertThat(kept).isDirectoryContaining(file -> file.endsWith("identity.json"));
         assertThat(root.resolve("raft")).isEmptyDirectory();
         assertThat(root.resolve("feature-level")).exists();
         assertThat(new DataDirectory(root, InstantSource.system()).identity("n1", null))

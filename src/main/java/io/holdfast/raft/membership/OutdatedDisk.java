@@ -1,5 +1,14 @@
 package io.holdfast.raft.membership;
 
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.storage.StorageRefusedException;
+import java.nio.charset.StandardCharsets;
+import io.holdfast.store.Quarantine;
+import io.holdfast.store.AtomicFile;
+import java.nio.file.Files;
+import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
@@ -16,12 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Treats a disk that is missing acknowledged entries as lost: its data is moved aside, and the node joins under a new
- * peer id. The data is deleted once the node has the cluster's state again.
+ * Treats a disk that is missing acknowledged entries as lost: once a majority serves without it, its data is
+ * quarantined, and the node joins under a new peer id. The data is deleted once the node has the cluster's state again.
  */
 public final class OutdatedDisk {
 
     private static final long POLL_MILLIS = 500;
+private static final long RPC_TIMEOUT_MILLIS = 2_000;
 
     /** A node that is waiting for other nodes repeats its warning after this many polls. */
     private static final int POLLS_PER_WARNING = 60;
@@ -58,26 +68,42 @@ public final class OutdatedDisk {
         this.sharedStorage = sharedStorage;
     }
 
-    /** Whether the disk was outdated, so that the node now has to start as with an empty one. No group is open yet. */
-    public boolean wasSetAside(Identity known, List<Prepared> prepared) {
-        var asked = new AcknowledgementCheck(setup, peerClients, known, prepared);
-        var missing = asked.missingAtStart();
-        if (missing == null) {
-            check = asked;
-            holdBack(awaitsAllNodes && !asked.unansweredMembers().isEmpty());
-            return false;
-        }
-        groups.forget();
-        data.outdated().setAside();
-        LOG.warn(
-                "this disk is outdated: {}. node={} joins with an empty disk; the old data is in {} until it has joined",
-                missing,
-                known.node(),
-                data.outdated().directory());
-        return true;
-    }
+    /** Whether the disk is outdated, so that its groups must stay closed. No group is open yet. */
+public boolean detect(Identity known, List<Prepared> prepared) {
+var verdict = data.outdatedFile();
+var asked = new AcknowledgementCheck(setup, peerClients, known, prepared);
+try {
+var missing = Files.exists(verdict) ? Files.readString(verdict) : asked.missingAtStart();
+if (missing == null) {
+check = asked;
+holdBack(awaitsAllNodes && !asked.unansweredMembers().isEmpty());
+return false;
+}
+// The node that knows of the missing entries forgets them when it restarts.
+AtomicFile.write(verdict, out -> out.write(missing.getBytes(StandardCharsets.UTF_8)));
+LOG.warn("this disk is outdated: {}. node={} joins with an empty disk once a majority serves without it;"
+ + " start all other nodes, or see docs/operate/nodes.md#a-machine-was-restored-from-a-snapshot", missing, known.node());
+return true;
+} catch (IOException e) {
+throw new StorageRefusedException("this disk is outdated, and " + verdict + " cannot be used: " + e, e);
+}
+}
 
-    private void holdBack(boolean isHeldBack) {
+/** Whether a majority of each of these groups confirms its leader. The local replicas must be closed. */
+public boolean isDispensable(Collection<String> groupNames) {
+var addresses = setup.members().allAddresses();
+return groupNames.stream().allMatch(group -> {
+var responses = addresses.stream().map(address -> peerClients.ask(address, new PeerRequest.ConfirmIndex(group), RPC_TIMEOUT_MILLIS)
+ .handle((response, _) -> response instanceof PeerResponse.Confirmed)).toList();
+return responses.stream().anyMatch(CompletableFuture::join);
+});
+}
+
+private boolean hasOutdatedData() {
+return Files.exists(data.outdatedFile()) || data.quarantine().entries().stream().anyMatch(Quarantine.Entry::isOutdated);
+}
+
+private void holdBack(boolean isHeldBack) {
         groups.all().forEach(group -> group.state().trust().awaitNodes(isHeldBack));
     }
 
@@ -87,17 +113,21 @@ public final class OutdatedDisk {
      */
     public void watch(BooleanSupplier isReady) {
         try {
-            for (int polls = 0; check != null || data.outdated().exists(); polls++) {
+            boolean mustDelete = hasOutdatedData();
+for (int polls = 0; check != null || mustDelete; polls++) {
                 Thread.sleep(POLL_MILLIS);
                 if (check != null && !askAgain(check, isReady, polls % POLLS_PER_WARNING == POLLS_BEFORE_WARNING)) {
                     check = null;
                 }
-                if (sharedStorage.failure() == null && data.outdated().exists() && isReady.getAsBoolean()) {
-                    data.outdated().delete();
-                    LOG.info("deleted the outdated data in {}", data.outdated().directory());
+                if (sharedStorage.failure() == null && mustDelete && isReady.getAsBoolean()) {
+                    data.quarantine().deleteOutdated();
+mustDelete = false;
+                    LOG.info("deleted the outdated data from the quarantine");
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (IOException e) {
+LOG.warn("cannot delete the outdated data from the quarantine: {}", e.toString());
+} catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

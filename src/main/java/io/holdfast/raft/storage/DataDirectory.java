@@ -10,7 +10,6 @@ import io.holdfast.store.Identity;
 import io.holdfast.store.InitialSnapshot;
 import io.holdfast.store.LogFiles;
 import io.holdfast.store.LogRepair;
-import io.holdfast.store.OutdatedFiles;
 import io.holdfast.store.Quarantine;
 import io.holdfast.store.RecoveryAdvice;
 import io.holdfast.store.SnapshotCleanup;
@@ -69,7 +68,6 @@ public final class DataDirectory {
     public Identity identity(String node, @Nullable RestoreMark mark) {
         try {
             NodeDirectory.create(root);
-            outdated().complete();
             quarantine().complete();
             Files.createDirectories(raft());
             DataAccess.check(root);
@@ -95,12 +93,10 @@ public final class DataDirectory {
         }
     }
 
-    /** The data that this node moved aside when it found its disk outdated. */
-    public OutdatedFiles outdated() {
-        return new OutdatedFiles(root);
-    }
+    /** The file that keeps an outdated disk out of service across restarts. */
+public Path outdatedFile() { return root.resolve(Quarantine.OUTDATED_VERDICT); }
 
-    public Quarantine quarantine() {
+public Quarantine quarantine() {
         return new Quarantine(root);
     }
 

@@ -79,7 +79,7 @@ public final class ReplicaVerifier {
             peerDirectory.others().forEach(other -> exchangeWith(other, own));
             rebuild.tick(groups.all());
             quarantined =
-                    quarantine.entries().stream().map(ReplicaVerifier::describe).toList();
+                    quarantine.entries().stream().filter(entry -> !entry.isOutdated()).map(ReplicaVerifier::describe).toList();
         }
     }
 
