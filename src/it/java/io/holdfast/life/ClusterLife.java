@@ -1,7 +1,7 @@
 package io.holdfast.life;
 
 import com.nimbusds.jose.JOSEException;
-import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.SpeedBound;
 import io.holdfast.life.Action.Kind;
 import io.holdfast.process.Await;
 import io.holdfast.process.WallClocks;

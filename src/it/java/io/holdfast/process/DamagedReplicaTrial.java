@@ -3,7 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.SpeedBound;
 import io.holdfast.process.Reply.Answered;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.holdfast.process;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.SpeedBound;
 import io.holdfast.testing.Speed;
 import java.time.Duration;
 import java.util.ArrayList;

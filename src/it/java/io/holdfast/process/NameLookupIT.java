@@ -3,7 +3,7 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.SpeedBound;
 import io.holdfast.process.Reply.Answered;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

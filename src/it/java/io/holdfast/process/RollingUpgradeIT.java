@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.SpeedBound;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

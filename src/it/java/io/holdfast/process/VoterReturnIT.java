@@ -1,6 +1,6 @@
 package io.holdfast.process;
 
-import io.holdfast.fixture.SpeedBound;
+import io.holdfast.testing.SpeedBound;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;

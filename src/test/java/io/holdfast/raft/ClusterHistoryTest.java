@@ -2,27 +2,15 @@ package io.holdfast.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.core.IdempotencyKey;
-import io.holdfast.core.Payload;
-import io.holdfast.core.Request;
-import io.holdfast.core.SessionId;
-import io.holdfast.session.SessionCommand;
-import io.holdfast.session.SessionPrimitive;
 import io.holdfast.testing.Concurrent;
-import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Randomized;
 import io.holdfast.testing.Seeds;
 import io.holdfast.testing.Slow;
-import io.holdfast.testing.counter.CounterCommand;
-import io.holdfast.testing.counter.CounterQuery;
-import io.holdfast.testing.counter.CounterQueryResult;
-import io.holdfast.testing.counter.CounterResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +39,6 @@ class ClusterHistoryTest {
 
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final int GROUPS = 2;
-    private static final String COUNTER = "writes";
     private static final Logger LOG = LoggerFactory.getLogger(ClusterHistoryTest.class);
 
     private enum Step {
@@ -68,10 +55,9 @@ class ClusterHistoryTest {
     @TempDir
     private Path data;
 
-    private final long[] counts = new long[GROUPS];
-    private int sessions;
+    
     private LocalCluster cluster;
-    private boolean isGrown;
+    private CountedWrites writes;
 
     static Stream<Named<Long>> seeds() {
         return Seeds.count(2).thorough(12).soak(100).arguments();
@@ -102,9 +88,9 @@ class ClusterHistoryTest {
     }
 
     private void found(boolean byGrowth) throws IOException {
-        isGrown = byGrowth;
+        
         cluster = LocalCluster.open(data, byGrowth ? 1 : NODES.size(), GROUPS);
-        cluster.startAll();
+        writes = new CountedWrites(cluster.startAll());
         if (byGrowth) {
             write("n1");
             cluster.grow("n2", "n3");
@@ -128,7 +114,7 @@ class ClusterHistoryTest {
             case LEAVE_FOLLOWER_BEHIND -> {
                 cluster.stop(follower);
                 for (int i = 0; i < LocalCluster.SMALL.snapshotThreshold(); i++) {
-                    add(leader, Math.max(0, group));
+                    writes.write(leader, Math.max(0, group));
                 }
             }
             case RESTART_ALL -> cluster.close();
@@ -136,15 +122,7 @@ class ClusterHistoryTest {
         if (!cluster.running().isEmpty()) {
             write(cluster.running().getFirst());
         }
-        NODES.stream().filter(node -> !cluster.running().contains(node)).forEach(this::start);
-    }
-
-    private void start(String node) {
-        if (isGrown && !node.equals("n1")) {
-            cluster.join(node);
-        } else {
-            cluster.start(node);
-        }
+        NODES.stream().filter(node -> !cluster.running().contains(node)).forEach(cluster::restart);
     }
 
     /** Injects the fault while one client for each data group writes through the node. */
@@ -154,7 +132,7 @@ class ClusterHistoryTest {
                 .mapToObj(group -> CompletableFuture.runAsync(
                         () -> {
                             do {
-                                add(node, group);
+                                writes.write(node, group);
                                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
                             } while (!isOver.get());
                         },
@@ -169,42 +147,16 @@ class ClusterHistoryTest {
     }
 
     private void write(String node) {
-        cluster.submit(new SessionCommand.OpenSession(new SessionId(++sessions, 1), "", 3_600_000, Map.of()));
-        IntStream.range(0, GROUPS).forEach(group -> add(node, group));
-    }
+IntStream.range(LocalCluster.COORDINATION, GROUPS).forEach(group -> writes.write(node, group));
+}
 
-    /** Increments the group's counter. Its new value reveals any lost or repeated write. */
-    private void add(String node, int group) {
-        long next = ++counts[group];
-        var command = new CounterCommand.Add(COUNTER, 1, new Payload(new byte[1_000]));
-        var request = new Request(new IdempotencyKey("", "add-" + next), 1, null, command);
-        var reply =
-                LocalCluster.acrossElections(() -> cluster.group(node, group).submit(request));
-        assertThat(reply.result()).as("group %d through %s", group, node).isEqualTo(new CounterResult.Added(next));
-    }
-
-    private void assertEveryNodeServes() {
-        NODES.forEach(cluster::awaitReady);
-        cluster.awaitSettledMembers();
-        for (var node : NODES) {
-            write(node);
-            int found = LocalCluster.acrossElections(
-                    () -> cluster.node(node).read(SessionPrimitive.SESSIONS, (all, _) -> all.count()));
-            assertThat(found).as("sessions on %s", node).isEqualTo(sessions);
-            IntStream.range(0, GROUPS).forEach(group -> assertHasAllWrites(node, group));
-            assertThat(cluster.exitCode(node)).as("exit code of %s", node).isNull();
-        }
-    }
-
-    private void assertHasAllWrites(String node, int number) {
-        var group = cluster.group(node, number);
-        var query = new CounterQuery.ValueOf(COUNTER);
-        var expected = new CounterQueryResult.Value(counts[number]);
-        assertThat(LocalCluster.acrossElections(() -> group.ask(query)))
-                .as("%s through %s", group.name(), node)
-                .isEqualTo(expected);
-        Eventually.until(
-                () -> expected.equals(group.askLocal(query)),
-                () -> group.name() + " on " + node + " has " + group.askLocal(query) + " instead of " + expected);
-    }
+private void assertEveryNodeServes() {
+NODES.forEach(cluster::awaitReady);
+cluster.awaitSettledMembers();
+for (var node : NODES) {
+IntStream.range(LocalCluster.COORDINATION, GROUPS).forEach(group -> writes.assertServes(node, group));
+IntStream.range(0, GROUPS).forEach(group -> writes.awaitReplicated(node, group));
+assertThat(cluster.exitCode(node)).as("exit code of %s", node).isNull();
+}
+}
 }

@@ -1,5 +1,8 @@
 package io.holdfast.raft;
 
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import java.util.Collection;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
@@ -84,7 +87,8 @@ final class LocalCluster implements AutoCloseable {
     private int voters = ClusterProperties.VOTERS_DEFAULT;
     private Duration replaceAfter = Duration.ZERO;
     private int replicas = ClusterProperties.VOTERS_DEFAULT;
-    private Path archive;
+    private String name = "test";
+private Path archive;
     private List<String> discover = List.of();
     private final Map<String, RaftNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, NodeLifecycle> lives = new LinkedHashMap<>();
@@ -234,26 +238,54 @@ final class LocalCluster implements AutoCloseable {
         return start(
                 node,
                 configuredGroups,
-                new ClusterProperties("test", members, List.of(), discover, voters, replaceAfter));
+                new ClusterProperties(name, members, List.of(), discover, voters, replaceAfter));
     }
 
     /** Starts or restarts a node that joins the cluster through the members' contact addresses. */
     RatisCoordinationGroup join(String node) {
         var entry = joined.computeIfAbsent(node, LocalCluster::entry);
-        var contactAddresses =
-                members.stream().map(member -> member.split("/", 3)[1]).toList();
+        var contactAddresses = members.stream().map(LocalCluster::addressIn).toList();
         return start(
                 node,
                 dataGroups,
-                new ClusterProperties("test", List.of(entry), contactAddresses, List.of(), voters, replaceAfter));
+                new ClusterProperties(name, List.of(entry), contactAddresses, List.of(), voters, replaceAfter));
     }
 
     /** Makes the founders ask this node, which has joined, from their next start. */
     void discover(String node) {
-        discover = List.of(joined.get(node).split("/", 3)[1]);
+        discover = List.of(address(node));
     }
 
-    /** Adds voters one at a time. */
+    /** Starts a founder, or a node that has joined, with its own configuration. */
+void restart(String node) {
+if (joined.containsKey(node)) { join(node); } else { start(node); }
+}
+
+/** Starts a node without a list of members, as a cluster of its own at another address. */
+void startAlone(String node) {
+start(node, dataGroups, new ClusterProperties(name, List.of(), List.of(), List.of(), voters, replaceAfter));
+}
+
+String address(String node) {
+return Stream.concat(members.stream(), joined.values().stream()).filter(entry -> entry.startsWith(node + "/")).map(LocalCluster::addressIn).findFirst().orElseThrow();
+}
+
+private static String addressIn(String entry) { return entry.split("/", 3)[1]; }
+
+/** Changes the node's peer address in the configuration of nodes that start after this call. */
+LocalCluster move(String node, String address) {
+UnaryOperator<String> moved = entry -> entry.startsWith(node + "/") ? entry.replace(addressIn(entry), address) : entry;
+members.replaceAll(moved);
+joined.replaceAll((_, entry) -> moved.apply(entry));
+return this;
+}
+
+LocalCluster named(String clusterName) {
+name = clusterName;
+return this;
+}
+
+/** Adds voters one at a time. */
     void grow(String... added) {
         for (var node : added) {
             join(node);
@@ -305,7 +337,7 @@ final class LocalCluster implements AutoCloseable {
     private RatisCoordinationGroup start(String node, int configuredGroups, ClusterProperties cluster) {
         var location = locations.getOrDefault(node, NodeCommand.Locate.unset(node));
         var properties = new NodeProperties(
-                node, data(node), "127.0.0.1", 0, location.zone(), location.region(), location.role());
+                node, data(node), "127.0.0.1", cluster.members().isEmpty() ? Ports.free() : 0, location.zone(), location.region(), location.role());
         var dependencies = new NodeSetup(
                 properties,
                 cluster,
@@ -348,7 +380,13 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the code with which the node's process would have exited, or null if it would still be running. */
+    /** Stops the nodes together, without final snapshots, so that they must replay their logs. */
+void crash(Collection<String> victims) {
+victims.forEach(node -> RaftCrash.prepare(raftNode(node)));
+stop(victims);
+}
+
+/** Returns the code with which the node's process would have exited, or null if it would still be running. */
     Integer exitCode(String node) {
         return exits.get(node);
     }
@@ -393,7 +431,7 @@ final class LocalCluster implements AutoCloseable {
         return group == COORDINATION ? node(node).leads() : group(node, group).leads();
     }
 
-    private LocalGroup replica(String node, int group) {
+    LocalGroup replica(String node, int group) {
         return raftNode(node).groups().get(1 + group);
     }
 
@@ -489,15 +527,14 @@ final class LocalCluster implements AutoCloseable {
         return node(awaitLeader());
     }
 
-    /** Stop the nodes in parallel: each takes a second, while Ratis' log writer waits for more entries. */
     @Override
-    public void close() {
-        var ending = lives.values().stream()
-                .map(life -> Thread.ofVirtual().start(life::stop))
-                .toList();
-        nodes.clear();
-        lives.clear();
-        for (var each : ending) {
+public void close() { stop(running()); }
+
+/** Stops the nodes in parallel: each takes a second, while Ratis' log writer waits for more entries. */
+private void stop(Collection<String> stopped) {
+stopped.forEach(nodes::remove);
+var ending = stopped.stream().map(lives::remove).map(life -> Thread.ofVirtual().start(life::stop)).toList();
+for (var each : ending) {
             try {
                 each.join();
             } catch (InterruptedException e) {

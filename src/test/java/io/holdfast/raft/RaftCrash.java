@@ -13,7 +13,14 @@ public final class RaftCrash {
 
     /** @param disconnect closes the connections that the node has opened */
     public static void inject(BeanFactory node, Runnable disconnect) {
-        for (var group : node.getBean(RaftNode.class).groups()) {
+        prepare(node.getBean(RaftNode.class));
+disconnect.run();
+node.getBean(NodeLifecycle.class).stop();
+}
+
+/** Closes the node's port, and makes its next stop omit the final snapshots. */
+static void prepare(RaftNode node) {
+for (var group : node.groups()) {
             var division = group.division();
             if (division != null) {
                 try {
@@ -27,7 +34,5 @@ public final class RaftCrash {
                         .compareAndTransition(State.RUNNING, State.PAUSING);
             }
         }
-        disconnect.run();
-        node.getBean(NodeLifecycle.class).stop();
     }
 }
