@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** An operator action or a fault. Its text is the name and the arguments, separated by colons: {@code add:n4:edge}. */
 record Action(Kind kind, List<String> arguments) {
 
-    /** The actions of docs/internals/fault-tests.md, each with the syntax of its arguments. */
+    /** The actions of docs/internals/cluster-histories.md, each with the syntax of its arguments. */
     enum Kind {
         SET(":[a-z.-]+:\\w+"),
         FOUND(":[1-5](:release)?"),
@@ -24,7 +24,13 @@ record Action(Kind kind, List<String> arguments) {
         ROLL_BACK(":n\\d+"),
         ALTER_LOG(":n\\d+:[0-2]"),
         SKEW_CLOCK(":n\\d+"),
-        ROTATE_KEY(""),
+        MISS_LOG(":n\\d+"),
+MOVE(":n\\d+"),
+REUSE_ADDRESS(":n\\d+"),
+BLOCK_HTTP(""),
+KEEP_ONLY("(:n\\d+)+"),
+USE_TOLERANCE(":\\d{1,4}"),
+ROTATE_KEY(""),
         ROTATE_TOKEN(""),
         ROTATE_CERTIFICATES(""),
         STOP_ISSUER(""),
@@ -69,7 +75,7 @@ record Action(Kind kind, List<String> arguments) {
                 .map(kind -> kind.of(Stream.of(text.split(":")).skip(1).toArray()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + text + "' is not an action; see docs/internals/fault-tests.md"));
+                        "'" + text + "' is not an action; see docs/internals/cluster-histories.md"));
     }
 
     /** The first argument, which is usually a node; empty if there is none. */

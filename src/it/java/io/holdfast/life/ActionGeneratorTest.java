@@ -66,7 +66,7 @@ class ActionGeneratorTest {
 
     @Test
     void actionsAndRegressionsAreDocumented() throws IOException {
-        var page = Files.readString(Path.of("docs", "internals", "fault-tests.md"));
+        var page = Files.readString(Path.of("docs", "internals", "cluster-histories.md"));
 
         assertThat(Kind.values()).allMatch(kind -> page.contains("`" + kind));
         assertThat(Regression.values())

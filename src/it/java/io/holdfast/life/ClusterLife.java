@@ -1,5 +1,8 @@
 package io.holdfast.life;
 
+import java.util.Collections;
+import java.util.SplittableRandom;
+import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.JOSEException;
 import io.holdfast.testing.SpeedBound;
 import io.holdfast.life.Action.Kind;
@@ -27,7 +30,8 @@ import tools.jackson.databind.node.MissingNode;
 final class ClusterLife implements AutoCloseable {
 
     private static final Duration GAP_MAX = Duration.ofSeconds(10);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
+private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
     private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
@@ -91,7 +95,7 @@ final class ClusterLife implements AutoCloseable {
             }
             // Nodes cannot forward requests across a skew of hours.
             boolean isContinuous = wasBusy
-                    && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK).contains(action.kind());
+                    && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK, Kind.USE_TOLERANCE).contains(action.kind());
             checkService(action, isContinuous ? begun : System.nanoTime());
         }
     }
@@ -136,7 +140,22 @@ final class ClusterLife implements AutoCloseable {
                 deployment.start(node);
             }
             case SKEW_CLOCK -> skewClock(node);
-            case ROTATE_KEY -> {
+            case MISS_LOG -> {
+deployment.kill(node);
+Deployment.DATA_GROUPS.stream().filter(group -> report.members(group).contains(node)).findFirst().ifPresent(deployment::purgeLog);
+}
+case MOVE -> {
+impaired.add(node);
+deployment.kill(node);
+deployment.processes.changePeerPort(node);
+deployment.start(node);
+awaitStability();
+}
+case REUSE_ADDRESS -> deployment.reuseAddress(node);
+case BLOCK_HTTP -> blockLeader();
+case KEEP_ONLY -> keepOnly(action.arguments());
+case USE_TOLERANCE -> useTolerance(action.number());
+case ROTATE_KEY -> {
                 var previous = apiKey.path("key").asString();
                 createKey();
                 deployment.delete("/keys/" + previous);
@@ -249,7 +268,42 @@ final class ClusterLife implements AutoCloseable {
         WallClocks.writeOffset(deployment.processes, node, Duration.ZERO);
     }
 
-    private void backUp() throws IOException {
+    private void blockLeader() throws IOException {
+var leader = await("a leader", () -> refresh().leader(), Predicate.not(String::isEmpty));
+var witness = model.nodes(node -> !node.equals(leader)).getFirst();
+// The detection takes longer than the bound on gaps allows.
+impaired.addAll(model.nodes());
+//BLOCK
+// Otherwise the node would decline leadership for a while.
+restart(leader);
+awaitStability();
+}
+
+private void keepOnly(List<String> majority) {
+impaired.addAll(model.nodes());
+model.nodes().forEach(deployment::kill);
+majority.stream().sorted().forEach(deployment::start);
+awaitIntactNodes("listen", deployment::isListening);
+long started = System.nanoTime();
+var groups = report.groupsSurviving(model.faults.keySet());
+groups.forEach(group -> await(group + " to serve", () -> canaries.areServedBy(deployment, majority.getFirst(), List.of(group)), Boolean::booleanValue));
+new SpeedBound("recovery of " + majority, RECOVERY_MAX).check(Duration.ofNanos(System.nanoTime() - started));
+}
+
+/** Kills as many random nodes as the cluster claims to tolerate, checks the service, and starts them again. */
+private void useTolerance(long seed) throws IOException, JOSEException {
+var victims = new ArrayList<>(model.storageNodes());
+Collections.shuffle(victims, new SplittableRandom(seed));
+for (var victim : victims.subList(0, refresh().toleratedNodes())) {
+apply(Kind.KILL.of(victim));
+}
+assertThat(report.groupsSurviving(model.faults.keySet())).isEqualTo(Deployment.GROUPS);
+for (var victim : List.copyOf(model.faults.keySet())) {
+apply(Kind.REPAIR.of(victim));
+}
+}
+
+private void backUp() throws IOException {
         Files.deleteIfExists(Path.of(archive()));
         deployment.command("backup", "save", archive()).assertSuccess();
         deployment.command("backup", "verify", archive()).assertSuccess();

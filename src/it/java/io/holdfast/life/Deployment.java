@@ -1,5 +1,6 @@
 package io.holdfast.life;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.life.ClusterModel.Member;
@@ -41,7 +42,9 @@ final class Deployment implements AutoCloseable {
             Stream.concat(Stream.of(COORDINATION), DATA_GROUPS.stream()).toList();
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private static final String API = "/api/v1";
+    static final int CONNECTIONS_MAX = 500;
+
+private static final String API = "/api/v1";
     private static final String ADMIN_KEY = "hf_00000000000000aa_" + "A".repeat(43);
     private static final Path RELEASE = Path.of("target", "release", "holdfast.jar");
     private static final Path CONTROL_RELEASE = Path.of("target", "release-a0a4df2", "holdfast.jar");
@@ -60,7 +63,10 @@ final class Deployment implements AutoCloseable {
     private final boolean isControl;
     private final ClientAccess admin;
     private final HttpApi http;
-    private final Set<String> supervised = new TreeSet<>();
+    /** Other clusters, by the stopped node whose peer address they use. */
+private final Map<String, ProcessCluster> strangers = new TreeMap<>();
+
+private final Set<String> supervised = new TreeSet<>();
     private final Set<String> withSigningKeys = new TreeSet<>();
 
     /** @param isControl whether released nodes run 0.1.0-M3 instead of the latest release */
@@ -71,7 +77,7 @@ final class Deployment implements AutoCloseable {
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
         processes = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("life", model.members.size()))
                 .watchedBy(admin)
-                .withShortLog()
+                .withShortLog().with("server.tomcat.max-connections", CONNECTIONS_MAX)
                 .with("holdfast.data-groups", DATA_GROUPS.size())
                 .with("holdfast.verify.interval", "2m")
                 .with("holdfast.raft.election-timeout-min", ELECTION_MILLIS + "ms")
@@ -100,7 +106,8 @@ final class Deployment implements AutoCloseable {
     }
 
     void start(String node, Map<String, String> overrides, Map<String, String> environment) {
-        var member = model.members.get(node);
+        Optional.ofNullable(strangers.remove(node)).ifPresent(ProcessCluster::close);
+var member = model.members.get(node);
         boolean isReleased = model.released.contains(node);
         var properties = new TreeMap<>(overrides);
         model.settings.forEach((name, value) -> properties.put("holdfast." + name, value));
@@ -150,7 +157,27 @@ final class Deployment implements AutoCloseable {
         start(node);
     }
 
-    void revive(String node) {
+    /** Kills the node, and starts a namesake of another cluster at its peer address. */
+void reuseAddress(String node) {
+kill(node);
+var stranger = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("stranger", 0)).watchedBy(admin));
+strangers.put(node, stranger);
+stranger.prepareJoin(node);
+stranger.start(node, Map.of("holdfast.cluster.name", "other", "holdfast.cluster.join", "", "holdfast.mirror.queues", "false",
+"holdfast.cluster.members", node + "/" + processes.peerAddress(node) + "/" + stranger.url(node), "holdfast.node.peer-port", Integer.toString(processes.peerPort(node))));
+Await.until(TIMEOUT, "the other cluster to be reported", () -> get("/cluster?figures=true").toString(), report -> report.contains("belongs to another cluster"));
+}
+
+/** Writes enough to the group for two snapshots, after which its members purge their logs. */
+void purgeLog(String group) {
+var queue = "/queues/" + queueIn(group, "filler");
+put(queue, Map.of("shards", 1, "ttl", "10s"));
+for (int i = 0; i < 2_300; i++) {
+post(queue + "/messages", Map.of("value", "x".repeat(500)));
+}
+}
+
+void revive(String node) {
         if (processes.isPaused(node)) {
             processes.resume(node);
         } else if (!supervised.contains(node)) {
@@ -178,7 +205,9 @@ final class Deployment implements AutoCloseable {
 
     // Probes
 
-    boolean isReady(String node) {
+    boolean isListening(String node) { return http.get(node, "/livez") instanceof Answered; }
+
+boolean isReady(String node) {
         return isSuccess(http.get(node, "/readyz"));
     }
 
@@ -280,6 +309,7 @@ final class Deployment implements AutoCloseable {
     @Override
     public void close() {
         http.close();
+strangers.values().forEach(ProcessCluster::close);
         processes.close();
     }
 }

@@ -25,7 +25,7 @@ final class Node {
     private final String name;
     private final Path directory;
     private final int httpPort = Ports.free();
-    private final int peerPort = Ports.free();
+    private volatile int peerPort = Ports.free();
     private volatile @Nullable NodeRun run;
     private volatile Duration clockOffset = Duration.ZERO;
     private boolean paused;
@@ -44,8 +44,13 @@ final class Node {
         return httpPort;
     }
 
-    /** The actual peer port; peers connect to it through the node's relay. */
-    int peerPort() {
+    /** Takes effect at the next start. */
+void changePeerPort() { peerPort = Ports.free(); }
+
+/** The actual peer port; peers connect to it through the node's relay. */
+    
+
+int peerPort() {
         return peerPort;
     }
 

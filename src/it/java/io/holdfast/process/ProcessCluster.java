@@ -122,7 +122,10 @@ public final class ProcessCluster implements AutoCloseable {
         return node(node).pid();
     }
 
-    int peerPort(String node) {
+    /** Gives a stopped node of a cluster without relays another peer address. */
+public void changePeerPort(String node) { node(node).changePeerPort(); }
+
+public int peerPort(String node) {
         return node(node).peerPort();
     }
 

@@ -34,7 +34,7 @@ private static final int STEPS_MAX = 4;
 private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
 
 /** Takes snapshots often, so that few writes purge a log. */
-private static final ConsensusProperties SHORT_LOG = new ConsensusProperties(Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(2), 20, DataSize.ofMegabytes(1), DataSize.ofKilobytes(64), 1, null, null);
+private static final ConsensusProperties SHORT_LOG = new ConsensusProperties(Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(2), 100, DataSize.ofMegabytes(1), DataSize.ofKilobytes(64), 1, null, null);
 
 private enum Founding {
 THREE_NODES,
