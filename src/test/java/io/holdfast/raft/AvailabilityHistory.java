@@ -1,5 +1,7 @@
 package io.holdfast.raft;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.holdfast.cluster.FaultTolerance;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -30,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class AvailabilityHistory implements AutoCloseable {
 
+private static final Logger LOG = LoggerFactory.getLogger(AvailabilityHistory.class);
 private static final int STEPS_MAX = 4;
 private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
 
@@ -84,6 +87,7 @@ for (int left = 1 + random.nextInt(STEPS_MAX); left > 0; left--) {
 var step = pick(List.of(Step.values()));
 var node = pick(nodes);
 events.add(step + " " + node);
+LOG.info("history={}", this);
 apply(step, node);
 assertServes();
 }

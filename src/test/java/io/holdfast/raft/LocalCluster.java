@@ -226,7 +226,7 @@ private Path archive;
         Eventually.until(
                 () -> running().stream()
                         .allMatch(node ->
-                                others(node).stream().allMatch(raftNode(node).clusterMembership()::isAlive)),
+                                others(node).stream().map(other -> raftNode(other).coordination().peer()).allMatch(raftNode(node).clusterMembership()::isAlive)),
                 this::describe);
     }
 
