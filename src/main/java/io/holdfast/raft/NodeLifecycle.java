@@ -4,15 +4,21 @@ import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.RaftRole;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.group.IsolatedCheck;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.group.SilentLeaderWatchdog;
 import io.holdfast.raft.group.StalledLogDetector;
+import io.holdfast.raft.membership.LeadershipTransfer;
+import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.storage.StorageRefusedException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -63,45 +69,57 @@ final class NodeLifecycle implements SmartLifecycle {
     }
 
     private void check() {
-        try {
-            raftNode.clusterMembership().tick();
-            raftNode.stateChangeLogs().forEach(StateChangeLog::tick);
-        } finally {
-            // A stopped Raft server can make any other check fail, which must not prevent the exit.
+        IsolatedCheck.run("registry", () -> raftNode.clusterMembership().tick());
+        IsolatedCheck.run("state changes", () -> raftNode.stateChangeLogs().forEach(StateChangeLog::tick));
+        IsolatedCheck.run("exit", () -> {
             if (hasEnded()) {
                 checks.finish();
             }
-        }
+        });
         long now = System.nanoTime() / 1_000_000;
         if (!checks.isRunning() || raftNode.ratisServer() == null) {
             return;
         }
-        raftNode.verifier().tick();
-        raftNode.groups().forEach(this::checkDisk);
+        IsolatedCheck.run("verification", () -> raftNode.verifier().tick());
+        checkGroups("disk", this::checkDisk);
         if (now >= nextWatchdogMillis) {
             nextWatchdogMillis = now + WATCHDOG_MILLIS;
-            raftNode.groups().forEach(group -> tick(group, now));
-            raftNode.clusterMembership().maintain(now);
-            raftNode.memory().tick();
+            checkGroups("replication", group -> checkReplication(group, now));
+            checkGroups("leader", this::checkLeader);
+            IsolatedCheck.run("membership", () -> raftNode.clusterMembership().maintain(now));
+            IsolatedCheck.run("memory", () -> raftNode.memory().tick());
         }
     }
 
-    private void tick(LocalGroup group, long nowMillis) {
+    private void checkGroups(String name, Consumer<LocalGroup> check) {
+        raftNode.groups().forEach(group -> IsolatedCheck.run(name + " of " + group.name(), () -> check.accept(group)));
+    }
+
+    private void checkReplication(LocalGroup group, long nowMillis) {
         watchdogs
                 .computeIfAbsent(group.name(), _ -> new ReplicationWatchdog())
-                .tick(group, raftNode.clusterMembership()::isAlive, nowMillis);
+                .tick(
+                        group,
+                        raftNode.clusterMembership()::isAlive,
+                        peers -> startTransfer(group, TransferReason.STUCK_FOLLOWER, peers::contains),
+                        nowMillis);
+    }
+
+    private void checkLeader(LocalGroup group) {
         silentLeaders
                 .computeIfAbsent(group.name(), _ -> new SilentLeaderWatchdog())
                 .tick(group);
-        raftNode.clusterMembership().leaderBalancer().tick(group, nowMillis);
     }
 
     private void checkDisk(LocalGroup group) {
-        var leaderBalancer = raftNode.clusterMembership().leaderBalancer();
-        stalledLogs
-                .computeIfAbsent(
-                        group.name(), _ -> new StalledLogDetector(raftNode.sharedStorage(), leaderBalancer::successor))
-                .tick(group);
+        stalledLogs.computeIfAbsent(group.name(), _ -> new StalledLogDetector()).tick(group, () -> {
+            raftNode.sharedStorage().stalled();
+            startTransfer(group, TransferReason.STALLED_DISK, _ -> true);
+        });
+    }
+
+    private void startTransfer(LocalGroup group, TransferReason reason, Predicate<String> isAcceptable) {
+        var unused = raftNode.clusterMembership().leadershipTransfer().start(group, reason, isAcceptable);
     }
 
     private boolean hasEnded() {
@@ -167,8 +185,6 @@ final class NodeLifecycle implements SmartLifecycle {
      */
     static final class Handover implements SmartLifecycle {
 
-        private static final long TIMEOUT_MILLIS = 1_500;
-
         private final RaftNode raftNode;
         private volatile boolean running;
 
@@ -187,33 +203,19 @@ final class NodeLifecycle implements SmartLifecycle {
             raftNode.resign();
             var handovers = raftNode.groups().stream()
                     .filter(LocalGroup::leads)
-                    .map(group -> Thread.ofVirtual().name("handover").start(() -> handOver(group)))
-                    .toList();
-            handovers.forEach(Handover::await);
+                    .map(this::handOver)
+                    .toArray(CompletableFuture<?>[]::new);
+            CompletableFuture.allOf(handovers).join();
             raftNode.leave();
         }
 
-        private void handOver(LocalGroup group) {
-            raftNode.clusterMembership().leaderBalancer().successor(group).ifPresent(successor -> {
-                try {
-                    group.handOver(successor, TIMEOUT_MILLIS);
-                    LOG.info("leadership group={} handed to {}", group.name(), successor);
-                } catch (RuntimeException e) {
-                    LOG.warn(
-                            "leadership group={} could not be handed to {}: {}",
-                            group.name(),
-                            successor,
-                            e.getMessage());
-                }
-            });
-        }
-
-        private static void await(Thread handover) {
-            try {
-                handover.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        /** A transfer that is already in progress may fail, so another one follows it. */
+        private CompletableFuture<LeadershipTransfer.Outcome> handOver(LocalGroup group) {
+            var transfer = raftNode.clusterMembership().leadershipTransfer();
+            return transfer.start(group, TransferReason.SHUTDOWN)
+                    .thenCompose(outcome -> outcome == LeadershipTransfer.Outcome.BUSY
+                            ? transfer.start(group, TransferReason.SHUTDOWN)
+                            : CompletableFuture.completedFuture(outcome));
         }
 
         @Override

@@ -54,6 +54,7 @@ final class Packages {
             "raft.log",
             "raft.ratis",
             "raft.group",
+            "raft.plan",
             "raft.membership",
             "raft.backup",
             "raft.verify",

@@ -12,7 +12,6 @@ import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.raft.config.ConfigurationRefusedException;
-import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
@@ -283,13 +282,13 @@ class DataGroupsTest {
     private static void awaitSpread(LocalCluster cluster) {
         var best = cluster.raftNode(cluster.running().getFirst())
                 .clusterMembership()
-                .leaderBalancer();
+                .leaderSelection();
         Eventually.until(
                 () -> IntStream.range(0, GROUPS)
                         .allMatch(group -> cluster.running().stream()
                                 .anyMatch(node -> cluster.group(node, group).leads()
                                         && node.equals(
-                                                best.best(LocalGroups.dataGroup(group), List.of("n1", "n2", "n3"))))),
+                                                best.preferred(group, List.of("n1", "n2", "n3"))))),
                 () -> "leaders: "
                         + IntStream.range(0, GROUPS)
                                 .mapToObj(group -> cluster.running().stream()

@@ -291,11 +291,11 @@ class DivergenceTest {
         victims.forEach(victim -> await(victim, ReplicaVerdict.DIVERGED));
         assertVerdictLasts(ReplicaVerdict.DIVERGED, "n1", "n2");
         for (var leader : List.of("n3", "n4", "n5")) {
-            var balancer = cluster.raftNode(leader).clusterMembership().leaderBalancer();
+            var membership = cluster.raftNode(leader).clusterMembership();
             var successor = LocalCluster.awaitValue(
                     () -> {
                         cluster.transferLeadership(0, leader);
-                        return balancer.successor(replica(leader));
+                        return membership.successors(replica(leader)).stream().findFirst();
                     },
                     () -> leader + " has no successor");
             assertThat(successor).isNotIn(victims);

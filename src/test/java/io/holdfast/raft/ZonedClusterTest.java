@@ -62,7 +62,7 @@ class ZonedClusterTest {
         var rates = Map.of("coordination", 1_000.0, "data-0", 1_000.0, "data-1", 0.0);
         var observed = cluster.raftNode(OBSERVER).clusterMembership();
         var busy =
-                observed.leaderBalancer().best("data-0", observed.nodeRegistry().assignedNodes("data-0"));
+                observed.leaderSelection().preferred(0, observed.nodeRegistry().assignedNodes("data-0"));
         var membership = cluster.raftNode(busy).clusterMembership();
         var registry = membership.nodeRegistry();
         var monitor = new LeaderLoadMonitor(

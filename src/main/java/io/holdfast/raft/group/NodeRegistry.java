@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -77,19 +76,22 @@ public final class NodeRegistry implements NodeRegions {
         return rows;
     }
 
+    /** An immutable copy of the current contents. */
+    public RegistryView view() {
+        return view(currentVoters());
+    }
+
+    private RegistryView view(List<String> voters) {
+        return new RegistryView(rows, replicaAssignments, topology, voters, dataReplicas);
+    }
+
     public @Nullable NodeRecord row(String node) {
-        for (var row : rows) {
-            if (row.node().equals(node)) {
-                return row;
-            }
-        }
-        return null;
+        return view(List.of()).row(node);
     }
 
     /** Whether the node was removed from the cluster, or is being removed. */
     public boolean isLeaving(String node) {
-        var row = row(node);
-        return row != null && row.isLeaving();
+        return view(List.of()).isLeaving(node);
     }
 
     public Topology topology() {
@@ -162,13 +164,7 @@ public final class NodeRegistry implements NodeRegions {
      * nodes.
      */
     public @Nullable List<String> assignedNodes(String group) {
-        int number = LocalGroups.numberOf(group);
-        for (var replicaAssignment : replicaAssignments) {
-            if (replicaAssignment.group() == number) {
-                return replicaAssignment.nodes();
-            }
-        }
-        return null;
+        return view(List.of()).assignedNodes(LocalGroups.numberOf(group));
     }
 
     /** The assigned nodes of every data group, by the group's name. */
@@ -183,19 +179,14 @@ public final class NodeRegistry implements NodeRegions {
      * Whether there are more nodes than replicas of a data group, so that each group must be assigned to some of them.
      */
     public boolean hasSurplusNodes() {
-        return hasRegistry && dataPeers().size() > dataReplicas;
+        return hasRegistry && view().hasSurplusNodes();
     }
 
     /**
      * The target number of replicas per data group: the configured number, limited by the number of remaining nodes.
      */
     public int copies() {
-        long staying = dataPeers().stream()
-                .map(PeerDirectory::nodeOf)
-                .filter(node -> !isLeaving(node))
-                .distinct()
-                .count();
-        return (int) Math.min(dataReplicas, staying);
+        return view().copies();
     }
 
     /** Whether the node, a voter or a data node, should host a replica of the group. */
@@ -244,10 +235,7 @@ public final class NodeRegistry implements NodeRegions {
 
     /** The peers that may have replicas of data groups: the voters, and the data nodes that were not removed. */
     public List<String> dataPeers() {
-        var dataNodes = rows.stream()
-                .filter(row -> row.standing() != NodeRecord.Status.REMOVED && roleOf(row.node()) == NodeRole.DATA)
-                .map(NodeRecord::peer);
-        return Stream.concat(currentVoters().stream(), dataNodes).distinct().toList();
+        return view().dataPeers();
     }
 
     /** The voters of the coordination group, as far as this node knows; empty if it does not know them. */

@@ -4,11 +4,12 @@ import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.ratis.PeerContacts;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -27,7 +28,6 @@ public final class ReplicationWatchdog {
     static final long STUCK_MILLIS = 10_000;
     public static final long CONTACT_MILLIS_MAX = 2_000;
     private static final long COOLDOWN_MILLIS = 60_000;
-    private static final long HANDOVER_MILLIS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationWatchdog.class);
 
     /** A follower's match index and the time of its last change. */
@@ -43,8 +43,9 @@ public final class ReplicationWatchdog {
      * Checks all followers; called about every second with a monotonic time.
      *
      * @param isAlive whether the node of this peer is alive according to pings, independently of the group
+     * @param handOver starts a leadership transfer to one of these peers
      */
-    public void tick(LocalGroup group, Predicate<String> isAlive, long nowMillis) {
+    public void tick(LocalGroup group, Predicate<String> isAlive, Consumer<List<String>> handOver, long nowMillis) {
         var here = group.division();
         if (here == null || !group.leads()) {
             progress.clear();
@@ -76,13 +77,10 @@ public final class ReplicationWatchdog {
                         group.name(),
                         contact.matchIndex(),
                         committed);
-                contacts.stream()
-                        .filter(other -> !other.peer().equals(contact.peer())
-                                && permits(group, other, Duty.LEAD)
-                                && other.millis() < CONTACT_MILLIS_MAX
-                                && other.matchIndex() >= committed)
-                        .max(Comparator.comparingLong(PeerContacts.Contact::matchIndex))
-                        .ifPresent(healthy -> handOver(group, healthy.peer()));
+                handOver.accept(contacts.stream()
+                        .filter(other -> !other.equals(contact) && other.matchIndex() >= committed)
+                        .map(PeerContacts.Contact::peer)
+                        .toList());
             }
         }
     }
@@ -114,13 +112,5 @@ public final class ReplicationWatchdog {
             return 0;
         }
         return nowMillis - before.sinceMillis();
-    }
-
-    private static void handOver(LocalGroup group, String to) {
-        try {
-            group.handOver(to, HANDOVER_MILLIS);
-        } catch (RuntimeException e) {
-            LOG.warn("leadership of group={} could not be handed to {}", group.name(), to, e);
-        }
     }
 }

@@ -20,6 +20,7 @@ import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.raft.plan.LeaderSelection;
 import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class ClusterMembership {
     private final Supplier<List<LocalGroup>> groups;
     private final NodeRegistry nodeRegistry;
     private final UpgradeAgreement features;
+    private final LeadershipTransfer leadershipTransfer;
     private final LeaderBalancer leaderBalancer;
     private final FailureDetector failureDetector;
     private final MembershipMaintenance maintenance;
@@ -65,6 +67,7 @@ public final class ClusterMembership {
     private final ClusterConflicts conflicts;
     private final GreetingExchange greetings;
     private final int voters;
+    private final int dataGroups;
 
     /**
      * The commit index seen at the last check, which this node must apply to be up to date; {@code Long.MAX_VALUE} if
@@ -93,13 +96,14 @@ public final class ClusterMembership {
                 name -> nodeRegistry().roleOf(name) == NodeRole.EDGE);
         this.groups = groups;
         this.voters = setup.cluster().voters();
-        int dataGroups = setup.groups().dataGroups();
+        this.dataGroups = setup.groups().dataGroups();
         int dataReplicas = setup.groups().dataReplicas();
         this.nodeRegistry = new NodeRegistry(
                 peerDirectory, this::coordination, setup.primitives().contains(NODES), dataReplicas);
         this.load = new PeerLoadSurvey(peerDirectory, peerClients, dataGroups, groups);
         this.leaderHints = new LeaderHints(peerDirectory);
-        this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, peerClients, nodeRegistry);
+        this.leadershipTransfer = new LeadershipTransfer(peerDirectory, peerClients, this::successors);
+        this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, leadershipTransfer, nodeRegistry);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
         this.admissions = new AdmissionRequests(peerDirectory, peerClients, nodeRegistry, failureDetector);
         this.registrar = new Registrar(nodeRegistry, failureDetector, features);
@@ -111,8 +115,8 @@ public final class ClusterMembership {
         this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity(), conflicts);
         var registryReader = new RegistryReader(metadataCopy, groups);
         this.nodeRemoval = new NodeRemoval(
-                peerDirectory, nodeRegistry, registryReader, leaderBalancer, leaderHints, failureDetector);
-        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry, registryReader);
+                peerDirectory, nodeRegistry, registryReader, leadershipTransfer, leaderHints, failureDetector);
+        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry, registryReader, leadershipTransfer);
         this.replicaAssigner = new ReplicaAssigner(
                 peerDirectory,
                 nodeRegistry,
@@ -150,8 +154,18 @@ public final class ClusterMembership {
         return leaderLossDetector;
     }
 
-    public LeaderBalancer leaderBalancer() {
-        return leaderBalancer;
+    public LeadershipTransfer leadershipTransfer() {
+        return leadershipTransfer;
+    }
+
+    public LeaderSelection leaderSelection() {
+        return new LeaderSelection(nodeRegistry.view(), dataGroups);
+    }
+
+    /** The peers that may take over the group, best first; empty unless this node leads it. */
+    public List<String> successors(LocalGroup group) {
+        var led = LedGroups.of(group);
+        return led == null ? List.of() : leaderSelection().successors(led);
     }
 
     public PeerLoadSurvey load() {
@@ -235,7 +249,7 @@ public Registrar registrar() {
     public MembershipChanges membershipChanges() {
         return new MembershipChanges(
                 nodeRegistry,
-                leaderBalancer,
+                leadershipTransfer,
                 features,
                 registrar,
                 new VoterSelection(nodeRegistry, this::isAlive),
@@ -282,6 +296,7 @@ public Registrar registrar() {
             // Before the pings: a node of another cluster declines them, which closes the connection.
             greetings.tick(all, !peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive));
             founderGuard.tick(all.getFirst());
+            all.forEach(group -> leaderBalancer.tick(group, nowMillis));
             nodeRemoval.tick(all);
             replicaMigration.tick(all);
             replicaAssigner.tick(all);

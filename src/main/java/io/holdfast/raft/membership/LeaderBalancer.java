@@ -1,30 +1,20 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.TrustLevel.Duty;
-import io.holdfast.placement.Placement;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
-import io.holdfast.raft.group.ReplicationWatchdog;
-import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
-import io.holdfast.raft.peer.PeerRequest;
-import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.raft.plan.LeaderSelection;
+import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the leaders of the data groups evenly spread over the nodes. The leader of a group transfers leadership to the
@@ -45,23 +35,20 @@ public final class LeaderBalancer {
     private static final long DECLINED_MILLIS = 30_000;
 
     private static final long LAG_MAX = 100;
-    private static final long RPC_TIMEOUT_MILLIS = 1_000;
-    private static final long TRANSFER_MILLIS = 2_000;
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
 
     private final PeerDirectory peerDirectory;
     private final int dataGroups;
-    private final PeerClients peerClients;
+    private final LeadershipTransfer transfer;
     private final NodeRegistry nodeRegistry;
     private final Map<String, Long> steadySince = new HashMap<>();
     private final Map<String, Long> restUntil = new HashMap<>();
     private final Map<String, Long> declinedUntil = new ConcurrentHashMap<>();
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    LeaderBalancer(PeerDirectory peerDirectory, int dataGroups, PeerClients peerClients, NodeRegistry nodeRegistry) {
+    LeaderBalancer(PeerDirectory peerDirectory, int dataGroups, LeadershipTransfer transfer, NodeRegistry nodeRegistry) {
         this.peerDirectory = peerDirectory;
         this.dataGroups = dataGroups;
-        this.peerClients = peerClients;
+        this.transfer = transfer;
         this.nodeRegistry = nodeRegistry;
     }
 
@@ -70,39 +57,7 @@ public final class LeaderBalancer {
      * all are equally good.
      */
     public @Nullable String best(String group, List<String> nodes) {
-        int number = LocalGroups.numberOf(group);
-        var topology = nodeRegistry.topology();
-        var eligible = topology.inLeaderRegion(nodes);
-        if (number < 0 || nodes.isEmpty()) {
-            return eligible.equals(nodes) ? null : Collections.min(eligible);
-        }
-        var byLoad = topology.leaderOf(number);
-        if (byLoad != null && eligible.contains(byLoad)) {
-            return byLoad;
-        }
-        var assignments = assignments().stream().map(topology::inLeaderRegion).toList();
-        var leader = assignments.isEmpty()
-                ? null
-                : Placement.among(assignments).leaders().get(number);
-        return leader != null && eligible.contains(leader)
-                ? leader
-                : Placement.of(dataGroups, eligible, eligible.size()).leaders().get(number);
-    }
-
-    /**
-     * The nodes that each data group is assigned to; empty if a group is not assigned yet, or one of the nodes is
-     * leaving.
-     */
-    private List<List<String>> assignments() {
-        var assignments = new ArrayList<List<String>>();
-        for (int number = 0; number < dataGroups; number++) {
-            var nodes = nodeRegistry.assignedNodes(LocalGroups.dataGroup(number));
-            if (nodes == null || nodes.stream().anyMatch(nodeRegistry::isLeaving)) {
-                return List.of();
-            }
-            assignments.add(nodes);
-        }
-        return assignments;
+        return new LeaderSelection(nodeRegistry.view(), dataGroups).preferred(LocalGroups.numberOf(group), nodes);
     }
 
     /** The nodes with a vote in the group, without those that are leaving the group or the cluster. */
@@ -184,56 +139,9 @@ public final class LeaderBalancer {
     }
 
     private void handOver(LocalGroup group, String peer, long nowMillis) {
-        try {
-            var clusterNode = peerDirectory.node(PeerDirectory.nodeOf(peer));
-            if (clusterNode == null || !isWilling(group, clusterNode)) {
-                declinedUntil.put(PeerDirectory.nodeOf(peer), nowMillis + DECLINED_MILLIS);
-                return;
-            }
-            group.handOver(peer, TRANSFER_MILLIS);
-            LOG.info("leadership group={} handed to {}, the preferred leader", group.name(), peer);
-        } catch (RuntimeException e) {
-            LOG.warn("leadership group={} could not be handed to {}: {}", group.name(), peer, e.getMessage());
-        } finally {
-            busy.set(false);
+        if (transfer.start(group, TransferReason.BALANCE, peer::equals).join() == LeadershipTransfer.Outcome.DECLINED) {
+            declinedUntil.put(PeerDirectory.nodeOf(peer), nowMillis + DECLINED_MILLIS);
         }
-    }
-
-    private boolean isWilling(LocalGroup group, ClusterNode clusterNode) {
-        return peerClients
-                .ask(clusterNode.address(), new PeerRequest.AskReadiness(group.name()), RPC_TIMEOUT_MILLIS)
-                .handle((answer, _) -> answer instanceof PeerResponse.ReadyToLead)
-                .join();
-    }
-
-    /**
-     * The peer that should take over from this node: of those that may lead, the one with the most entries; if several
-     * are fully caught up, an undisputed one, and then the preferred leader.
-     */
-    public Optional<String> successor(LocalGroup group) {
-        var here = group.division();
-        if (here == null) {
-            return Optional.empty();
-        }
-        long last = here.getRaftLog().getLastCommittedIndex();
-        var nodes = others(group, here);
-        var next = best(group.name(), nodes);
-        var readiest = Comparator.<PeerContacts.Contact>comparingLong(contact -> Math.min(contact.matchIndex(), last))
-                .thenComparing(contact ->
-                        group.trustOf(PeerDirectory.nodeOf(contact.peer())).permits(Duty.COUNT))
-                .thenComparing(contact -> PeerDirectory.nodeOf(contact.peer()).equals(next))
-                .thenComparingLong(PeerContacts.Contact::matchIndex);
-        return PeerContacts.of(here).stream()
-                .filter(contact -> contact.millis() < ReplicationWatchdog.CONTACT_MILLIS_MAX
-                        && nodes.contains(PeerDirectory.nodeOf(contact.peer())))
-                .max(readiest)
-                .map(PeerContacts.Contact::peer);
-    }
-
-    private List<String> others(LocalGroup group, RaftServer.Division here) {
-        return nodes(group, here).stream()
-                .filter(node -> !node.equals(peerDirectory.self().node()))
-                .filter(node -> group.trustOf(node).permits(Duty.LEAD))
-                .toList();
+        busy.set(false);
     }
 }

@@ -12,6 +12,7 @@ import io.holdfast.raft.peer.PeerRequest.Part;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.peer.PeerResponse.Stage;
 import io.holdfast.raft.peer.UpgradeAgreement;
+import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import io.holdfast.raft.ratis.RatisServer;
 import java.time.Duration;
@@ -52,10 +53,8 @@ public final class MembershipChanges implements Reconfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
 
-    private static final long HANDOVER_MILLIS = 3_000;
-
     private final NodeRegistry nodeRegistry;
-    private final LeaderBalancer leaderBalancer;
+    private final LeadershipTransfer leadershipTransfer;
     private final UpgradeAgreement features;
     private final Registrar registrar;
     private final VoterSelection voterSelection;
@@ -64,13 +63,13 @@ public final class MembershipChanges implements Reconfiguration {
     /** @param voters how many voters the coordination group may have */
     MembershipChanges(
             NodeRegistry nodeRegistry,
-            LeaderBalancer leaderBalancer,
+            LeadershipTransfer leadershipTransfer,
             UpgradeAgreement features,
             Registrar registrar,
             VoterSelection voterSelection,
             int voters) {
         this.nodeRegistry = nodeRegistry;
-        this.leaderBalancer = leaderBalancer;
+        this.leadershipTransfer = leadershipTransfer;
         this.features = features;
         this.registrar = registrar;
         this.voterSelection = voterSelection;
@@ -217,7 +216,7 @@ public final class MembershipChanges implements Reconfiguration {
 
     /** The peer has seen a later term and would reject this leader: transfers leadership so that a new term begins. */
     private PeerResponse startNewTerm(LocalGroup group, PeerRequest.Admit asked) {
-        leaderBalancer.successor(group).ifPresent(next -> group.handOver(next, HANDOVER_MILLIS));
+        leadershipTransfer.start(group, TransferReason.LATER_TERM).join();
         return new PeerResponse.Declined(asked.newcomer().peer() + " has seen the later term " + asked.term());
     }
 

@@ -10,6 +10,7 @@ import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +29,12 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeRemoval {
 
-    private static final long HANDOVER_MILLIS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
 
     private final PeerDirectory peerDirectory;
     private final NodeRegistry nodeRegistry;
     private final RegistryReader registryReader;
-    private final LeaderBalancer leaderBalancer;
+    private final LeadershipTransfer leadershipTransfer;
     private final LeaderHints leaderHints;
     private final FailureDetector failureDetector;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,7 @@ final class NodeRemoval {
             PeerDirectory peerDirectory,
             NodeRegistry nodeRegistry,
             RegistryReader registryReader,
-            LeaderBalancer leaderBalancer,
+            LeadershipTransfer leadershipTransfer,
             LeaderHints leaderHints,
             FailureDetector failureDetector) {
         this.leaderHints = leaderHints;
@@ -51,7 +51,7 @@ final class NodeRemoval {
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
         this.registryReader = registryReader;
-        this.leaderBalancer = leaderBalancer;
+        this.leadershipTransfer = leadershipTransfer;
     }
 
     /** Starts the removals that are due in the groups of this node; called about every second. */
@@ -120,7 +120,7 @@ final class NodeRemoval {
     private void act(String node, LocalGroup group) {
         try {
             if (node.equals(peerDirectory.self().node())) {
-                handOver(group);
+                leadershipTransfer.start(group, TransferReason.REMOVAL).join();
                 return;
             }
             // This node's copy of the node registry may be stale, and the node may have rejoined under another peer
@@ -136,13 +136,6 @@ final class NodeRemoval {
         } finally {
             busy.remove(group.name());
         }
-    }
-
-    private void handOver(LocalGroup group) {
-        leaderBalancer.successor(group).ifPresent(successor -> {
-            group.handOver(successor, HANDOVER_MILLIS);
-            LOG.info("leadership group={} handed to {}, as this node is being removed", group.name(), successor);
-        });
     }
 
     private void removePeers(NodeRecord row, LocalGroup group) {

@@ -7,8 +7,8 @@ import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.group.ReplicationWatchdog;
 import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.PeerContacts;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,8 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicaMigration {
 
-    private static final long HANDOVER_MILLIS = 3_000;
-
     /** A replica that lags by no more than this many entries is up to date. */
     private static final long LAG_MAX = 100;
 
@@ -33,9 +31,11 @@ final class ReplicaMigration {
     private final PeerDirectory peerDirectory;
     private final NodeRegistry nodeRegistry;
     private final RegistryReader registryReader;
+    private final LeadershipTransfer transfer;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    ReplicaMigration(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, RegistryReader registryReader) {
+    ReplicaMigration(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, RegistryReader registryReader, LeadershipTransfer transfer) {
+        this.transfer = transfer;
         this.registryReader = registryReader;
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
@@ -99,7 +99,7 @@ final class ReplicaMigration {
                     peer::equals,
                     () -> wanted.equals(nodeRegistry.assignedNodes(group.name())) && mayShrink(group, here, wanted));
         } else if (!surplus.isEmpty()) {
-            handOver(group, here, wanted);
+            transfer.start(group, TransferReason.MIGRATION).join();
         }
     }
 
@@ -123,15 +123,5 @@ final class ReplicaMigration {
                 .map(PeerDirectory::nodeOf)
                 .filter(wanted::contains)
                 .toList();
-    }
-
-    private static void handOver(LocalGroup group, RaftServer.Division here, List<String> wanted) {
-        PeerContacts.of(here).stream()
-                .filter(contact -> wanted.contains(PeerDirectory.nodeOf(contact.peer())))
-                .max(Comparator.comparingLong(PeerContacts.Contact::matchIndex))
-                .ifPresent(next -> {
-                    group.handOver(next.peer(), HANDOVER_MILLIS);
-                    LOG.info("leadership group={} handed to {}, as the group moves there", group.name(), next.peer());
-                });
     }
 }

@@ -2,25 +2,23 @@ package io.holdfast.raft.verify;
 
 import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.group.LocalGroup;
-import io.holdfast.raft.membership.LeaderBalancer;
+import io.holdfast.raft.membership.LeadershipTransfer;
+import io.holdfast.raft.plan.TransferReason;
 import io.holdfast.raft.ratis.LeaderPosition;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.Divergence;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records final verdicts on disk, and gives up the leadership of local replicas that may not lead. */
 final class Containment {
 
-    private static final long HANDOVER_MILLIS = 2_000;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Several exchanges of verdicts, so that all nodes drop their cached copies before a rebuild ends the verdict. */
@@ -29,16 +27,16 @@ final class Containment {
     private static final Logger LOG = LoggerFactory.getLogger(Containment.class);
 
     private final DataDirectory data;
-    private final LeaderBalancer leaderBalancer;
+    private final LeadershipTransfer leadershipTransfer;
 
     /** The keys are weak, because a rebuild replaces the replica. */
     private final Map<LocalGroup, Long> recordedNanos = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private final Set<String> handingOver = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> nextTransferNanos = new HashMap<>();
 
-    Containment(DataDirectory data, LeaderBalancer leaderBalancer) {
+    Containment(DataDirectory data, LeadershipTransfer leadershipTransfer) {
         this.data = data;
-        this.leaderBalancer = leaderBalancer;
+        this.leadershipTransfer = leadershipTransfer;
     }
 
     /** Called several times a second by one thread. */
@@ -48,10 +46,8 @@ final class Containment {
             record(group, divergence);
             recordedNanos.put(group, System.nanoTime());
         }
-        if (!group.state().trust().permits(Duty.LEAD)
-                && LeaderPosition.of(group.division()) != null
-                && handingOver.add(group.name())) {
-            Thread.ofVirtual().name("diverged-handover").start(() -> handOver(group));
+        if (!group.state().trust().permits(Duty.LEAD) && LeaderPosition.of(group.division()) != null) {
+            handOver(group);
         }
     }
 
@@ -80,16 +76,10 @@ final class Containment {
     }
 
     private void handOver(LocalGroup group) {
-        try {
-            leaderBalancer.successor(group).ifPresent(successor -> group.handOver(successor, HANDOVER_MILLIS));
-        } catch (RuntimeException e) {
-            LOG.warn(
-                    "leadership group={} of an out-of-service replica could not be handed over: {}",
-                    group.name(),
-                    e.getMessage());
-            LockSupport.parkNanos(RETRY_NANOS);
-        } finally {
-            handingOver.remove(group.name());
+        long now = System.nanoTime();
+        if (now - nextTransferNanos.getOrDefault(group.name(), now) >= 0) {
+            nextTransferNanos.put(group.name(), now + RETRY_NANOS);
+            var unused = leadershipTransfer.start(group, TransferReason.DISTRUST);
         }
     }
 }

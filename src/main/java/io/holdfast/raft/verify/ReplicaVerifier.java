@@ -59,7 +59,7 @@ public final class ReplicaVerifier {
         this.verdicts = verdicts;
         boolean rebuilds = setup.verify().onDivergence() == VerifyProperties.DivergenceAction.REBUILD;
         this.fullChecks = new FullCheckRunner(setup.verify().interval(), membership.features());
-        this.containment = new Containment(data, membership.leaderBalancer());
+        this.containment = new Containment(data, membership.leadershipTransfer());
         this.rebuild =
                 new RebuildDecision(rebuilds, quarantine, setup.runtime().clock(), containment, peerClients, this::own);
     }

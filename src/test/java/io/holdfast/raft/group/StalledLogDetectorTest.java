@@ -1,16 +1,7 @@
 package io.holdfast.raft.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
-import io.holdfast.raft.storage.SharedStorage;
-import io.holdfast.raft.storage.SnapshotTrigger;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class StalledLogDetectorTest {
@@ -18,38 +9,7 @@ class StalledLogDetectorTest {
     /** The number of checks that the detector remembers. */
     private static final int SAMPLES = 32;
 
-    private final CountDownLatch successorSought = new CountDownLatch(1);
-    private final StalledLogDetector detector = new StalledLogDetector(
-            new SharedStorage(Path.of("unused"), 1L << 30, new SnapshotTrigger.Tolerance(Duration.ZERO, 0, 0)), _ -> {
-                successorSought.countDown();
-                return Optional.empty();
-            });
-
-    @Test
-    void theLeadershipTransferStartsEvenIfNoVirtualThreadCanRun() throws InterruptedException {
-        var group = mock(LocalGroup.class);
-        int carriers = Runtime.getRuntime().availableProcessors();
-        var held = new CountDownLatch(carriers);
-        var diskHangs = new AtomicBoolean(true);
-        try {
-            for (int i = 0; i < carriers; i++) {
-                Thread.startVirtualThread(() -> {
-                    held.countDown();
-                    // Pins its carrier thread, as a file write does.
-                    while (diskHangs.get()) {
-                        Thread.onSpinWait();
-                    }
-                });
-            }
-            assertThat(held.await(30, TimeUnit.SECONDS)).isTrue();
-
-            detector.startHandOver(group);
-
-            assertThat(successorSought.await(10, TimeUnit.SECONDS)).isTrue();
-        } finally {
-            diskHangs.set(false);
-        }
-    }
+    private final StalledLogDetector detector = new StalledLogDetector();
 
     @Test
     void aDiskThatHangsIsStalledAfterTwoSeconds() {

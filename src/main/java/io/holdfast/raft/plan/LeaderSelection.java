@@ -1,0 +1,80 @@
+package io.holdfast.raft.plan;
+
+import io.holdfast.cluster.TrustLevel.Duty;
+import io.holdfast.placement.Placement;
+import io.holdfast.raft.group.RegistryView;
+import io.holdfast.raft.plan.LedGroup.Peer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Determines which members may lead a group, and which of them is preferred. */
+public record LeaderSelection(RegistryView registry, int dataGroups) {
+
+    /**
+     * The peers that may take over from the leader, best first. They stay in the group, are in contact, and are trusted
+     * to lead. The most entries count first; among those that have caught up, an undisputed replica, and then the
+     * preferred leader.
+     */
+    public List<String> successors(LedGroup group) {
+        var trusted = staying(group).stream()
+                .filter(peer -> !group.isLeader(peer) && peer.trust().permits(Duty.LEAD))
+                .toList();
+        var preferred = preferred(group.number(), trusted.stream().map(Peer::node).toList());
+        var readiness = Comparator.<Peer>comparingLong(peer -> Math.min(peer.matchIndex(), group.commitIndex()))
+                .thenComparing(peer -> peer.trust().permits(Duty.COUNT))
+                .thenComparing(peer -> peer.node().equals(preferred))
+                .thenComparingLong(Peer::matchIndex);
+        return trusted.stream()
+                .filter(Peer::isInContact)
+                .sorted(readiness.reversed())
+                .map(Peer::id)
+                .toList();
+    }
+
+    /** The members that are leaving neither the group nor the cluster. */
+    List<Peer> staying(LedGroup group) {
+        var assigned = registry.assignedNodes(group.number());
+        return group.members().stream()
+                .filter(peer -> !registry.isLeaving(peer.node()) && (assigned == null || assigned.contains(peer.node())))
+                .toList();
+    }
+
+    /**
+     * The preferred leader of the group among these nodes; null if there are none, and for the coordination group if
+     * all are equally good.
+     */
+    public @Nullable String preferred(int group, List<String> nodes) {
+        var topology = registry.topology();
+        var eligible = topology.inLeaderRegion(nodes);
+        if (group == LedGroup.COORDINATION || nodes.isEmpty()) {
+            return eligible.equals(nodes) ? null : Collections.min(eligible);
+        }
+        if (eligible.size() == 1) {
+            return eligible.getFirst();
+        }
+        var byLoad = topology.leaderOf(group);
+        if (byLoad != null && eligible.contains(byLoad)) {
+            return byLoad;
+        }
+        var byAssignment = byAssignment(group);
+        return byAssignment != null && eligible.contains(byAssignment)
+                ? byAssignment
+                : Placement.of(dataGroups, eligible, eligible.size()).leaders().get(group);
+    }
+
+    /** Returns null if a group is not assigned yet, or one of the assigned nodes is leaving. */
+    private @Nullable String byAssignment(int group) {
+        var assignments = new ArrayList<List<String>>();
+        for (int number = 0; number < dataGroups; number++) {
+            var nodes = registry.assignedNodes(number);
+            if (nodes == null || nodes.stream().anyMatch(registry::isLeaving)) {
+                return null;
+            }
+            assignments.add(registry.topology().inLeaderRegion(nodes));
+        }
+        return Placement.among(assignments).leaders().get(group);
+    }
+}

@@ -1,0 +1,28 @@
+package io.holdfast.raft.plan;
+
+/** The reason for a leadership transfer. */
+public enum TransferReason {
+    SHUTDOWN("this node is stopping"),
+    REMOVAL("this node is being removed"),
+    MIGRATION("the group is moving to other nodes"),
+    BALANCE("another node is the preferred leader"),
+    LATER_TERM("a joining peer has seen a later term"),
+    STUCK_FOLLOWER("a follower makes no progress"),
+    STALLED_DISK("the disk is delaying commits"),
+    DISTRUST("this replica is out of service");
+
+    private final String description;
+
+    TransferReason(String description) {
+        this.description = description;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /** Whether the successor must first confirm that it is ready to lead. */
+    public boolean needsConsent() {
+        return this == BALANCE;
+    }
+}

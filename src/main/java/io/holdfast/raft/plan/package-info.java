@@ -1,0 +1,7 @@
+/**
+ * Decides on members and leaders, as pure functions of immutable views. See docs/internals/membership-decisions.md.
+ */
+@NullMarked
+package io.holdfast.raft.plan;
+
+import org.jspecify.annotations.NullMarked;
