@@ -178,15 +178,8 @@ public final class NodeRegistry implements NodeRegions {
     /**
      * Whether there are more nodes than replicas of a data group, so that each group must be assigned to some of them.
      */
-    public boolean hasSurplusNodes() {
+    private boolean hasSurplusNodes() {
         return hasRegistry && view().hasSurplusNodes();
-    }
-
-    /**
-     * The target number of replicas per data group: the configured number, limited by the number of remaining nodes.
-     */
-    public int copies() {
-        return view().copies();
     }
 
     /** Whether the node, a voter or a data node, should host a replica of the group. */

@@ -9,6 +9,7 @@ import io.holdfast.cluster.PeerState;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.nodes.NodeRole;
+import io.holdfast.raft.group.IsolatedCheck;
 import io.holdfast.raft.group.LeaderLossDetector;
 import io.holdfast.raft.group.LocalGroup;
 import io.holdfast.raft.group.LocalGroups;
@@ -46,14 +47,11 @@ public final class ClusterMembership {
     private final NodeRegistry nodeRegistry;
     private final UpgradeAgreement features;
     private final LeadershipTransfer leadershipTransfer;
-    private final LeaderBalancer leaderBalancer;
+    private final MembershipExecutor executor;
     private final FailureDetector failureDetector;
     private final MembershipMaintenance maintenance;
-    private final NodeRemoval nodeRemoval;
     private final NodeStatuses views;
     private final LeaderHints leaderHints;
-    private final ReplicaAssigner replicaAssigner;
-    private final ReplicaMigration replicaMigration;
     private final AcknowledgedPositions acknowledgedPositions;
     private final LeaderLossDetector leaderLossDetector;
     private final PeerLoadSurvey load;
@@ -62,7 +60,6 @@ public final class ClusterMembership {
     private final NodeRegistration registration;
     private final LeaderLoadMonitor leaderLoadMonitor;
     private final MetadataCopy metadataCopy;
-    private final NodeReplacement nodeReplacement;
     private final FounderGuard founderGuard;
     private final ClusterConflicts conflicts;
     private final GreetingExchange greetings;
@@ -103,26 +100,20 @@ public final class ClusterMembership {
         this.load = new PeerLoadSurvey(peerDirectory, peerClients, dataGroups, groups);
         this.leaderHints = new LeaderHints(peerDirectory);
         this.leadershipTransfer = new LeadershipTransfer(peerDirectory, peerClients, this::successors);
-        this.leaderBalancer = new LeaderBalancer(peerDirectory, dataGroups, leadershipTransfer, nodeRegistry);
         this.failureDetector = new FailureDetector(peerDirectory, peerClients, leaderHints);
         this.admissions = new AdmissionRequests(peerDirectory, peerClients, nodeRegistry, failureDetector);
         this.registrar = new Registrar(nodeRegistry, failureDetector, features);
         this.registration = new NodeRegistration(setup, node.identity(), nodeRegistry, registrar, admissions);
         this.metadataCopy = new MetadataCopy(setup, codec, peerClients, node.identity());
-        this.nodeReplacement = new NodeReplacement(setup, nodeRegistry, failureDetector, leaderHints);
         this.conflicts = new ClusterConflicts(setup, node.identity());
         this.greetings = new GreetingExchange(setup, peerClients, node.identity(), conflicts);
         this.founderGuard = new FounderGuard(setup, peerClients, nodeRegistry, node.identity(), conflicts);
         var registryReader = new RegistryReader(metadataCopy, groups);
-        this.nodeRemoval = new NodeRemoval(
-                peerDirectory, nodeRegistry, registryReader, leadershipTransfer, leaderHints, failureDetector);
-        this.replicaMigration = new ReplicaMigration(peerDirectory, nodeRegistry, registryReader, leadershipTransfer);
-        this.replicaAssigner = new ReplicaAssigner(
-                peerDirectory,
-                nodeRegistry,
-                failureDetector,
-                leaderHints,
-                new ReplicaAssigner.Numbers(voters, dataGroups, dataReplicas));
+        this.executor = new MembershipExecutor(
+                new RatisMembershipOperations(
+                        setup, groups, nodeRegistry, registryReader, failureDetector, leaderHints, leadershipTransfer),
+                dataGroups,
+                task -> Thread.ofVirtual().name("membership").start(task));
         this.views = new NodeStatuses(peerDirectory, nodeRegistry, failureDetector, greetings, voters);
         this.leaderLoadMonitor = new LeaderLoadMonitor(
                 peerDirectory.self().node(), nodeRegistry, leaderHints, this::isAlive, features, load);
@@ -197,7 +188,7 @@ public Registrar registrar() {
     }
 
     public ClusterLayout layout() {
-        return replicaAssigner.layout();
+        return new PlacementPlan(nodeRegistry, voters, dataGroups);
     }
 
     public MetadataCopy metadataCopy() {
@@ -293,20 +284,17 @@ public Registrar registrar() {
     public void maintain(long nowMillis) {
         var all = groups.get();
         if (!all.isEmpty()) {
-            // Before the pings: a node of another cluster declines them, which closes the connection.
-            greetings.tick(all, !peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive));
-            founderGuard.tick(all.getFirst());
-            all.forEach(group -> leaderBalancer.tick(group, nowMillis));
-            nodeRemoval.tick(all);
-            replicaMigration.tick(all);
-            replicaAssigner.tick(all);
-            leaderLoadMonitor.tick(all, nowMillis);
+            boolean areAllAlive = peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive);
+// Before the pings: a node of another cluster declines them, which closes the connection.
+IsolatedCheck.run("greetings", () -> greetings.tick(all, !areAllAlive));
+IsolatedCheck.run("founder", () -> founderGuard.tick(all.getFirst()));
+            IsolatedCheck.run("membership decisions", executor::tick);
+            IsolatedCheck.run("leader load", () -> leaderLoadMonitor.tick(all, nowMillis));
             if (features.agreed() >= FeatureBound.TOPOLOGY) {
-                registration.tick(all.getFirst());
+                IsolatedCheck.run("registration", () -> registration.tick(all.getFirst()));
             }
         }
-        maintenance.tick(nowMillis);
-        nodeReplacement.tick(all, nowMillis);
+        IsolatedCheck.run("peers", () -> maintenance.tick(nowMillis));
         acknowledgedPositions.tick(node.identity().get().peer(), nowMillis);
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Samples the request rates of all groups on the leader of the coordination group, and records the moves that {@link
- * LeaderLoads} proposes in the node registry. {@link LeaderBalancer} carries them out.
+ * LeaderLoads} proposes in the node registry. Each group's leader carries them out.
  */
 public final class LeaderLoadMonitor {
 

@@ -1,13 +1,9 @@
 package io.holdfast.raft.membership;
 
 import io.holdfast.cluster.ClusterLayout;
-import io.holdfast.nodes.NodeRecord;
-import io.holdfast.nodes.Topology;
-import io.holdfast.placement.FailureDomains;
-import io.holdfast.placement.Placement;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.NodeRegistry;
-import java.util.Collection;
+import io.holdfast.raft.plan.ReplicaAssigner;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,64 +14,32 @@ import java.util.stream.IntStream;
 final class PlacementPlan implements ClusterLayout {
 
     private final NodeRegistry nodeRegistry;
-    private final ReplicaAssigner.Numbers numbers;
+    private final int voters;
+    private final int dataGroups;
 
-    PlacementPlan(NodeRegistry nodeRegistry, ReplicaAssigner.Numbers numbers) {
+    PlacementPlan(NodeRegistry nodeRegistry, int voters, int dataGroups) {
         this.nodeRegistry = nodeRegistry;
-        this.numbers = numbers;
-    }
-
-    static FailureDomains domains(Topology topology, Collection<String> nodes) {
-        return new FailureDomains(
-                nodes,
-                node -> topology.locationOf(node).region(),
-                node -> topology.locationOf(node).zone(),
-                topology.leaderRegions());
-    }
-
-    /**
-     * The nodes that can hold data: voters, data nodes, and nodes that lost their vote with their disk and are about to
-     * regain it.
-     */
-    List<String> candidates(List<NodeRecord> rows, Collection<List<String>> assignments, Topology topology) {
-        var voters = nodeRegistry.currentVoters();
-        boolean hasPlaces = voters.size() < numbers.voters();
-        return rows.stream()
-                .filter(row -> !row.isLeaving())
-                .filter(row -> switch (topology.locationOf(row.node()).role()) {
-                    case DATA -> true;
-                    case EDGE -> false;
-                    case AUTO ->
-                        voters.contains(row.peer())
-                                || (hasPlaces && assignments.stream().anyMatch(nodes -> nodes.contains(row.node())));
-                })
-                .map(NodeRecord::node)
-                .toList();
-    }
-
-    /** The intended nodes of each data group, given the current ones. */
-    List<List<String>> target(List<List<String>> before, Collection<String> candidates, Topology topology) {
-        return Placement.moved(before, candidates, numbers.dataReplicas(), domains(topology, candidates))
-                .nodes();
+        this.voters = voters;
+        this.dataGroups = dataGroups;
     }
 
     @Override
     public Map<String, List<String>> plannedNodes(Map<String, List<String>> members) {
         var assigned = nodeRegistry.assignedNodes();
-        var topology = nodeRegistry.topology();
-        var candidates = candidates(nodeRegistry.rows(), assigned.values(), topology);
+        var registry = nodeRegistry.view();
+        var candidates = ReplicaAssigner.candidates(registry, voters);
         // A voter that has not registered yet would appear to lose its replicas.
         if (candidates.isEmpty()
-                || !ReplicaAssigner.knowsAll(nodeRegistry.rows(), nodeRegistry.currentVoters(), _ -> true)) {
+                || !ReplicaAssigner.knowsAll(registry.rows(), registry.voters(), _ -> true)) {
             return assigned;
         }
-        var groups = IntStream.range(0, numbers.dataGroups())
+        var groups = IntStream.range(0, dataGroups)
                 .mapToObj(LocalGroups::dataGroup)
                 .toList();
         var before = groups.stream()
                 .map(group -> assigned.getOrDefault(group, members.getOrDefault(group, List.of())))
                 .toList();
-        var after = target(before, candidates, topology);
+        var after = ReplicaAssigner.target(registry, before, candidates);
         return IntStream.range(0, groups.size()).boxed().collect(Collectors.toMap(groups::get, after::get));
     }
 

@@ -1,13 +1,9 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.nodes.NodeRecord;
-import io.holdfast.nodes.NodeRole;
-import io.holdfast.placement.FailureDomains;
 import io.holdfast.raft.group.NodeRegistry;
-import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.VoterCandidates;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Reserves a free place in the coordination group for a node in the region and zone with the fewest voters. The
@@ -31,8 +27,9 @@ final class VoterSelection {
 
     /** Whether the node must leave the free place to a better located one; takes a monotonic time. */
     synchronized boolean mustYield(String node, long nowMillis) {
-        var peers = nodeRegistry.currentVoters().stream().sorted().toList();
-        if (!hasBetterCandidate(node, peers)) {
+        var registry = nodeRegistry.view();
+        var peers = registry.voters().stream().sorted().toList();
+        if (!new VoterCandidates(registry, isAlive).hasBetterThan(node)) {
             return false;
         }
         // The same voters may be left with a free place again much later.
@@ -41,42 +38,5 @@ final class VoterSelection {
             reservedMillis = nowMillis;
         }
         return nowMillis - reservedMillis < RESERVATION_MILLIS;
-    }
-
-    private boolean hasBetterCandidate(String node, List<String> peers) {
-        var voters = peers.stream().map(PeerDirectory::nodeOf).toList();
-        var domains = domains();
-        return candidates().stream().anyMatch(other -> domains.cost(other, voters) < domains.cost(node, voters));
-    }
-
-    /** Whether a running node could take this voter's place without concentrating the voters in a zone or region. */
-    boolean hasEquivalentOf(String voter) {
-        var staying = nodeRegistry.currentVoters().stream()
-                .map(PeerDirectory::nodeOf)
-                .filter(node -> !node.equals(voter))
-                .toList();
-        var domains = domains();
-        return candidates().stream()
-                .anyMatch(other -> domains.colocation(other, staying) <= domains.colocation(voter, staying));
-    }
-
-    /** The running nodes that could become voters. */
-    List<String> candidates() {
-        var voters =
-                nodeRegistry.currentVoters().stream().map(PeerDirectory::nodeOf).toList();
-        return eligible()
-                .filter(row -> !voters.contains(row.node()) && isAlive.test(row.peer()))
-                .map(NodeRecord::node)
-                .toList();
-    }
-
-    private FailureDomains domains() {
-        return PlacementPlan.domains(
-                nodeRegistry.topology(), eligible().map(NodeRecord::node).toList());
-    }
-
-    private Stream<NodeRecord> eligible() {
-        return nodeRegistry.rows().stream()
-                .filter(row -> !row.isLeaving() && nodeRegistry.roleOf(row.node()) != NodeRole.EDGE);
     }
 }

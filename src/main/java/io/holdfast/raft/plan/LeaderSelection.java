@@ -1,7 +1,6 @@
 package io.holdfast.raft.plan;
 
 import io.holdfast.cluster.TrustLevel.Duty;
-import io.holdfast.placement.Placement;
 import io.holdfast.raft.group.RegistryView;
 import io.holdfast.raft.plan.LedGroup.Peer;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public record LeaderSelection(RegistryView registry, int dataGroups) {
         var byAssignment = byAssignment(group);
         return byAssignment != null && eligible.contains(byAssignment)
                 ? byAssignment
-                : Placement.of(dataGroups, eligible, eligible.size()).leaders().get(group);
+                : Placements.leaders(dataGroups, eligible).get(group);
     }
 
     /** Returns null if a group is not assigned yet, or one of the assigned nodes is leaving. */
@@ -75,6 +74,6 @@ public record LeaderSelection(RegistryView registry, int dataGroups) {
             }
             assignments.add(registry.topology().inLeaderRegion(nodes));
         }
-        return Placement.among(assignments).leaders().get(group);
+        return Placements.leaders(assignments).get(group);
     }
 }

@@ -11,6 +11,7 @@ import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.NodeProperties;
 import io.holdfast.raft.group.NodeRegistry;
 import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.VoterCandidates;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -53,11 +54,15 @@ class VoterSelectionTest {
     void voteDoesNotMoveToAZoneThatHasMoreVoters() {
         register("down", "b", NodeRole.AUTO);
         register("edge", "b", NodeRole.EDGE);
-        assertThat(selection.hasEquivalentOf("n1")).isTrue();
-        assertThat(selection.hasEquivalentOf("n2")).isFalse();
+        assertThat(candidates().hasEquivalentOf("n1")).isTrue();
+        assertThat(candidates().hasEquivalentOf("n2")).isFalse();
 
         register("n4", "c", NodeRole.DATA);
-        assertThat(selection.hasEquivalentOf("n2")).isTrue();
+        assertThat(candidates().hasEquivalentOf("n2")).isTrue();
+    }
+
+    private VoterCandidates candidates() {
+        return new VoterCandidates(registry.view(), peer -> !peer.equals("down"));
     }
 
     private void register(String node, String zone, NodeRole role) {

@@ -1,4 +1,4 @@
-package io.holdfast.raft.membership;
+package io.holdfast.raft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

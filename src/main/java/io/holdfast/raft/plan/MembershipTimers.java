@@ -1,0 +1,57 @@
+package io.holdfast.raft.plan;
+
+import io.holdfast.raft.peer.PeerDirectory;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The immutable times that the leader of one group carries from one decision to the next.
+ *
+ * @param failedSince when this leader first found each node without a vote unreachable, by peer
+ * @param declinedUntil until when each node that declined the leadership is passed over
+ * @param candidate the peer that should lead instead and is ready; null if there is none
+ * @param balanceAtMillis the earliest time for the transfer to the candidate
+ */
+public record MembershipTimers(
+        Map<String, Long> failedSince, Map<String, Long> declinedUntil, @Nullable String candidate, long balanceAtMillis) {
+
+    public static final MembershipTimers INITIAL = new MembershipTimers(Map.of(), Map.of(), null, Long.MIN_VALUE);
+
+    private static final long STEADY_MILLIS = 5_000;
+    private static final long COOLDOWN_MILLIS = 10_000;
+    private static final long DECLINED_MILLIS = 30_000;
+
+    /** Starts the timers of conditions that have begun, and discards those of conditions that have ended. */
+    public MembershipTimers observe(MembershipView view, LedGroup group) {
+        long now = view.nowMillis();
+        var failed = new HashMap<String, Long>();
+        if (group.isCoordination()) {
+            for (var row : NodeReplacement.failedWithoutVote(view)) {
+                failed.put(row.peer(), failedSince.getOrDefault(row.peer(), now));
+            }
+        }
+        var next = LeaderBalancer.candidate(view, group, node -> now < declinedUntil.getOrDefault(node, now));
+        boolean isNew = next != null && !next.equals(candidate);
+        return new MembershipTimers(
+                Map.copyOf(failed),
+                declinedUntil,
+                next,
+                isNew ? Math.max(balanceAtMillis, now + STEADY_MILLIS) : balanceAtMillis);
+    }
+
+    /** Discards the observations, because this node does not lead the group. */
+    public MembershipTimers withoutLeadership() {
+        return new MembershipTimers(Map.of(), declinedUntil, null, balanceAtMillis);
+    }
+
+    /** Records an attempt to transfer the leadership to the preferred peer. */
+    public MembershipTimers afterBalancing(String peer, boolean hasDeclined, long nowMillis) {
+        var declined = new HashMap<>(declinedUntil);
+        declined.values().removeIf(until -> until <= nowMillis);
+        if (hasDeclined) {
+            declined.put(PeerDirectory.nodeOf(peer), nowMillis + DECLINED_MILLIS);
+        }
+        return new MembershipTimers(failedSince, Map.copyOf(declined), null, nowMillis + COOLDOWN_MILLIS);
+    }
+}

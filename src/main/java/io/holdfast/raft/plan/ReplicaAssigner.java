@@ -1,0 +1,115 @@
+package io.holdfast.raft.plan;
+
+import io.holdfast.nodes.NodeCommand.Allot;
+import io.holdfast.nodes.NodeRecord;
+import io.holdfast.raft.group.RegistryView;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.plan.MembershipAction.UpdateRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns the data groups to nodes when there are more nodes than replicas of a group. It changes one assignment at a
+ * time, after the previous group has been migrated by its leader ({@link ReplicaMigration}).
+ */
+public final class ReplicaAssigner {
+
+    private ReplicaAssigner() {}
+
+    static Optional<MembershipAction> next(MembershipView view) {
+        var registry = view.registry();
+        if (view.dataGroups().isEmpty() || (registry.assignedNodes(0) == null && !registry.hasSurplusNodes())) {
+            return Optional.empty();
+        }
+        var nodes = candidates(registry, view.settings().voters());
+        var before = settledNodes(view, nodes);
+        if (before == null || nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        var after = target(registry, before, nodes);
+        for (int number = 0; number < after.size(); number++) {
+            if (!after.get(number).equals(registry.assignedNodes(number))) {
+                boolean isComplete =
+                        nodes.size() >= registry.copies() && knowsAll(registry.rows(), registry.voters(), view::isAlive);
+                return isComplete ? Optional.of(new UpdateRegistry(new Allot(number, after.get(number)))) : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The nodes of each data group; null while a group is moving, or its nodes are unknown. */
+    private static @Nullable List<List<String>> settledNodes(MembershipView view, List<String> candidates) {
+        // An assigned node that was removed may have returned as a spare or an edge node, which no group admits.
+        Predicate<String> canJoin = node -> view.isAlive(node) && candidates.contains(node);
+        var nodes = new ArrayList<List<String>>();
+        for (int number = 0; number < view.dataGroups().size(); number++) {
+            var reported = view.dataGroups().get(number).reported();
+            var members = reported == null ? null : reported.stream().map(PeerDirectory::nodeOf).toList();
+            var assigned = view.registry().assignedNodes(number);
+            // A group without a leader cannot move, and the others need not wait for it.
+            boolean isMoving = members != null
+                    && assigned != null
+                    && isMoving(members, assigned, view.registry()::isLeaving, canJoin);
+            var current = assigned == null ? members : assigned;
+            if (current == null || isMoving) {
+                return null;
+            }
+            nodes.add(current);
+        }
+        return nodes;
+    }
+
+    /**
+     * Whether the node registry lists all live voters. Nodes register themselves, so the registry is incomplete until
+     * all have done so.
+     */
+    public static boolean knowsAll(List<NodeRecord> rows, List<String> currentVoters, Predicate<String> isAlive) {
+        var known = rows.stream().map(NodeRecord::peer).toList();
+        return currentVoters.stream()
+                .allMatch(peer -> known.contains(peer) || !isAlive.test(PeerDirectory.nodeOf(peer)));
+    }
+
+    /**
+     * Whether the group is still being migrated and the nodes involved are alive. A migration to a leaving node is not
+     * awaited, because the group will be reassigned.
+     */
+    static boolean isMoving(
+            List<String> there, List<String> wanted, Predicate<String> isLeaving, Predicate<String> isAlive) {
+        var staying = isAlive.and(isLeaving.negate());
+        boolean isWaitedFor = wanted.stream().anyMatch(node -> !there.contains(node) && staying.test(node));
+        boolean isLeft = there.stream().anyMatch(node -> !wanted.contains(node) && !isLeaving.test(node))
+                && wanted.stream().allMatch(staying);
+        return isWaitedFor || isLeft;
+    }
+
+    /**
+     * The nodes that can hold data: voters, data nodes, and nodes that lost their vote with their disk and are about to
+     * regain it.
+     *
+     * @param voters the configured number of voters
+     */
+    public static List<String> candidates(RegistryView registry, int voters) {
+        boolean hasPlaces = registry.voters().size() < voters;
+        return registry.rows().stream()
+                .filter(row -> !row.isLeaving())
+                .filter(row -> switch (registry.roleOf(row.node())) {
+                    case DATA -> true;
+                    case EDGE -> false;
+                    case AUTO -> registry.voters().contains(row.peer()) || (hasPlaces && hasAssignment(registry, row));
+                })
+                .map(NodeRecord::node)
+                .toList();
+    }
+
+    private static boolean hasAssignment(RegistryView registry, NodeRecord row) {
+        return registry.assignments().stream().anyMatch(group -> group.nodes().contains(row.node()));
+    }
+
+    /** The intended nodes of each data group in alphabetical order, given the current ones. */
+    public static List<List<String>> target(RegistryView registry, List<List<String>> before, List<String> candidates) {
+        return Placements.moved(before, candidates, registry.dataReplicas(), registry.topology());
+    }
+}

@@ -1,0 +1,56 @@
+package io.holdfast.raft.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.holdfast.testing.Randomized;
+import io.holdfast.testing.Seeds;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+
+/** Runs the real planner, executor and node registry against a model of the Raft groups. */
+@Randomized
+class MembershipSimulationTest {
+
+    private static final Seeds SEEDS = Seeds.count(10_000).soak(200_000);
+    private static final Logger EXECUTOR_LOG = (Logger) LoggerFactory.getLogger(MembershipExecutor.class);
+
+    @BeforeAll
+    static void silenceSimulatedFailures() {
+        EXECUTOR_LOG.setLevel(Level.ERROR);
+    }
+
+    @AfterAll
+    static void restoreLogging() {
+        EXECUTOR_LOG.setLevel(null);
+    }
+
+    @Test
+    void actionsAreSafeAndTheClusterConvergesOnceFaultsEnd() {
+        SEEDS.forEach(seed -> MembershipHistory.run(seed, PlantedMistake.NONE));
+    }
+
+    @Test
+    void seedDeterminesTheHistory() {
+        Seeds.count(20).forEach(seed -> assertThat(MembershipHistory.run(seed, PlantedMistake.NONE))
+                .hasToString(MembershipHistory.run(seed, PlantedMistake.NONE).toString()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void plantedMistakeIsDetected(PlantedMistake mistake) {
+        SEEDS.assertDetects(mistake.name(), 20_000, seed -> {
+            try {
+                MembershipHistory.run(seed, mistake);
+                return false;
+            } catch (AssertionError e) {
+                return e.getMessage().startsWith(mistake.violation);
+            }
+        });
+    }
+}

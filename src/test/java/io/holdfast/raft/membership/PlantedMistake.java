@@ -1,0 +1,19 @@
+package io.holdfast.raft.membership;
+
+/** Disables one safeguard in the simulation, by hiding the fact that it depends on. */
+enum PlantedMistake {
+    NONE(""),
+    SILENCE_IS_IGNORED("removal without a majority"),
+    NO_RECHECK_AFTER_WAITING("removal without a majority"),
+    REGISTRY_READ_IS_STALE("removal of a member that should stay"),
+    LAG_IS_IGNORED("migration before the assigned replicas are intact"),
+    TRUST_IS_IGNORED("distrusted or unreachable successor"),
+    REPLACEMENT_DOES_NOT_WAIT("premature replacement"),
+    LEAVING_LEADER_STAYS("no convergence");
+
+    final String violation;
+
+    PlantedMistake(String violation) {
+        this.violation = violation;
+    }
+}
