@@ -63,8 +63,9 @@ class ElectionTicketController {
             @Parameter(description = "The waiting session", example = "b8d7c6a5f4e3029181706f5e4d3c2b1a") @RequestParam
                     String session,
             CoordinationMutation mutation) {
-        var unused = ElectionController.election(name);
+        var election = ElectionController.election(name);
         var command = new Withdraw(RequestInput.ticket(ticket), RequestInput.session(session));
+        electionTickets.requireResource(command.ticket(), found -> found.election().equals(election));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Withdrawn(boolean resigned) ->
                 ResponseEntity.ok(new WithdrawnView(ticket, resigned ? "RESIGNED" : "WITHDRAWN"));

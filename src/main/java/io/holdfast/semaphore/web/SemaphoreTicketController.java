@@ -63,8 +63,9 @@ class SemaphoreTicketController {
             @Parameter(description = "The waiting session", example = "c4a1d2e3f4051627384950a1b2c3d4e5") @RequestParam
                     String session,
             CoordinationMutation mutation) {
-        var unused = SemaphoreController.semaphore(name);
+        var semaphore = SemaphoreController.semaphore(name);
         var command = new Cancel(RequestInput.ticket(ticket), RequestInput.session(session));
+        tickets.requireResource(command.ticket(), found -> found.semaphore().equals(semaphore));
         return switch (mutation.submit(command, SemaphoreResult.class)) {
             case Cancelled(boolean released) ->
                 ResponseEntity.ok(new CancelledView(ticket, released ? "RELEASED" : "CANCELLED"));

@@ -137,6 +137,17 @@ public abstract class TicketReplies<M extends Machine<?>, V> {
         });
     }
 
+    /**
+     * Rejects a mutation of a ticket that belongs to another resource than the request names. The leader has applied
+     * every ticket that was issued, and a ticket never changes its resource. An unknown ticket is left to the state
+     * machine, which may have a recorded result for the request.
+     */
+    public final void requireResource(TicketId ticket, Predicate<V> expected) {
+        if (waits.readLocal(query(ticket, expected.negate())).ticket() != null) {
+            throw new ProblemException(WaitProblems.unknownTicket());
+        }
+    }
+
     /** @param refuse turns a problem into a response */
     public final ResponseEntity<Object> answer(
             TicketStatus<V> seen, @Nullable Long ttlMillis, Function<Problem, ResponseEntity<Object>> refuse) {

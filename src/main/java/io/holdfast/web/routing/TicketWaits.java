@@ -109,6 +109,10 @@ public final class TicketWaits {
         }
     }
 
+    <M extends Machine<?>, P extends AwaitedTicket> P readLocal(TicketQuery<M, P> ticketQuery) {
+        return coordinationGroup.readLocal(ticketQuery.primitive(), ticketQuery.query());
+    }
+
     /** Claims the grant of the ticket that {@code unclaimed} finds; returns null if there is none. */
     <M extends Machine<?>, R> @Nullable R claimAgain(
             Primitive<?, M> primitive, StateReader<M, @Nullable TicketId> unclaimed, Function<TicketId, R> claim) {

@@ -208,6 +208,18 @@ class ElectionControllerTest {
     }
 
     @Test
+    void aCandidateIsWithdrawnUnderItsElectionOnly() {
+        campaign("{\"candidate\":\"alice\"}");
+        var bob = candidate("bob", 0);
+
+        var refusal = http.delete(path("-other/tickets/" + bob.string("ticket") + "?session=" + bob.string("session")));
+
+        assertThat(refusal.status()).isEqualTo(404);
+        assertThat(refusal.code()).isEqualTo("ticket-unknown");
+        assertThat(http.get(ticket(bob)).status()).isEqualTo(202);
+    }
+
+    @Test
     void onlyTheOwningSessionCanWithdrawACandidate() {
         campaign("{\"candidate\":\"alice\"}");
         var bob = candidate("bob", 0);

@@ -393,6 +393,19 @@ class SemaphoreControllerTest {
     }
 
     @Test
+    void aTicketIsCancelledUnderItsSemaphoreOnly() {
+        acquire("{\"owner\":\"alice\",\"permits\":3}");
+        var waiting = enqueue("bob", "");
+        var ticket = "/tickets/" + waiting.string("ticket");
+
+        var refusal = http.delete(path("-other" + ticket + "?session=" + waiting.string("session")));
+
+        assertThat(refusal.status()).isEqualTo(404);
+        assertThat(refusal.code()).isEqualTo("ticket-unknown");
+        assertThat(http.get(path(ticket)).status()).isEqualTo(202);
+    }
+
+    @Test
     void aTicketIsFoundUnderItsSemaphoreOnly() {
         acquire("{\"owner\":\"alice\",\"permits\":3}");
         var waiting = enqueue("bob", "");
