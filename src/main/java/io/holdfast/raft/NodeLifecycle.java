@@ -2,6 +2,7 @@ package io.holdfast.raft;
 
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.RaftRole;
+import io.holdfast.cluster.Saturation;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.IsolatedCheck;
@@ -81,6 +82,7 @@ final class NodeLifecycle implements SmartLifecycle {
             return;
         }
         IsolatedCheck.run("verification", () -> raftNode.verifier().tick());
+        IsolatedCheck.run("HTTP port", () -> checkHttp(now));
         checkGroups("disk", this::checkDisk);
         if (now >= nextWatchdogMillis) {
             nextWatchdogMillis = now + WATCHDOG_MILLIS;
@@ -116,6 +118,16 @@ final class NodeLifecycle implements SmartLifecycle {
             raftNode.sharedStorage().stalled();
             startTransfer(group, TransferReason.STALLED_DISK, _ -> true);
         });
+    }
+
+    private void checkHttp(long nowMillis) {
+        var measures = raftNode.httpWatchdog().tick(nowMillis, Saturation.isSaturated());
+        for (var group : raftNode.groups()) {
+            group.leaderTasks().extendSessions(measures.extensionMillis());
+            if (measures.handsOver() && group.leads()) {
+                startTransfer(group, TransferReason.BLOCKED_HTTP, _ -> true);
+            }
+        }
     }
 
     private void startTransfer(LocalGroup group, TransferReason reason, Predicate<String> isAcceptable) {

@@ -219,7 +219,7 @@ case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
     private PeerResponse readinessToLead(LocalGroup group) {
         if (self.leaving().getAsBoolean()
                 || self.nodeRegistry().isLeaving(peerDirectory.self().node())) {
-            return new PeerResponse.Declined("this node is stopping, or its disk stalled recently");
+            return new PeerResponse.Declined("this node is stopping, or its disk or HTTP port stalled recently");
         }
         return RaftGroupStatuses.of(group, peerDirectory).ready()
                 ? new PeerResponse.ReadyToLead()

@@ -5,6 +5,7 @@ import io.holdfast.cluster.CarrierWatchdog;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
+import io.holdfast.cluster.LifecycleStep;
 import io.holdfast.cluster.LinkMonitor;
 import io.holdfast.cluster.LoadSurvey;
 import io.holdfast.cluster.NodeFigures;
@@ -13,6 +14,7 @@ import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
 import io.holdfast.cluster.PeriodicTask;
 import io.holdfast.cluster.ReplicaVerification;
+import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.UsageSource;
@@ -38,9 +40,11 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.info.BuildProperties;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.core.env.Environment;
 
 /** The Spring beans of the Raft node. */
 @Configuration(proxyBeanMethods = false)
@@ -219,6 +223,20 @@ class RaftBeans {
     @Bean
     NodeLifecycle nodeLifecycle(RaftNode raftNode, NodeRuntime runtime) {
         return new NodeLifecycle(raftNode, runtime.exit());
+    }
+
+    /** Starts after the web server has opened its port, and stops before it closes it. */
+    @Bean
+    LifecycleStep httpProbing(RaftNode raftNode, ObjectProvider<ServerProperties> server, Environment environment) {
+        var probe = new HttpProbe();
+        raftNode.httpWatchdog().watch(probe::isWaiting);
+        Runnable start = () -> {
+            int port = environment.getProperty("local.server.port", Integer.class, -1);
+            if (port > 0) {
+                probe.open(server.getObject().getAddress(), port);
+            }
+        };
+        return new LifecycleStep(ShutdownPhases.LEAD, start, probe::close);
     }
 
     @Bean

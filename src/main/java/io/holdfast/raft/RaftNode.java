@@ -57,6 +57,7 @@ final class RaftNode {
     private final GroupTicker groupTicker;
     private final NodeParticipation participation;
     private final GroupGates gates = new GroupGates();
+    private final HttpWatchdog httpWatchdog = new HttpWatchdog();
     private final PeerMessenger messenger;
     private final MemoryLimit memory;
     private final LocalNodeFigures figures;
@@ -120,7 +121,7 @@ final class RaftNode {
                 setup.cluster().name(),
                 dataGroups,
                 this::identity,
-                () -> resigned || sharedStorage.hasStalled(),
+                () -> resigned || sharedStorage.hasStalled() || httpWatchdog.declinesLeadership(),
                 clusterMembership.nodeRegistry(),
                 clusterMembership.registrar(),
                 clusterMembership.founderGuard(),
@@ -193,6 +194,10 @@ clusterMembership.greetings(),
 
     ElectionTuner electionTuner() {
         return groups.electionTuner();
+    }
+
+    HttpWatchdog httpWatchdog() {
+        return httpWatchdog;
     }
 
     GroupGates gates() {

@@ -192,6 +192,14 @@ public final class LeaderTasks implements SessionLeases, AutoCloseable {
         handovers.decrementAndGet();
     }
 
+    /** Extends all sessions, at most to a full TTL, because their keepalives could not arrive for this long. */
+    public void extendSessions(long millis) {
+        if (millis > 0 && isLeading()) {
+            long now = clock.tick();
+            timers.prolong(now - millis, now);
+        }
+    }
+
     public boolean isHandingOver() {
         return handovers.get() > 0;
     }

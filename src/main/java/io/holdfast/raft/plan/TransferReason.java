@@ -9,6 +9,7 @@ public enum TransferReason {
     LATER_TERM("a joining peer has seen a later term"),
     STUCK_FOLLOWER("a follower makes no progress"),
     STALLED_DISK("the disk is delaying commits"),
+    BLOCKED_HTTP("this node accepts no HTTP connections"),
     DISTRUST("this replica is out of service");
 
     private final String description;
@@ -23,6 +24,6 @@ public enum TransferReason {
 
     /** Whether the successor must first confirm that it is ready to lead. */
     public boolean needsConsent() {
-        return this == BALANCE;
+        return this == BALANCE || this == BLOCKED_HTTP;
     }
 }

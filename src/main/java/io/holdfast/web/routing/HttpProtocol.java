@@ -2,11 +2,13 @@ package io.holdfast.web.routing;
 
 import io.holdfast.cluster.Saturation;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.apache.coyote.Processor;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
@@ -57,6 +59,14 @@ public final class HttpProtocol extends Http11NioProtocol {
                 state = super.service(connection);
             }
             return state;
+        }
+
+        /** Tomcat logs a failed TLS handshake as a request, and the node causes one whenever it probes its port. */
+        @Override
+        public SocketState process(SocketWrapperBase<?> connection, SocketEvent event) throws IOException {
+            boolean isProbe = event == SocketEvent.CONNECT_FAIL
+                    && Objects.equals(connection.getRemoteAddr(), connection.getLocalAddr());
+            return isProbe ? SocketState.CLOSED : super.process(connection, event);
         }
 
         private boolean hasInputAfterTurn(SocketWrapperBase<?> connection) throws IOException {

@@ -161,6 +161,21 @@ class LeaderTasksTest {
         assertThat(log.expiries).hasSize(1);
     }
 
+    @Test
+    void extendedSessionKeepsItsRemainingTimeAndThenExpires() {
+        pass(TTL / 2);
+        for (int check = 0; check < 20; check++) {
+            pass(250);
+            leaderTasks.tick();
+            leaderTasks.extendSessions(250);
+        }
+        assertThat(log.expiries).isEmpty();
+
+        pass(TTL / 2);
+        leaderTasks.tick();
+        assertThat(log.expiries).hasSize(1);
+    }
+
     private void fallSilent() {
         pass(TTL);
         leaderTasks.tick();

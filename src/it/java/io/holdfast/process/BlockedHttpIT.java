@@ -1,0 +1,48 @@
+package io.holdfast.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A leader whose connection limit is used up still replicates, so Raft would keep it. */
+@Timeout(300)
+class BlockedHttpIT {
+
+    private static final int CONNECTIONS = 40;
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    @RegisterExtension
+    final FailureArtifacts artifacts = new FailureArtifacts();
+
+    @Test
+    void blockedLeaderHandsOverAndItsLocksSurvive() {
+        var cluster = artifacts.of(ProcessCluster.open(ClusterPlan.of("blocked-http", 2)
+                .with("holdfast.data-groups", 0)
+                .with("server.tomcat.keep-alive-timeout", "10m")
+                .with("server.tomcat.max-connections", CONNECTIONS)));
+        var leader = cluster.awaitLeader();
+        var other = cluster.namesWithout(leader).getFirst();
+        try (var api = new RetryingClient(cluster)) {
+            var session = api.post(leader, "/locks/ledger/acquire", Map.of("owner", "alice", "ttl", "60s"))
+                    .path("session")
+                    .stringValue();
+
+            try (var _ = new BlockedHttpPort(cluster.url(leader).getPort(), CONNECTIONS)) {
+                awaitLog(cluster, leader, "http=BLOCKED");
+                Await.until(TIMEOUT, other + " to lead", () -> cluster.view(other).leader(), other::equals);
+
+                api.post(other, "/sessions/" + session + "/keepalive", Map.of());
+                assertThat(api.get(other, "/locks/ledger").path("holders")).hasSize(1);
+            }
+            awaitLog(cluster, leader, "http=ACCEPTING");
+        }
+    }
+
+    private static void awaitLog(ProcessCluster cluster, String node, String text) {
+        Await.until(TIMEOUT, text, () -> cluster.logs(node), log -> log.contains(text));
+    }
+}
