@@ -1,5 +1,7 @@
 package io.holdfast.life;
 
+import io.holdfast.process.Reply.Answered;
+import io.holdfast.process.BlockedHttpPort;
 import java.util.Collections;
 import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -268,12 +270,14 @@ case ROTATE_KEY -> {
         WallClocks.writeOffset(deployment.processes, node, Duration.ZERO);
     }
 
-    private void blockLeader() throws IOException {
+    private void blockLeader() {
 var leader = await("a leader", () -> refresh().leader(), Predicate.not(String::isEmpty));
 var witness = model.nodes(node -> !node.equals(leader)).getFirst();
 // The detection takes longer than the bound on gaps allows.
 impaired.addAll(model.nodes());
-//BLOCK
+try (var _ = new BlockedHttpPort(deployment.processes.url(leader), Deployment.CONNECTIONS_MAX)) {
+Await.until(Deployment.TIMEOUT, "another leader", () -> deployment.get(witness, "/cluster"), reply -> reply instanceof Answered answer && !Set.of("", leader).contains(new ClusterReport(answer.body()).leader()));
+}
 // Otherwise the node would decline leadership for a while.
 restart(leader);
 awaitStability();

@@ -77,7 +77,7 @@ private final Set<String> supervised = new TreeSet<>();
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
         processes = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("life", model.members.size()))
                 .watchedBy(admin)
-                .withShortLog().with("server.tomcat.max-connections", CONNECTIONS_MAX)
+                .withShortLog().with("server.tomcat.max-connections", CONNECTIONS_MAX).with("server.tomcat.connection-timeout", "1m")
                 .with("holdfast.data-groups", DATA_GROUPS.size())
                 .with("holdfast.verify.interval", "2m")
                 .with("holdfast.raft.election-timeout-min", ELECTION_MILLIS + "ms")

@@ -31,7 +31,7 @@ class BlockedHttpIT {
                     .path("session")
                     .stringValue();
 
-            try (var _ = new BlockedHttpPort(cluster.url(leader).getPort(), CONNECTIONS)) {
+            try (var _ = new BlockedHttpPort(cluster.url(leader), CONNECTIONS)) {
                 awaitLog(cluster, leader, "http=BLOCKED");
                 Await.until(TIMEOUT, other + " to lead", () -> cluster.view(other).leader(), other::equals);
 

@@ -1,5 +1,6 @@
 package io.holdfast.process;
 
+import java.net.URI;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -9,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Uses up the connection limit of a local node, until it is closed. Existing connections keep working. The node must
- * serve plain HTTP, and ends the blockage itself after its {@code server.tomcat.keep-alive-timeout}.
+ * Uses up the connection limit of a local node, until it is closed. Existing connections keep working. The node ends
+ * the blockage itself after its {@code server.tomcat.keep-alive-timeout} or, with TLS, its {@code connection-timeout}.
  */
 public final class BlockedHttpPort implements AutoCloseable {
 
@@ -19,12 +20,14 @@ public final class BlockedHttpPort implements AutoCloseable {
     private final List<Socket> connections = new ArrayList<>();
 
     /** @param limit the node's {@code server.tomcat.max-connections} */
-    public BlockedHttpPort(int port, int limit) {
+    public BlockedHttpPort(URI node, int limit) {
         try {
             while (connections.size() < limit) {
-                var connection = new Socket(InetAddress.getLoopbackAddress(), port);
+                var connection = new Socket(InetAddress.getLoopbackAddress(), node.getPort());
                 connections.add(connection);
-                connection.getOutputStream().write(REQUEST.getBytes(StandardCharsets.US_ASCII));
+                if (node.getScheme().equals("http")) {
+connection.getOutputStream().write(REQUEST.getBytes(StandardCharsets.US_ASCII));
+}
             }
         } catch (IOException e) {
             close();

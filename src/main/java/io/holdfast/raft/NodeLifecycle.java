@@ -26,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts the Raft node before the web server, stops it after the web server, and runs its periodic checks in between.
- * If the Ratis server closed itself (a broken invariant, an unreadable entry, a pause of a minute), the process exits,
+ * If the Ratis server closed itself (a broken invariant or an unreadable entry), the process exits,
  * because the node could no longer take part in the cluster.
  */
 final class NodeLifecycle implements SmartLifecycle {

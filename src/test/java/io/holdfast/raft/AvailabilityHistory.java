@@ -1,5 +1,6 @@
 package io.holdfast.raft;
 
+import io.holdfast.raft.storage.SnapshotStorage;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Logger;
 import io.holdfast.cluster.FaultTolerance;
@@ -148,9 +149,9 @@ private void purge(int group) {
 var leader = cluster.awaitLeader(group);
 writes.write(leader, group);
 long missed = cluster.replica(leader, group).division().getRaftLog().getNextIndex();
-Eventually.until(() -> {
-writes.write(leader, group);
-return membersOf(group).stream().filter(cluster.running()::contains).allMatch(node -> cluster.replica(node, group).division().getRaftLog().getStartIndex() > missed);
+var replicas = membersOf(group).stream().filter(cluster.running()::contains).map(node -> cluster.replica(node, group).division()).toList();
+Eventually.until(() -> replicas.stream().noneMatch(one -> ((SnapshotStorage) one.getStateMachine().getStateMachineStorage()).isSending()), "a snapshot that was sent still retains the log");
+Eventually.until(() -> { writes.write(leader, group); return replicas.stream().allMatch(one -> one.getRaftLog().getStartIndex() > missed);
 }, "the log is not purged");
 }
 
@@ -179,7 +180,10 @@ private void blockLeader() {
 var leader = cluster.awaitLeader();
 onceBlocked.add(leader);
 if (!onceBlocked.containsAll(cluster.running())) {
-//BLOCK
+var watchdog = cluster.raftNode(leader).httpWatchdog();
+watchdog.watch(() -> true);
+Eventually.until(() -> !cluster.awaitLeader().equals(leader), leader + " keeps leading");
+watchdog.watch(() -> false);
 }
 }
 
