@@ -39,7 +39,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -363,16 +362,12 @@ return this;
         return root.resolve(node);
     }
 
-    /** Deletes the data of a stopped node. */
-    void wipe(String node) throws IOException {
-        try (var files = Files.walk(data(node))) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
+    /** Removes the data of a stopped node in one step, because Ratis may still be storing a last vote. */
+void wipe(String node) throws IOException {
+Files.move(data(node), root.resolve("wiped-" + UUID.randomUUID()));
+}
 
-    void stop(String node) {
+void stop(String node) {
         nodes.remove(node);
         var life = lives.remove(node);
         if (life != null) {
