@@ -1,5 +1,6 @@
 spring:
   main.banner-mode: "off"
+  main.web-application-type: none
   data.jpa.repositories.enabled: false
   modulith.events:
     jdbc.schema-initialization.enabled: true

@@ -1,5 +1,7 @@
 package io.holdfast.database;
 
+import io.holdfast.web.TemporaryDatabase;
+import io.holdfast.web.SharedNode;
 import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,8 +71,7 @@ class DatabaseTest {
     void start(@TempDir Path directory) throws Exception {
         var database = new TemporaryDatabase(directory);
         resources.push(database);
-        server = new ServerCluster(1);
-        resources.push(server);
+        server = SharedNode.get();
         var arguments = List.of(
                 "--spring.datasource.url=" + database.url(), "--holdfast.client.nodes=" + server.addresses()[0]);
         second = startSecondProcess(arguments);

@@ -1,5 +1,7 @@
 package io.holdfast.boot3;
 
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import io.holdfast.web.SharedNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.Holdfast;
@@ -55,7 +57,7 @@ class SpringBoot3Test {
 
     record Order(@NotBlank String customerName) {}
 
-    @EnableAutoConfiguration
+    @EnableAutoConfiguration(exclude = DataSourceAutoConfiguration.class)
     @EnableCaching
     @EnableSchedulerLock(defaultLockAtMostFor = "10m")
     static class Application {
@@ -106,7 +108,7 @@ class SpringBoot3Test {
     @BeforeAll
     static void start() throws IOException {
         assertThat(SpringBootVersion.getVersion()).startsWith("3.5.");
-        server = new ServerCluster(1);
+        server = SharedNode.get();
         context = SpringApplication.run(
                 Application.class,
                 "--holdfast.client.nodes=" + server.addresses()[0],
@@ -115,7 +117,8 @@ class SpringBoot3Test {
                 "--holdfast.client.queues[1].name=requests",
                 "--holdfast.client.queues[2].name=replies",
                 "--spring.jackson.property-naming-strategy=SNAKE_CASE",
-                "--spring.main.banner-mode=off",
+                "--spring.main.web-application-type=none",
+"--spring.main.banner-mode=off",
                 "--logging.level.root=warn");
     }
 
@@ -124,9 +127,7 @@ class SpringBoot3Test {
         if (context != null) {
             context.close();
         }
-        if (server != null) {
-            server.close();
-        }
+        
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.holdfast.database;
+package io.holdfast.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server on loopback. Without PostgreSQL, the test is skipped unless {@code -Dholdfast.postgres=required}. */
-final class TemporaryDatabase implements AutoCloseable {
+public final class TemporaryDatabase implements AutoCloseable {
 
     /** PostgreSQL refuses to run as root. */
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
@@ -25,7 +25,7 @@ final class TemporaryDatabase implements AutoCloseable {
     private final Path directory;
     private final Path binaries;
 
-    TemporaryDatabase(Path directory) throws IOException {
+    public TemporaryDatabase(Path directory) throws IOException {
         this.directory = directory;
         var found = findBinaries();
         assumeTrue(
@@ -68,7 +68,7 @@ final class TemporaryDatabase implements AutoCloseable {
                 .isZero();
     }
 
-    String url() {
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test&password=" + password;
     }
 

@@ -1,0 +1,60 @@
+package io.holdfast.web;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Tests an application with Spring MVC, JPA, PostgreSQL and the defaults of Spring Boot, on versions 4 and 3.5. */
+@Timeout(300)
+@Isolated("applications that start concurrently would race to initialize logging")
+class WebApplicationTest {
+
+    @SpringBootApplication(proxyBeanMethods = false)
+    static class Application {}
+
+    private static TemporaryDatabase database;
+    private static ConfigurableApplicationContext context;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        database = new TemporaryDatabase(directory);
+        context = SpringApplication.run(
+                Application.class,
+                "--spring.config.name=web",
+                "--spring.main.banner-mode=off",
+                "--logging.level.root=warn",
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--spring.datasource.url=" + database.url(),
+                "--spring.jpa.hibernate.ddl-auto=create-only",
+                "--holdfast.client.nodes=" + SharedNode.get().addresses()[0],
+                "--holdfast.client.request-limit=1m",
+                "--holdfast.client.session.ttl=1m");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (context != null) {
+            context.close();
+        }
+        if (database != null) {
+            database.close();
+        }
+    }
+
+    @Nested
+    class Locks extends WebLocksContract {
+
+        Locks() {
+            context.getAutowireCapableBeanFactory().autowireBean(this);
+        }
+    }
+}

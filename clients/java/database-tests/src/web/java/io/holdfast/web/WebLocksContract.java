@@ -1,0 +1,4 @@
+package io.holdfast.web;
+
+/** Tests locks together with persistence contexts and database transactions. */
+abstract class WebLocksContract {}
