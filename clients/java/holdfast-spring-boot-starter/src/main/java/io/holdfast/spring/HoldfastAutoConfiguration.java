@@ -7,9 +7,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
@@ -50,7 +50,7 @@ public final class HoldfastAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnBooleanProperty("holdfast.client.cache.enabled")
+    @ConditionalOnProperty(name = "holdfast.client.cache.enabled", havingValue = "true")
     static BeanFactoryPostProcessor holdfastJacksonCheck() {
         return beans -> MessageMapper.requireJackson3("holdfast.client.cache.enabled", beans.getBeanClassLoader());
     }

@@ -7,9 +7,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
             "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration", // Spring Boot 3
             "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration"
         })
-@ConditionalOnBooleanProperty("holdfast.client.cache.enabled")
+@ConditionalOnProperty(name = "holdfast.client.cache.enabled", havingValue = "true")
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
 @EnableConfigurationProperties({HoldfastClientProperties.class, HoldfastCacheProperties.class})
 public final class HoldfastCacheAutoConfiguration {
