@@ -1,7 +1,5 @@
 package io.holdfast.database;
 
-import io.holdfast.web.TemporaryDatabase;
-import io.holdfast.web.SharedNode;
 import static io.holdfast.client.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +10,8 @@ import io.holdfast.client.Holdfast;
 import io.holdfast.client.ServerCluster;
 import io.holdfast.spring.CurrentLock;
 import io.holdfast.spring.HoldfastTemplate;
+import io.holdfast.web.SharedNode;
+import io.holdfast.web.TemporaryDatabase;
 import jakarta.persistence.EntityManager;
 import java.io.File;
 import java.io.IOException;

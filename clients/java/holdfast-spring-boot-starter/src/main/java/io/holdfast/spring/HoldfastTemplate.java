@@ -119,8 +119,12 @@ public interface HoldfastTemplate {
      * @throws io.holdfast.client.LockHeldException if the wait timed out
      */
     default <T> T withLock(String name, LockMode mode, Duration wait, LongFunction<T> action) {
-        try (var scope = LockScope.enter(LockScope.isShared(mode) ? readLock(name) : lock(name), wait)) {
-            return action.apply(scope.token);
+        Assert.hasText(name, "the lock name must not be empty");
+        boolean isShared = LockScope.isShared(mode);
+        try (var scope = LockScope.enter(List.of(name), key -> MockedTemplates.lock(this, key, isShared), wait)) {
+            var result = action.apply(scope.token());
+            LockWarnings.checkResult(result, action.getClass(), name);
+            return result;
         }
     }
 

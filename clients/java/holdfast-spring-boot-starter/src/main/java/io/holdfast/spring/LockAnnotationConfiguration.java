@@ -1,10 +1,12 @@
 package io.holdfast.spring;
 
+import java.util.TreeSet;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -24,11 +26,29 @@ class LockAnnotationConfiguration {
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static Advisor holdfastLockAdvisor(ConfigurableBeanFactory beans) {
+    static Advisor holdfastLockAdvisor(ConfigurableListableBeanFactory beans) {
         var interceptor = new LockInterceptor(beans);
         var advisor = new DefaultPointcutAdvisor(interceptor, interceptor);
         advisor.setOrder(ORDER);
         return advisor;
+    }
+
+    @Bean
+    static LockAdvicePlacement holdfastLockAdvicePlacement() {
+        return new LockAdvicePlacement();
+    }
+
+    @Bean
+    static SmartInitializingSingleton holdfastOpenInViewCheck(ConfigurableListableBeanFactory beans) {
+        return () -> {
+            var lockedBeans = new TreeSet<String>();
+            if (beans.containsBean("openEntityManagerInViewInterceptor")) {
+                AnnotatedMethods.forEach(beans, WithLock.class, (bean, type, method, lock) -> lockedBeans.add(bean));
+            }
+            if (!lockedBeans.isEmpty()) {
+                LockWarnings.LOG.warn("The beans {} use @WithLock. {}", lockedBeans, LockWarnings.OPEN_IN_VIEW);
+            }
+        };
     }
 
     /** Keeps the annotation effective with {@code spring.aop.auto=false}. */

@@ -1,13 +1,19 @@
 package io.holdfast.spring;
 
 import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.ParameterNameDiscoverer;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.CompoundExpression;
 import org.springframework.expression.spel.ast.MethodReference;
@@ -16,12 +22,16 @@ import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
+import org.springframework.expression.spel.support.StandardTypeConverter;
 import org.springframework.util.Assert;
+import org.springframework.util.ObjectUtils;
 
-/** Computes the name of a {@link WithLock} lock from the arguments of a call. */
+/** Computes the names of the locks of a {@link WithLock} method from the arguments of a call. */
 final class LockNameExpression {
 
     private static final ParameterNameDiscoverer PARAMETER_NAMES = new DefaultParameterNameDiscoverer();
+
+    private static final Pattern NULL = Pattern.compile("null(?!\\p{Alpha})");
 
     private final SpelExpression expression;
     private final Map<String, Integer> parameters = new TreeMap<>();
@@ -31,6 +41,7 @@ final class LockNameExpression {
 
     LockNameExpression(String text, Method method, BeanFactory beans) {
         expression = new SpelExpressionParser().parseRaw(text);
+        shared.setTypeConverter(new NameConverter());
         shared.setBeanResolver(new BeanFactoryResolver(beans));
         var names = PARAMETER_NAMES.getParameterNames(method);
         for (int index = 0; index < method.getParameterCount(); index++) {
@@ -60,15 +71,59 @@ final class LockNameExpression {
         }
     }
 
-    String evaluate(@Nullable Object[] arguments) {
+    List<String> evaluate(@Nullable Object[] arguments) {
         var context = new StandardEvaluationContext();
         shared.applyDelegatesTo(context);
         parameters.forEach((name, index) -> context.setVariable(name, arguments[index]));
-        var name = expression.getValue(context, String.class);
-        if (name == null || name.isBlank()) {
+        var value = expression.getValue(context);
+        var names = value == null
+                ? List.<String>of()
+                : elements(value).map(this::text).toList();
+        if (names.isEmpty() || names.stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException(
                     "the lock name " + expression.getExpressionString() + " is null or empty for these arguments");
         }
-        return name;
+        if (names.stream().anyMatch(NULL.asPredicate())) {
+            warn("The lock name {} contains null, so it may not identify the resource; check the arguments");
+        }
+        return names;
+    }
+
+    private static boolean isPlural(@Nullable Object value) {
+        return value instanceof Collection
+                || (ObjectUtils.isArray(value) && !(value instanceof byte[] || value instanceof char[]));
+    }
+
+    private static Stream<Object> elements(@Nullable Object value) {
+        if (!isPlural(value)) {
+            return Stream.of(value == null ? "null" : value);
+        }
+        var array = value instanceof Collection<?> collection ? collection.toArray() : ObjectUtils.toObjectArray(value);
+        return Stream.of(array).flatMap(LockNameExpression::elements);
+    }
+
+    private String text(Object value) {
+        var converter = shared.getTypeConverter();
+        var source = TypeDescriptor.forObject(value);
+        var target = TypeDescriptor.valueOf(String.class);
+        return Objects.toString(converter.convertValue(value, source, target), "");
+    }
+
+    private void warn(String format) {
+        LockWarnings.once(expression.getExpressionString(), format, expression.getExpressionString());
+    }
+
+    /** Detects a collection that is concatenated with text. */
+    private final class NameConverter extends StandardTypeConverter {
+
+        @Override
+        public @Nullable Object convertValue(
+                @Nullable Object value, @Nullable TypeDescriptor source, TypeDescriptor target) {
+            if (isPlural(value) && target.getType() == String.class) {
+                warn("The lock name {} joins a collection into one name;"
+                        + " to lock each element, use a projection such as #ids.!['accounts/' + #this]");
+            }
+            return super.convertValue(value, source, target);
+        }
     }
 }

@@ -1,46 +1,85 @@
 package io.holdfast.spring;
 
-import io.holdfast.client.GrantLostException;
 import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.LockMode;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
-/** Holds a lock for a block of code and, if the block is part of a transaction, until that transaction completes. */
+/** Holds locks for a block of code and, if the block is part of a transaction, until that transaction completes. */
 final class LockScope implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(WithLock.class);
+    /** Whether {@link PersistenceContexts} can be loaded. */
+    static final boolean HAS_HIBERNATE = Stream.of(
+                    "org.hibernate.Session", "org.springframework.orm.jpa.EntityManagerHolder")
+            .allMatch(name -> ClassUtils.isPresent(name, LockScope.class.getClassLoader()));
+
     private static final ThreadLocal<@Nullable LockScope> INNERMOST = new ThreadLocal<>();
 
-    final HoldfastLock lock;
-    final long token;
-
     private final @Nullable LockScope outer = INNERMOST.get();
-    private final boolean endsWithTransaction = Transactions.isActive();
-    private boolean hasCommitted;
+    private final List<String> names;
+    private final Map<String, HeldLock> locks = new LinkedHashMap<>();
 
-    private LockScope(HoldfastLock lock) {
-        this.lock = lock;
-        token = lock.token();
+    /** The token of names that have no lock, which occurs only in an application's tests. */
+    private final long stubToken;
+
+    private boolean endsWithTransaction;
+
+    private LockScope(List<String> names, long stubToken) {
+        this.names = names;
+        this.stubToken = stubToken;
     }
 
-    static LockScope enter(HoldfastLock lock, Duration wait) {
+    /**
+     * Acquires all of the locks or none, and updates the entities that were loaded earlier.
+     *
+     * @param lookup returns the lock for a name, or null if it is backed by a mock
+     */
+    static LockScope enter(List<String> names, Function<String, @Nullable HoldfastLock> lookup, Duration wait) {
         requireValid(wait);
+        names.forEach(IdentityHashes::requireAbsent);
+        var enclosing = INNERMOST.get();
+        var scope = new LockScope(names, enclosing == null ? 1 : enclosing.stubToken);
         try {
-            lock.lockWithin(wait);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the lock " + lock.name(), e);
+            scope.acquire(lookup, wait);
+        } catch (RuntimeException | Error e) {
+            scope.releaseAll().forEach(e::addSuppressed);
+            throw e;
         }
-        var scope = new LockScope(lock);
-        if (scope.endsWithTransaction) {
-            Synchronization.register(scope, true);
+        if (Transactions.isActive()) {
+            scope.endsWithTransaction = true;
+            scope.locks.values().forEach(HeldLock::releaseAfterTransaction);
         }
+        INNERMOST.set(scope);
+        return scope;
+    }
+
+    /** Uses thread-owned locks, which are reentrant, and a common order, which prevents deadlocks between sets. */
+    private void acquire(Function<String, @Nullable HoldfastLock> lookup, Duration wait) {
+        long start = System.nanoTime();
+        var remaining = wait;
+        for (var name : new TreeSet<>(names)) {
+            var lock = lookup.apply(name);
+            if (lock != null) {
+                locks.put(name, HeldLock.acquire(lock, remaining.isNegative() ? Duration.ZERO : remaining));
+            }
+            remaining = wait.minusNanos(System.nanoTime() - start);
+        }
+        if (HAS_HIBERNATE && locks.values().stream().anyMatch(held -> !held.isReentry)) {
+            PersistenceContexts.refresh(names);
+        }
+    }
+
+    static LockScope stub(long token) {
+        var scope = new LockScope(List.of(), token);
         INNERMOST.set(scope);
         return scope;
     }
@@ -60,66 +99,50 @@ final class LockScope implements AutoCloseable {
         var scope = INNERMOST.get();
         if (scope == null) {
             throw new IllegalStateException("the current thread is not in a @WithLock method or a withLock action;"
-                    + " note that the annotation has no effect on calls from within the same object");
+                    + " note that the annotation has no effect on calls from within the same object,"
+                    + " and that a unit test needs CurrentLock.stub");
         }
         return scope;
     }
 
-    /** Makes the commit of a transaction that has just begun depend on the locks of all enclosing scopes. */
-    static void guardNewTransaction() {
-        for (var scope = INNERMOST.get(); scope != null; scope = scope.outer) {
-            Synchronization.register(scope, false);
-        }
+    long token() {
+        return names.isEmpty() ? stubToken : token(names.get(0));
     }
 
-    private void requireHeld() {
-        if (!lock.isHeld()) {
-            lock.renew(); // throws the exception that describes the loss
+    long token(String name) {
+        Assert.isTrue(names.isEmpty() || names.contains(name), () -> name + " is not among the locks " + names);
+        var held = locks.get(name);
+        return held == null ? stubToken : held.token;
+    }
+
+    HoldfastLock lock() {
+        var held = names.isEmpty() ? null : locks.get(names.get(0));
+        if (held == null) {
+            throw new IllegalStateException(
+                    "a stubbed lock has only a token; let the mocked HoldfastTemplate return a HoldfastLock");
         }
-        Assert.state(lock.token() == token, () -> "the lock " + lock.name() + " was lost and acquired again");
+        return held.lock;
     }
 
     @Override
     public void close() {
         INNERMOST.set(outer);
-        if (!endsWithTransaction) {
-            unlock();
+        var failures = endsWithTransaction ? List.<RuntimeException>of() : releaseAll();
+        if (!failures.isEmpty()) {
+            failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
+            throw failures.get(0);
         }
     }
 
-    private void unlock() {
-        try {
-            lock.unlock();
-        } catch (GrantLostException e) {
-            if (hasCommitted) { // an exception would make the caller repeat committed work
-                LOG.error(
-                        "Lock {} was lost, possibly before its transaction committed: {}", lock.name(), e.getMessage());
-            } else if (!endsWithTransaction) {
-                throw e;
+    private List<RuntimeException> releaseAll() {
+        var failures = new ArrayList<RuntimeException>();
+        for (var held : locks.values()) {
+            try {
+                held.release();
+            } catch (RuntimeException e) {
+                failures.add(e);
             }
         }
-    }
-
-    /** Has the lowest precedence, so that deferred cache writes and sends happen under the lock. */
-    private record Synchronization(LockScope scope, boolean unlocks) implements TransactionSynchronization {
-
-        static void register(LockScope scope, boolean unlocks) {
-            TransactionSynchronizationManager.registerSynchronization(new Synchronization(scope, unlocks));
-        }
-
-        @Override
-        public void beforeCommit(boolean readOnly) {
-            scope.requireHeld();
-        }
-
-        @Override
-        public void afterCompletion(int status) {
-            if (status == STATUS_COMMITTED && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-                scope.hasCommitted = true;
-            }
-            if (unlocks) {
-                scope.unlock();
-            }
-        }
+        return failures;
     }
 }

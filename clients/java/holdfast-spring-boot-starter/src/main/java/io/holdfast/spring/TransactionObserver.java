@@ -7,11 +7,12 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Observes the start of transactions, for locks and caches. It adds itself to every transaction manager bean. */
-final class TransactionObserver implements BeanPostProcessor, TransactionExecutionListener {
+/** Observes the transactions of every transaction manager bean, for locks and caches. */
+final class TransactionObserver implements BeanPostProcessor {
 
     private record Start(long nanos) implements TransactionSynchronization {
 
@@ -31,20 +32,44 @@ final class TransactionObserver implements BeanPostProcessor, TransactionExecuti
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof AbstractPlatformTransactionManager manager) {
             var listeners = new LinkedHashSet<>(manager.getTransactionExecutionListeners());
-            listeners.add(this);
+            listeners.add(new Listener(manager));
             manager.setTransactionExecutionListeners(listeners);
         }
         return bean;
     }
 
-    @Override
-    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        if (failure == null
-                && transaction instanceof TransactionStatus
-                && transaction.isNewTransaction()
-                && Transactions.isActive()) {
-            TransactionSynchronizationManager.registerSynchronization(new Start());
-            LockScope.guardNewTransaction();
+    private record Listener(AbstractPlatformTransactionManager manager) implements TransactionExecutionListener {
+
+        @Override
+        public void beforeBegin(TransactionExecution transaction) {
+            HeldLock.requireAllHeld();
+        }
+
+        @Override
+        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+            if (failure == null && transaction.isNewTransaction() && Transactions.isActive()) {
+                TransactionSynchronizationManager.registerSynchronization(new Start());
+            }
+        }
+
+        /** Runs after all synchronizations. The flush can wait for rows, so the locks are checked after it. */
+        @Override
+        public void beforeCommit(TransactionExecution transaction) {
+            if (transaction.isNewTransaction() && HeldLock.existsOnThread()) {
+                if (LockScope.HAS_HIBERNATE
+                        && manager instanceof ResourceTransactionManager resources
+                        && transaction instanceof TransactionStatus status) {
+                    PersistenceContexts.flush(resources, status);
+                }
+                HeldLock.requireAllHeld();
+            }
+        }
+
+        @Override
+        public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+            if (failure == null && transaction.isNewTransaction() && !transaction.isReadOnly()) {
+                HeldLock.recordCommit();
+            }
         }
     }
 }

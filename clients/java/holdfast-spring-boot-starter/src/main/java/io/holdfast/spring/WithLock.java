@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * until that one completes. A transaction is rolled back with a {@link io.holdfast.client.GrantLostException} if the
  * lock is known to be lost before the commit. {@link CurrentLock} provides the fencing token.
  *
+ * <p>Unversioned Hibernate entities that the caller has already loaded are refreshed once the lock is acquired.
+ *
  * <p>The lock is reentrant. As with {@code @Transactional}, calls from within the same object are not intercepted.
  *
  * @see HoldfastTemplate#withLock
@@ -26,6 +28,8 @@ public @interface WithLock {
     /**
      * A SpEL expression for the name, such as {@code 'accounts/' + #order.id}. It can refer to beans, and to parameters
      * by name or as {@code #p0}. The result is prefixed with {@code holdfast.client.name-prefix}.
+     *
+     * <p>A collection or array names one lock per element. The method runs only if all of them are acquired.
      */
     String value();
 

@@ -42,6 +42,11 @@ abstract class LockedMethodsContract extends SharedContextContract {
 
     static class Reports {
 
+        @WithLock(value = "#p0", waitFor = "0s")
+        void merge(List<String> names, Runnable work) {
+            work.run();
+        }
+
         @WithLock(value = "'reports/' + #p0.![#this.trim()][0]", mode = LockMode.S)
         void read(List<String> ids, Runnable work) {
             work.run();
@@ -173,6 +178,28 @@ abstract class LockedMethodsContract extends SharedContextContract {
             template.withLock("reports/7", LockMode.S, WAIT, seen::add);
             assertThatThrownBy(() -> update("reports/7", seen::clear)).isInstanceOf(LockHeldException.class);
             assertThat(seen).containsExactly(hold.token(), hold.token());
+        }
+    }
+
+    @Test
+    void severalLocksAreReentrantAndAllReleasedDespiteALoss() {
+        Runnable work = () -> {
+            seen.add(CurrentLock.get().name());
+            seen.add(CurrentLock.token("set/a") == template.withLock("set/a", WAIT, token -> token));
+            lose("set/a");
+        };
+        assertThatThrownBy(() -> context.getBean(Reports.class).merge(List.of("set/b", "set/a"), work))
+                .isInstanceOf(GrantLostException.class);
+        assertThat(seen).containsExactly("app/set/b", true);
+        assertThat(isHeld("set/b")).isFalse();
+    }
+
+    @Test
+    void noLockIsKeptIfOneOfSeveralIsUnavailable() throws InterruptedException {
+        try (var hold = context.getBean(Holdfast.class).locks().acquire("app/pair/b", LockOptions.atOnce())) {
+            assertThatThrownBy(() -> context.getBean(Reports.class).merge(List.of("pair/a", "pair/b"), () -> {}))
+                    .isInstanceOf(LockHeldException.class);
+            assertThat(isHeld("pair/a")).isFalse();
         }
     }
 

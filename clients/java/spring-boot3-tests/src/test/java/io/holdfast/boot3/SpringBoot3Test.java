@@ -1,7 +1,5 @@
 package io.holdfast.boot3;
 
-import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
-import io.holdfast.web.SharedNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.Holdfast;
@@ -12,6 +10,7 @@ import io.holdfast.spring.HoldfastCacheManager;
 import io.holdfast.spring.HoldfastTemplate;
 import io.holdfast.spring.QueueListener;
 import io.holdfast.spring.WithLock;
+import io.holdfast.web.SharedNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -34,6 +33,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -118,7 +118,7 @@ class SpringBoot3Test {
                 "--holdfast.client.queues[2].name=replies",
                 "--spring.jackson.property-naming-strategy=SNAKE_CASE",
                 "--spring.main.web-application-type=none",
-"--spring.main.banner-mode=off",
+                "--spring.main.banner-mode=off",
                 "--logging.level.root=warn");
     }
 
@@ -127,7 +127,6 @@ class SpringBoot3Test {
         if (context != null) {
             context.close();
         }
-        
     }
 
     @Test

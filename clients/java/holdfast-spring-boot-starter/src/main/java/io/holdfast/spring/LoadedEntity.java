@@ -1,0 +1,206 @@
+package io.holdfast.spring;
+
+import jakarta.persistence.EntityManager;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Hibernate;
+import org.hibernate.JDBCException;
+import org.hibernate.LockMode;
+import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.SelfDirtinessTracker;
+import org.hibernate.engine.spi.Status;
+import org.hibernate.engine.spi.TypedValue;
+import org.hibernate.event.internal.EvictVisitor;
+import org.hibernate.event.spi.EventSource;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.CollectionType;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/**
+ * An entity that was loaded before a lock was acquired. {@code EntityManager.refresh} cannot update it safely: that
+ * discards pending changes, also of associated entities, and disconnects collections that the caller still uses.
+ */
+@SuppressWarnings({"deprecation", "removal"}) // uses the methods that Hibernate 6 and 7 have in common
+final class LoadedEntity {
+
+    private final EventSource session;
+    private final Object entity;
+    private final EntityEntry entry;
+    private final EntityPersister persister;
+
+    private LoadedEntity(EventSource session, Object entity, EntityEntry entry) {
+        this.session = session;
+        this.entity = entity;
+        this.entry = entry;
+        persister = entry.getPersister();
+    }
+
+    /** Returns the entities whose rows others may have changed without the session detecting it. */
+    static List<LoadedEntity> unprotectedIn(EventSource session) {
+        return Stream.of(session.getPersistenceContextInternal().reentrantSafeEntityEntries())
+                .map(found -> new LoadedEntity(session, found.getKey(), found.getValue()))
+                .filter(LoadedEntity::isUnprotected)
+                .toList();
+    }
+
+    /** Excludes versioned entities, because a refresh would hide a conflict that the application expects to see. */
+    private boolean isUnprotected() {
+        return (entry.getStatus() == Status.READ_ONLY
+                        || (entry.getStatus() == Status.MANAGED && entry.getLoadedState() != null))
+                && entry.isExistsInDatabase()
+                && entry.getLockMode() != LockMode.WRITE
+                && persister.isMutable()
+                && !persister.isVersioned();
+    }
+
+    Object id() {
+        return entry.getId();
+    }
+
+    String typeName() {
+        return persister.getEntityName();
+    }
+
+    /** Adopts the changes of others and keeps the pending ones. */
+    void refreshIfOutdated() {
+        var values = persister.getValues(entity);
+        var loaded = Objects.requireNonNullElse(entry.getLoadedState(), values);
+        if (isRowOutdated(loaded)) {
+            refreshRow(values, loaded);
+        }
+        for (int index = 0; index < values.length; index++) {
+            if (values[index] instanceof PersistentCollection<?> collection && isOutdated(collection)) {
+                replace(index, collection);
+            }
+        }
+    }
+
+    private void refreshRow(Object[] values, Object[] loaded) {
+        var pending = differences(values, loaded);
+        if (reload()) {
+            var adopted = differences(persister.getValues(entity), loaded);
+            adopted.stream().filter(pending::get).forEach(this::warnAboutConflict);
+            adopted.andNot(pending);
+            restore(values, adopted, pending);
+        }
+    }
+
+    private boolean isRowOutdated(Object[] loaded) {
+        try {
+            var row = persister.getDatabaseSnapshot(id(), session);
+            return row != null && persister.findModified(row, loaded, entity, session) != null;
+        } catch (JDBCException e) {
+            throw e;
+        } catch (RuntimeException e) { // snapshots do not support all mappings, such as joins on natural keys
+            return true;
+        }
+    }
+
+    private BitSet differences(Object[] values, Object[] loaded) {
+        var indexes = new BitSet();
+        var dirty = persister.findDirty(values, loaded, entity, session);
+        if (dirty != null) {
+            IntStream.of(dirty).forEach(indexes::set);
+        }
+        return indexes;
+    }
+
+    /** Returns false if the row was deleted. The entity then stays managed, so that an update of it fails. */
+    private boolean reload() {
+        var context = session.getPersistenceContextInternal();
+        var key = entry.getEntityKey();
+        var proxy = context.removeEntityHolder(key).getProxy();
+        boolean exists = false;
+        try {
+            exists = persister.load(id(), entity, LockMode.NONE, session) != null;
+        } finally {
+            if (!exists) {
+                context.addEntityHolder(key, entity).setEntityEntry(entry);
+            }
+            if (proxy != null) {
+                context.addProxy(key, proxy);
+            }
+        }
+        context.getEntry(entity).setLockMode(entry.getLockMode());
+        session.setReadOnly(entity, entry.isReadOnly());
+        return exists;
+    }
+
+    private void replace(int property, PersistentCollection<?> outdated) {
+        var type = (CollectionType) persister.getPropertyTypes()[property];
+        new EvictVisitor(session, entity).evictCollection(outdated, type);
+        var current = type.getCollection(outdated.getKey(), session, entity, false);
+        Hibernate.initialize(current);
+        persister.setValue(entity, property, current);
+        var loaded = session.getPersistenceContextInternal().getEntry(entity).getLoadedState();
+        if (loaded != null) {
+            loaded[property] = current;
+        }
+    }
+
+    private void restore(Object[] values, BitSet adopted, BitSet pending) {
+        for (int index = 0; index < values.length; index++) {
+            if (!adopted.get(index) && isFetched(values[index])) {
+                persister.setValue(entity, index, values[index]);
+            }
+            if (pending.get(index) && entity instanceof SelfDirtinessTracker enhanced) {
+                enhanced.$$_hibernate_trackChange(persister.getPropertyNames()[index]);
+            }
+        }
+    }
+
+    private static boolean isFetched(@Nullable Object value) {
+        return !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(value);
+    }
+
+    private void warnAboutConflict(int property) {
+        LockWarnings.LOG.warn(
+                "{}.{} of ID {} was modified before a lock was acquired and will overwrite a concurrent update;"
+                        + " modify it under the lock",
+                typeName(),
+                persister.getPropertyNames()[property],
+                id());
+    }
+
+    /** Returns whether a loaded collection without pending changes differs from the database. */
+    private boolean isOutdated(PersistentCollection<?> collection) {
+        var state = session.getPersistenceContextInternal().getCollectionEntry(collection);
+        var mapping = state == null ? null : state.getLoadedPersister();
+        if (mapping == null
+                || mapping.getElementType().isAnyType()
+                || !collection.wasInitialized()
+                || collection.isDirty()
+                || !collection.equalsSnapshot(mapping)) {
+            return false;
+        }
+        var surplus = new HashMap<List<TypedValue>, Integer>();
+        var entries = collection.entries(mapping);
+        for (int position = 0; entries.hasNext(); position++) {
+            var next = entries.next();
+            var index = mapping.hasIndex() ? collection.getIndex(next, position, mapping) : null;
+            surplus.merge(comparable(mapping, collection.getElement(next), index), 1, Integer::sum);
+        }
+        var query = "select x, %s from %s e join e.%s x where e = :owner"
+                .formatted(mapping.hasIndex() ? "index(x)" : "0", typeName(), StringUtils.unqualify(mapping.getRole()));
+        EntityManager entities = session;
+        for (var row : entities.createQuery(query, Object[].class)
+                .setParameter("owner", entity)
+                .getResultList()) {
+            surplus.merge(comparable(mapping, row[0], row[1]), -1, Integer::sum);
+        }
+        return surplus.values().stream().anyMatch(count -> count != 0);
+    }
+
+    private static List<TypedValue> comparable(CollectionPersister mapping, Object element, @Nullable Object index) {
+        var value = new TypedValue(mapping.getElementType(), element);
+        return mapping.hasIndex() ? List.of(value, new TypedValue(mapping.getIndexType(), index)) : List.of(value);
+    }
+}
