@@ -117,7 +117,8 @@ final class LoadedEntity {
     private boolean reload() {
         var context = session.getPersistenceContextInternal();
         var key = entry.getEntityKey();
-        var proxy = context.removeEntityHolder(key).getProxy();
+        var proxy = context.getProxy(key);
+        context.removeEntityHolder(key);
         boolean exists = false;
         try {
             exists = persister.load(id(), entity, LockMode.NONE, session) != null;
@@ -185,7 +186,7 @@ final class LoadedEntity {
         var entries = collection.entries(mapping);
         for (int position = 0; entries.hasNext(); position++) {
             var next = entries.next();
-            var index = mapping.hasIndex() ? collection.getIndex(next, position, mapping) : null;
+            var index = mapping.hasIndex() ? collection.getIndex(next, position, mapping) : 0;
             surplus.merge(comparable(mapping, collection.getElement(next), index), 1, Integer::sum);
         }
         var query = "select x, %s from %s e join e.%s x where e = :owner"
@@ -199,7 +200,7 @@ final class LoadedEntity {
         return surplus.values().stream().anyMatch(count -> count != 0);
     }
 
-    private static List<TypedValue> comparable(CollectionPersister mapping, Object element, @Nullable Object index) {
+    private static List<TypedValue> comparable(CollectionPersister mapping, Object element, Object index) {
         var value = new TypedValue(mapping.getElementType(), element);
         return mapping.hasIndex() ? List.of(value, new TypedValue(mapping.getIndexType(), index)) : List.of(value);
     }

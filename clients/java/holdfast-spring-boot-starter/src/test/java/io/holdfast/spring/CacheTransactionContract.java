@@ -115,7 +115,7 @@ abstract class CacheTransactionContract {
 
     @Test
     void valueIsNotCachedIfItsKeyWasEvictedSinceTheTransactionBegan() {
-        transactions.addListener(new TransactionObserver());
+        new TransactionObserver().postProcessBeforeInitialization(transactions, "transactionManager");
         var remote = HoldfastCacheManager.builder(holdfast())
                 .transactionAware(true)
                 .build()
