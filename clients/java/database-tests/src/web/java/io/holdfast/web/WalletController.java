@@ -18,7 +18,7 @@ class WalletController {
 
     @PostMapping("/wallets/{id}")
     void pay(@PathVariable long id) {
-        wallets.findById(id).orElseThrow();
-        operations.add(id);
+        var wallet = wallets.findById(id).orElseThrow();
+        operations.add(wallet.id);
     }
 }
