@@ -310,6 +310,7 @@ final class Acquisition {
         private Request pollRequest(String ticket, Duration hold) {
             return Request.get(endpoints.tickets() + "/" + ticket + "?wait=" + Request.duration(hold))
                     .held(hold)
+                    .inBulkhead("leases")
                     .toLeader();
         }
 

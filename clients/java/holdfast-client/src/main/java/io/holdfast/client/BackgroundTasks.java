@@ -21,6 +21,7 @@ final class BackgroundTasks implements AutoCloseable {
     private final ExecutorService listeners = Executors.newCachedThreadPool(daemons("holdfast-listener"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("holdfast-timer"));
     private final Set<BackgroundLoop> loops = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> closeListeners = ConcurrentHashMap.newKeySet();
 
     BackgroundTasks() {
         timer.setRemoveOnCancelPolicy(true);
@@ -95,6 +96,14 @@ final class BackgroundTasks implements AutoCloseable {
         loop.start(() -> loops.remove(loop));
     }
 
+    void addCloseListener(Runnable listener) {
+        closeListeners.add(listener);
+    }
+
+    void removeCloseListener(Runnable listener) {
+        closeListeners.remove(listener);
+    }
+
     void stopLoops() {
         loops.forEach(BackgroundLoop::stop);
     }
@@ -102,6 +111,7 @@ final class BackgroundTasks implements AutoCloseable {
     /** Interrupts internal tasks and lets running listeners finish. */
     @Override
     public void close() {
+        closeListeners.forEach(Runnable::run);
         timer.shutdownNow();
         workers.shutdownNow();
         listeners.shutdown();

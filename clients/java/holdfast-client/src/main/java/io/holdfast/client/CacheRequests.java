@@ -11,7 +11,7 @@ record CacheRequests(CacheCircuitBreaker breaker, String cache) {
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
     String path(String key) {
-        return Request.path("caches", cache, "entries", key);
+        return Request.path("caches", cache, "entries", Utf8.requireValid(key));
     }
 
     Request get(String key) {

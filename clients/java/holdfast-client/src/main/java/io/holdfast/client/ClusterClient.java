@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,7 @@ final class ClusterClient implements AutoCloseable {
     private final HttpTransport transport;
     private final Nodes nodes;
     private final KeySource keys;
+    private final Map<String, Bulkhead> bulkheads = new ConcurrentHashMap<>();
     private final BackgroundTasks probes = new BackgroundTasks();
     private final AtomicBoolean isProbing = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -133,7 +136,9 @@ final class ClusterClient implements AutoCloseable {
         private final Supplier<Request> requests;
         private final Wait wait;
         private final Set<Nodes.Node> tried = new HashSet<>();
+        private final Bulkhead bulkhead;
         private Request request;
+        private Wait timeout;
         private long backoffNanos = BACKOFF_MIN_NANOS;
         private long retryAfterNanos;
         private boolean isUncertain;
@@ -149,23 +154,15 @@ final class ClusterClient implements AutoCloseable {
             this.requests = requests;
             this.wait = wait;
             request = requests.get();
+            timeout = Wait.of(request.limit == null ? limit : request.limit);
+            bulkhead = bulkheads.computeIfAbsent(request.bulkhead(), name -> new Bulkhead());
         }
 
         Reply run() throws InterruptedException {
-            var timeout = Wait.of(request.limit == null ? limit : request.limit);
+
             for (boolean isFirst = true; ; isFirst = false) {
                 wait.checkInterrupt();
-                var node = nodes.choose(request, tried);
-                // A frozen node still accepts connections, so one attempt must leave time for the other nodes.
-                long share = Math.min(timeout.remainingNanos(), timeout.nanos() / 3);
-                long grace = node.hasFailed() && nodes.areProbed() ? SHORT_GRACE_NANOS : GRACE_NANOS;
-                long nanos = wait.cap(share + request.hold.toNanos(), grace);
-                // A retry with hardly any time would only make the outcome uncertain.
-                if (nanos <= 0 || share <= timeout.nanos() / 20) {
-                    throw failure();
-                }
-                request.mayHaveTakenEffect = true;
-                var reply = attempt(node, nanos);
+                var reply = request.hold.isZero() ? attemptInTurn() : attempt();
                 if (reply != null) {
                     return reply;
                 }
@@ -174,15 +171,43 @@ final class ClusterClient implements AutoCloseable {
                 if (isFirst && !request.hold.isZero()) {
                     timeout = Wait.of(Duration.ofNanos(timeout.nanos())); // the time that it was held does not count
                 }
-                tried.add(node);
                 if (misconfigured == nodes.all.size()) {
                     throw misconfiguration();
                 }
                 if (retryAfterNanos > 0 || tried.size() == nodes.all.size()) {
-                    backOff(timeout);
+                    backOff();
                 }
                 request = requests.get();
             }
+        }
+
+        private Reply attemptInTurn() throws InterruptedException {
+            var postponed = bulkhead.enter(timeout, wait, GRACE_NANOS);
+            if (postponed == null) {
+                lastFailure = cause == null ? "it waited behind other requests of this client" : lastFailure;
+                throw failure();
+            }
+            timeout = postponed;
+            try {
+                return attempt();
+            } finally {
+                bulkhead.leave();
+            }
+        }
+
+        private Reply attempt() throws InterruptedException {
+            var node = nodes.choose(request, tried);
+            // A frozen node still accepts connections, so one attempt must leave time for the other nodes.
+            long share = Math.min(timeout.remainingNanos(), timeout.nanos() / 3);
+            long grace = node.hasFailed() && nodes.areProbed() ? SHORT_GRACE_NANOS : GRACE_NANOS;
+            long nanos = wait.cap(share + request.hold.toNanos(), grace);
+            // A retry with hardly any time would only make the outcome uncertain.
+            if (nanos <= 0 || share <= timeout.nanos() / 20) {
+                throw failure();
+            }
+            request.mayHaveTakenEffect = true;
+            tried.add(node);
+            return attempt(node, nanos);
         }
 
         /** Returns the response, or null if the request should be retried. */
@@ -191,12 +216,14 @@ final class ClusterClient implements AutoCloseable {
                 var reply = exchange(node, nanos);
                 nodes.onReply(node, request, reply);
                 if (reply.isFromNode() && (reply.status() < 300 || reply.status() == request.accepted)) {
+                    onDefiniteResponse();
                     return reply;
                 }
                 var problem = reply.problem();
                 if (reply.isMisdirected()) {
                     misconfigured++;
                 } else if (!reply.isRetryable()) {
+                    onDefiniteResponse();
                     throw problem;
                 } else if (!nodes.areProbed() && ISOLATION_CODES.contains(problem.code())) {
                     transport.reconnect(node.base);
@@ -215,6 +242,12 @@ final class ClusterClient implements AutoCloseable {
                 request.hasTimedOut |= HttpTransport.isTimeout(e);
             }
             return null;
+        }
+
+        private void onDefiniteResponse() {
+            if (request.hold.isZero()) {
+                bulkhead.onProgress();
+            }
         }
 
         /** Sends the request, and once more if the key was rotated just before it was rejected. */
@@ -241,7 +274,7 @@ final class ClusterClient implements AutoCloseable {
             }
         }
 
-        private void backOff(Wait timeout) throws InterruptedException {
+        private void backOff() throws InterruptedException {
             long jittered = backoffNanos / 2 + ThreadLocalRandom.current().nextLong(backoffNanos);
             pause(Math.min(Math.max(retryAfterNanos, jittered), timeout.remainingNanos()), wait);
             if (!wait.isZero() && wait.isOver()) {

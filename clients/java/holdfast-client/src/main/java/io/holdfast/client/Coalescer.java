@@ -55,6 +55,9 @@ final class Coalescer<I, R> {
 
         private final Wait.Call<R> alone;
 
+        /** Whether no request has taken the call yet, so that its caller has to watch for a stall. */
+        private volatile boolean isQueued = true;
+
         private Call(I item, Wait.Call<R> alone) {
             this.item = item;
             this.alone = alone;
@@ -106,7 +109,7 @@ final class Coalescer<I, R> {
             return sendAlone(call);
         }
         try {
-            while (!wait.await(call.outcome, STALL_NANOS)) {
+            while (!wait.await(call.outcome, call.isQueued ? STALL_NANOS : Wait.FOREVER.toNanos())) {
                 overtakeStalledRequest();
             }
         } catch (InterruptedException e) {
@@ -191,6 +194,7 @@ final class Coalescer<I, R> {
             if (fits || batch.isEmpty()) {
                 batch.add(call);
                 calls.remove();
+                call.isQueued = false;
             }
             if (!fits) {
                 break;

@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * The body of a message or the value of a cache entry.
+ * The body of a message or the value of a cache entry. The factory methods throw {@link IllegalArgumentException} for
+ * text with an unpaired surrogate.
  *
  * @param type the media type, such as {@code application/json}
  * @param bytes the content; the array is not copied
@@ -20,12 +21,12 @@ public record Content(String type, byte[] bytes) {
 
     /** Returns JSON content for text that is already serialized. */
     public static Content jsonText(String json) {
-        return new Content(JSON, json.getBytes(StandardCharsets.UTF_8));
+        return new Content(JSON, Utf8.encode(json));
     }
 
     /** Returns plain text content, encoded in UTF-8. */
     public static Content text(String text) {
-        return new Content("text/plain;charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+        return new Content("text/plain;charset=utf-8", Utf8.encode(text));
     }
 
     /** Returns the content decoded as UTF-8. */

@@ -18,8 +18,21 @@ interface Destination<R> {
     /** Reads the response for an accepted message, or its item in the response to a batch. */
     R result(JsonObject accepted);
 
+    /** Sends one message. If its attributes are too large for headers, it is sent as a batch. */
     default R send(Message message) {
-        return result(cluster().send(request(message)).json());
+        var request = request(message);
+        try {
+            return result(cluster().send(request).json());
+        } catch (HoldfastException e) {
+            if (e.status() != 431 || request.isUncertain || !message.hasPlainType()) {
+                throw e;
+            }
+        }
+        try {
+            return sendAll(List.of(message)).get(0);
+        } catch (BatchException e) {
+            throw e.failures().getOrDefault(0, e);
+        }
     }
 
     /** Sends messages in one request. */

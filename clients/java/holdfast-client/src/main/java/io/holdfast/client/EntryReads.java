@@ -175,7 +175,7 @@ final class EntryReads implements Coalescer.Operation<String, CacheLookup> {
     CacheLookup lookup(String key, Reply reply) {
         var fillLease = Optional.of(reply.header("Fill-Lease"))
                 .filter(header -> !header.isEmpty())
-                .map(header -> new FillLease(requests, background, key, header.split(";")[0]));
+                .map(header -> new FillLease(requests, background, key, header));
         if (reply.status() != 404) {
             var content = new Content(reply.header("Content-Type"), reply.body());
             boolean isStale = reply.header("Cache-Status").contains("detail=stale");

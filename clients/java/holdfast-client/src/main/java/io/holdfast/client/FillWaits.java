@@ -50,10 +50,12 @@ final class FillWaits {
     }
 
     private CacheLookup poll(String key, EntryReads reads, Wait wait) throws InterruptedException {
-        while (true) {
+        // Long polls have no bulkhead, so in a burst only keys that another client is loading get one.
+        for (boolean waits = polls.size() <= Bulkhead.SLOTS; ; waits = true) {
+            var time = waits ? POLL : Duration.ZERO;
             var poll = requests.get(key)
-                    .header("Prefer", "wait=" + POLL.toSeconds())
-                    .held(POLL);
+                    .header("Prefer", "wait=" + time.toSeconds())
+                    .held(time);
             var found = reads.lookup(key, requests.send(key, poll, wait));
             if (found.entry().isPresent() || found.lease().isPresent() || found.isAbsent()) {
                 return found;

@@ -105,7 +105,8 @@ final class LockRequests {
         }
         long sent = System.nanoTime();
         try {
-            context.cluster().send(Request.post(path(hold.locks(), "extend"), body), wait);
+            context.cluster()
+                    .send(Request.post(path(hold.locks(), "extend"), body).inBulkhead("leases"), wait);
         } catch (HoldfastException e) {
             if (e instanceof OutcomeUnknownException && !hold.hasLease()) {
                 hold.lease(sent + lease.toNanos()); // the server may have started the lease

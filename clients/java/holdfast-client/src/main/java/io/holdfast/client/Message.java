@@ -130,7 +130,7 @@ public final class Message {
     boolean isSameInBatch() {
         var names = attributes.members().keySet();
         return metadataChars() <= SHORT_METADATA_CHARS
-                && PLAIN_TYPE.matcher(body.type()).matches()
+                && hasPlainType()
                 && names.stream().allMatch(name -> PLAIN_NAME.matcher(name).matches())
                 && names.stream()
                                 .map(name -> name.toLowerCase(Locale.ROOT))
@@ -138,6 +138,11 @@ public final class Message {
                                 .count()
                         == names.size()
                 && !(body.type().toLowerCase(Locale.ROOT).contains("json") && mayHaveSurrogate(body.bytes()));
+    }
+
+    /** Returns whether the content type is a valid header, and not that of a CloudEvent. */
+    boolean hasPlainType() {
+        return PLAIN_TYPE.matcher(body.type()).matches();
     }
 
     /** Looks for the start of a surrogate, as a JSON escape or in UTF-8. */

@@ -144,7 +144,7 @@ public final class MessageQueue {
             LOG.log(Level.WARNING, "messages of " + name + " could not be acknowledged: " + e.getMessage());
         }
         var messages = new ArrayList<ReceivedMessage>();
-        received.forEach(message -> messages.add(new ReceivedMessage(this, message)));
+        received.forEach(message -> messages.add(new ReceivedMessage(this, message, receiver.sentNanos)));
         return messages;
     }
 
@@ -173,7 +173,8 @@ public final class MessageQueue {
 
     private void acknowledge(
             List<String> receipts, Map<String, ReceivedMessage> byReceipt, List<ReceivedMessage> stale) {
-        var reply = endpoint.send(Request.post(endpoint.path("/settle"), Map.of("acks", receipts)));
+        var reply = endpoint.send(
+                Request.post(endpoint.path("/settle"), Map.of("acks", receipts)).inBulkhead("settlements"));
         for (var outcome : reply.json().objects("outcomes")) {
             var message = byReceipt.get(outcome.text("receipt"));
             switch (outcome.text("outcome")) {

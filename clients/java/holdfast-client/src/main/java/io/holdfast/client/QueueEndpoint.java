@@ -38,7 +38,7 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements
     }
 
     void settle(Settlement settlement) {
-        send(settlement.toRequest(path("/receipts/")));
+        send(settlement.toRequest(path("/receipts/")).inBulkhead("settlements"));
     }
 
     /** Sends the receiver's acknowledgements, and receives messages. The node waits for them until {@code polling} ends. */
@@ -50,6 +50,7 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements
                 var options = Map.of("max", receiver.max, "wait", Request.duration(time));
                 return receiveRequest(receiver.receipts(), options).held(time);
             });
+            receiver.sentNanos = System.nanoTime();
             var response = attempts.send(cluster, receiver.deadline);
             receiver.onAcknowledged(response.objects("outcomes"));
             var messages = response.objects("messages");
@@ -66,6 +67,6 @@ record QueueEndpoint(ClusterClient cluster, String name, Guard guard) implements
         var request = acknowledged.isEmpty()
                 ? Request.post(path("/receive"), options)
                 : Request.post(path("/settle"), Map.of("acks", acknowledged, "receive", options));
-        return request.guardedBy(guard);
+        return request.guardedBy(guard).inBulkhead("receives");
     }
 }

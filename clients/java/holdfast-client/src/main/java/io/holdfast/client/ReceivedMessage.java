@@ -19,13 +19,14 @@ public final class ReceivedMessage {
     final MessageQueue queue;
     private final JsonObject message;
     private final Content body;
-    private Renewal renewal;
+    private final Delivery delivery;
     private volatile boolean isSettled;
 
-    ReceivedMessage(MessageQueue queue, JsonObject message) {
+    ReceivedMessage(MessageQueue queue, JsonObject message, long sentNanos) {
         this.queue = queue;
         this.message = message;
         body = Content.decode(message, "body");
+        delivery = new Delivery(queue.background, sentNanos, visibility(), this::sendExtension);
     }
 
     /** Returns the id of the message, as returned to the sender. */
@@ -101,21 +102,41 @@ public final class ReceivedMessage {
     }
 
     /**
-     * Extends the visibility timeout in the background until the message is settled.
+     * Extends the visibility timeout in the background until the message is settled or {@linkplain #isLost lost}. If a
+     * third of the timeout has passed since the receive was sent, this method waits for the first extension. Further
+     * calls have no effect.
      *
-     * @param onLost called once, on a thread of the client, if the timeout expires nevertheless, for example because
-     *     this process was paused
+     * @param onLost called once, on a thread of the client, if the message is lost. Unless this process is paused, that
+     *     happens before the visibility timeout expires, even if the cluster cannot be reached
      */
-    public synchronized void keepHidden(Runnable onLost) {
-        if (renewal == null) {
-            renewal = new Renewal(queue.background, visibility(), () -> extend(visibility()), "stale-receipt", onLost);
-        }
+    public void keepHidden(Runnable onLost) {
+        keepHidden(Wait.FOREVER, onLost);
     }
 
-    synchronized void stopRenewal() {
-        if (renewal != null) {
-            renewal.stop();
+    /**
+     * Like {@link #keepHidden(Runnable)}, but the message is also lost after the timeout. Unless it is settled, it is
+     * redelivered when the last extension expires.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public void keepHidden(Duration timeout, Runnable onLost) {
+        if (timeout.isZero() || timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout must be positive, but is " + timeout);
         }
+        delivery.keepHidden(timeout, onLost);
+    }
+
+    /**
+     * Returns whether {@link #keepHidden} has given up, so that work on the message should stop: the receipt is stale,
+     * no extension was confirmed for four fifths of the visibility timeout, its timeout has passed, or the client was
+     * closed. A lost message can still be settled for as long as the server accepts its receipt.
+     */
+    public boolean isLost() {
+        return delivery.isLost();
+    }
+
+    void stopRenewal() {
+        delivery.stop();
     }
 
     String receipt() {
@@ -178,6 +199,10 @@ public final class ReceivedMessage {
 
     /** Keeps the message hidden from other consumers for the given time from now. */
     public void extend(Duration visibility) {
+        delivery.extend(visibility);
+    }
+
+    private void sendExtension(Duration visibility) {
         queue.settle(new Settlement(Kind.EXTEND, receipt(), Map.of("visibility", Request.duration(visibility))));
     }
 

@@ -9,6 +9,9 @@ final class Receiver {
     final int max;
     final Wait deadline;
 
+    /** When the latest request was first sent. The visibility timeout of its messages cannot have begun earlier. */
+    volatile long sentNanos;
+
     private volatile List<ReceivedMessage> unsent;
     private volatile List<ReceivedMessage> undecided = List.of();
 

@@ -16,8 +16,9 @@ final class Request {
     /** The characters that HTTP does not allow in a header name. */
     private static final String SEPARATORS = "\"(),/:;<=>?@[\\]{}";
 
-    private static final String QUEUES = "/api/v1/queues/";
-    private static final String TOPICS = "/api/v1/topics/";
+    private static final String API = "/api/v1/";
+    private static final String QUEUES = API + "queues/";
+    private static final String TOPICS = API + "topics/";
     private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?([/?]|$)");
 
     /** Shared by all retries, so that a change takes effect only once; null if none is sent. */
@@ -33,6 +34,7 @@ final class Request {
     private final String target;
     private final Map<String, String> headers = new LinkedHashMap<>();
     private byte[] body;
+    private String bulkhead;
 
     /** How long the server may hold the request. */
     Duration hold = Duration.ZERO;
@@ -138,6 +140,21 @@ final class Request {
     Request held(Duration time) {
         hold = time;
         return this;
+    }
+
+    /** Keeps the request from waiting behind the others of its collection, such as an extension behind sends. */
+    Request inBulkhead(String name) {
+        bulkhead = name;
+        return this;
+    }
+
+    /** Returns the name of the request's {@link Bulkhead}, by default that of its collection, such as "sessions". */
+    String bulkhead() {
+        if (bulkhead != null) {
+            return bulkhead;
+        }
+        int end = target.indexOf('/', API.length());
+        return end < 0 ? "" : target.substring(API.length(), end);
     }
 
     Request within(Duration time) {

@@ -17,6 +17,8 @@ record Settings(Map<String, Object> members) {
             changed.put(name, Request.duration(time));
         } else if (value instanceof Enum<?> keyword) {
             changed.put(name, keyword.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        } else if (value instanceof String text) {
+            changed.put(name, Utf8.requireValid(text));
         } else {
             changed.put(name, Objects.requireNonNull(value, name));
         }

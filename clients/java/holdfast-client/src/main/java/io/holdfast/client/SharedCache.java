@@ -151,6 +151,7 @@ public final class SharedCache {
     }
 
     private Content load(String key, FillLease lease, EntryOptions options, Callable<Content> loader) throws Exception {
+        lease.keepAlive();
         Content value;
         try {
             value = loader.call();
@@ -190,7 +191,7 @@ public final class SharedCache {
             var copy = reads.copy(key);
             entries.put(key, copy == null ? null : copy.entry().orElse(null));
             if (copy == null) {
-                remote.add(key);
+                remote.add(Utf8.requireValid(key));
             }
         }
         BatchParts.of(remote, BATCH_MAX, key -> 3 * key.length()).parts().forEach(part -> readAll(part, entries));
@@ -319,6 +320,7 @@ public final class SharedCache {
     }
 
     private void changeAll(String operation, List<Write> writes) {
+        writes.forEach(write -> Utf8.requireValid(write.key()));
         BatchParts.of(writes, BATCH_MAX, Write::bytes).send(part -> {
             var items = part.stream().map(Write::toBatchItem).toList();
             sendBatch(Request.post(requests.path(operation), Map.of("items", items)))

@@ -94,6 +94,7 @@ final class SharedReceives implements Coalescer.Operation<Receiver, List<JsonObj
     @Override
     public void sendTogether(List<Call<Receiver, List<JsonObject>>> calls) throws InterruptedException {
         var receipts = calls.stream().map(call -> call.item.receipts()).toList();
+        calls.forEach(call -> call.item.sentNanos = System.nanoTime());
         var response = request(calls, receipts.stream().flatMap(List::stream).toList());
         if (response == null) {
             return;

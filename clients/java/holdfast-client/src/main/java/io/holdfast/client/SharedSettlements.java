@@ -41,7 +41,7 @@ final class SharedSettlements implements Coalescer.Operation<Settlement, Void> {
         }
         SharedBatch.send(
                 endpoint.cluster(),
-                Request.post(endpoint.path("/settle"), lists),
+                Request.post(endpoint.path("/settle"), lists).inBulkhead("settlements"),
                 ordered,
                 body -> body.objects("outcomes").stream()
                         .map(item -> result(item.text("outcome")))

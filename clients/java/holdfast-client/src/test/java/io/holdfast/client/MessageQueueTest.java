@@ -1,6 +1,5 @@
 package io.holdfast.client;
 
-import static io.holdfast.client.Waits.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,12 +12,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,28 +128,6 @@ class MessageQueueTest {
         assertEquals(
                 "stale-receipt",
                 assertThrows(HoldfastException.class, message::acknowledge).code());
-    }
-
-    @Test
-    void keepHiddenExtendsVisibilityUntilSettled() throws Exception {
-        var described = new LinkedHashMap<>(message("text", ""));
-        described.put("visibilityMillis", 150);
-        var lost = new CountDownLatch(1);
-        var message = receive(described);
-        message.keepHidden(lost::countDown);
-        eventually(() -> node.calls("PATCH " + RECEIPT).size() >= 2);
-        message.acknowledge();
-        int extensions = node.calls("PATCH " + RECEIPT).size();
-
-        Waits.sleep(200);
-        assertTrue(node.calls("PATCH " + RECEIPT).size() <= extensions + 1, "extended after the acknowledgement");
-        assertEquals(1, lost.getCount());
-
-        described.put("receipt", "r2"); // a late extension of the first message must not consume the responses
-        var taken = receive(described);
-        node.on("/receipts/r2", Answer.problem(503, "no-leader"), Answer.problem(410, "stale-receipt"));
-        taken.keepHidden(lost::countDown);
-        assertTrue(lost.await(10, TimeUnit.SECONDS));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
@@ -304,12 +305,20 @@ final class PublicOperations {
             var message = queue(c, 1).receive(1, HOUR).get(0);
             c.call(() -> message.extend(HOUR), () -> assertTrue(hiddenMillis(c) > HOUR.toMillis() / 2));
         });
-        tests.put("ReceivedMessage.keepHidden(Runnable)", c -> {
-            // The renewals begin soon, but the message cannot time out before the first has arrived.
+        keepsHidden("ReceivedMessage.keepHidden(Runnable)", message -> message.keepHidden(() -> {}));
+        keepsHidden("ReceivedMessage.keepHidden(Duration, Runnable)", message -> message.keepHidden(HOUR, () -> {}));
+    }
+
+    private void keepsHidden(String method, Consumer<ReceivedMessage> call) {
+        tests.put(method, c -> {
+            // The first extension is due at once, long before the deadline.
             var queue = queue(c, 1);
-            var delivery = Map.of("receipt", queue.receive(1, HOUR).get(0).receipt(), "visibilityMillis", 1_000);
-            var message = new ReceivedMessage(queue, new JsonObject(delivery));
-            c.completes(() -> message.keepHidden(() -> {}), c.proxy::hasRelayedSuccess);
+            var delivery = Map.of("receipt", queue.receive(1, HOUR).get(0).receipt(), "visibilityMillis", 180_000);
+            var message = new ReceivedMessage(
+                    queue,
+                    new JsonObject(delivery),
+                    System.nanoTime() - Duration.ofMinutes(1).toNanos());
+            c.completes(() -> call.accept(message), c.proxy::hasRelayedSuccess);
         });
     }
 
@@ -361,6 +370,10 @@ final class PublicOperations {
             // The lease may expire while a dead connection is tried.
             c.call(() -> assertEquals(lease.fill(BODY, OPTIONS) ? BODY.text() : "", value(c)), () -> {});
         });
+        tests.put(
+                "FillLease.keepAlive()",
+                c -> c.attempts(
+                        c.cache.getOrLease(c.name).lease().orElseThrow()::keepAlive, c.proxy::hasRelayedSuccess));
         tests.put(
                 "FillLease.release()",
                 c -> c.attempts(

@@ -40,7 +40,7 @@ class PublicOperationsTest {
             entry(MessageQueue.class, "guardedBy|name"),
             entry(Object.class, ".*"),
             entry(Permits.class, "count|token"),
-            entry(ReceivedMessage.class, "attempt|attributes|body|fence|group|id|isSettled|subject|visibility"),
+            entry(ReceivedMessage.class, "attempt|attributes|body|fence|group|id|isLost|isSettled|subject|visibility"),
             entry(SharedCache.class, "name"),
             entry(SharedSemaphore.class, "name"),
             entry(TemporaryQueue.class, "name|onGap"),

@@ -209,6 +209,33 @@ class SharedCacheTest {
     }
 
     @Test
+    void slowLoadIsStoredIfTheNodeCannotRenewLeases() throws Exception {
+        node.on(GET, MISS.with("Fill-Lease", "3.2.f; ttl=1"));
+        node.on("/fill-lease", call -> Answer.problem(405, "method-not-allowed"));
+        cache.get("a/b", EntryOptions.defaults(), () -> {
+            eventually(() -> !node.calls("/fill-lease").isEmpty());
+            return Content.text("slow");
+        });
+        assertEquals("3.2.f", node.calls("/fill-lease").get(0).header("Fill-Lease"));
+        assertEquals("slow", node.calls(PUT).get(0).text());
+    }
+
+    @Test
+    void unpairedSurrogateIsRejectedAloneAndInABatch() {
+        var whole = "a\ud83d\udd12";
+        var cut = whole.substring(0, 2);
+        assertEquals(whole, Content.text(whole).text());
+        assertThrows(IllegalArgumentException.class, () -> Content.json(List.of(cut)));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Message.of(Content.text("")).group(cut));
+        assertThrows(IllegalArgumentException.class, () -> cache.get(cut));
+        assertThrows(IllegalArgumentException.class, () -> cache.getAll(List.of(cut)));
+        assertThrows(IllegalArgumentException.class, () -> cache.delete(cut));
+        assertThrows(IllegalArgumentException.class, () -> cache.deleteAll(List.of(cut)));
+    }
+
+    @Test
     void staleEntryIsReloaded() throws Exception {
         var stale = FOUND.with("Cache-Status", "n1; hit; detail=stale");
         node.on(GET, stale, stale.with("Fill-Lease", "3.2.f; ttl=10"));

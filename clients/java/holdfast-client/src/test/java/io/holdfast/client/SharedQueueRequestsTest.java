@@ -92,7 +92,7 @@ class SharedQueueRequestsTest extends FakeNodeFixture {
     }
 
     private ReceivedMessage received(String receipt) {
-        return new ReceivedMessage(queue(), new JsonObject(message(receipt)));
+        return new ReceivedMessage(queue(), new JsonObject(message(receipt)), System.nanoTime());
     }
 
     private void sendsItsNumber(int thread) {

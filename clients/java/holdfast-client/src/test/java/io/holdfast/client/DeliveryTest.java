@@ -1,0 +1,96 @@
+package io.holdfast.client;
+
+import static io.holdfast.client.Waits.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.holdfast.client.FakeNode.Answer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+class DeliveryTest extends FakeNodeFixture {
+
+    private static final String EXTENSION = "PATCH /api/v1/queues/jobs/receipts/r";
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final CountDownLatch lost = new CountDownLatch(1);
+
+    private ReceivedMessage message(Duration visibility, Duration sinceRequest) {
+        var fields = new JsonObject(Map.of("receipt", "r", "visibilityMillis", visibility.toMillis()));
+        return new ReceivedMessage(holdfast.queue("jobs"), fields, System.nanoTime() - sinceRequest.toNanos());
+    }
+
+    private void assertLost(ReceivedMessage message) throws InterruptedException {
+        lost.await();
+        assertTrue(message.isLost());
+    }
+
+    @Test
+    void extensionsAreRepeatedUntilTheMessageIsSettled() {
+        var message = message(Duration.ofSeconds(9), HOUR);
+        message.keepHidden(lost::countDown);
+        eventually(() -> node.calls(EXTENSION).size() >= 2);
+        message.acknowledge();
+        int extensions = node.calls(EXTENSION).size();
+
+        Waits.sleep(3_200);
+        holdfast.close();
+        assertEquals(extensions, node.calls(EXTENSION).size());
+        assertFalse(message.isLost());
+    }
+
+    @Test
+    void messageIsLostWhileItsExtensionHangs() throws InterruptedException {
+        node.freeze();
+        var message = message(Duration.ofMillis(300), Duration.ZERO);
+        message.keepHidden(lost::countDown);
+        assertLost(message);
+    }
+
+    @Test
+    void messageOfALongPollIsExtendedFirst() {
+        var message = message(HOUR, HOUR);
+        message.keepHidden(lost::countDown);
+        assertEquals(1, node.calls(EXTENSION).size());
+        assertFalse(message.isLost());
+    }
+
+    @Test
+    void staleReceiptIsReportedBeforeTheDeadline() throws InterruptedException {
+        node.on(EXTENSION, Answer.problem(503, "no-leader"), Answer.problem(410, "stale-receipt"));
+        var message = message(HOUR, HOUR.dividedBy(2));
+        message.keepHidden(lost::countDown);
+        assertTrue(message.isLost());
+        lost.await();
+    }
+
+    @Test
+    void shorterExtensionAdvancesTheDeadline() throws InterruptedException {
+        var message = message(HOUR, Duration.ZERO);
+        message.keepHidden(lost::countDown);
+        message.extend(Duration.ofMillis(100));
+        assertLost(message);
+    }
+
+    @Test
+    void messageIsLostAtItsTimeoutAndCanStillBeSettled() throws InterruptedException {
+        var message = message(HOUR, Duration.ZERO);
+        assertThrows(IllegalArgumentException.class, () -> message.keepHidden(Duration.ZERO, lost::countDown));
+        message.keepHidden(Duration.ofMillis(50), lost::countDown);
+        assertLost(message);
+        message.fail("timeout");
+        assertTrue(message.isSettled());
+    }
+
+    @Test
+    void messageIsLostWhenTheClientCloses() throws InterruptedException {
+        var message = message(HOUR, Duration.ZERO);
+        message.keepHidden(lost::countDown);
+        holdfast.close();
+        assertLost(message);
+    }
+}
