@@ -141,13 +141,30 @@ public sealed interface CacheCommand extends Command {
      * leader, which answers this command itself: it is never in the log.
      *
      * @param holder the principal that will own the lease; empty while authentication is off
-     * @param seen the version that the caller has read, 0 for none; if there is another by now, it has to read again
+     * @param seen the version that the caller has read, 0 for none; if there is another by now, it has to read again.
+     *     It is negative in a {@link #renewal}
      * @param millis how long no other client is granted a lease
      */
     record GrantFill(CacheKey key, String holder, long seen, long millis) implements OfEntry {
 
         public GrantFill {
             Bounds.checkMillis("the duration of a fill lease", millis, 1, CacheLimits.FILL_MILLIS_MAX);
+        }
+
+        /**
+         * Returns a request to grant a lease again. Its number is sent as a version that no entry has, so a leader
+         * without renewals responds with {@code FillPending}, and no feature level is needed.
+         */
+        public static GrantFill renewal(CacheKey key, String holder, FillLease lease, long millis) {
+            return new GrantFill(key, holder, Long.MIN_VALUE | lease.number(), millis);
+        }
+
+        public boolean isRenewal() {
+            return seen < 0;
+        }
+
+        public boolean renews(FillLease lease) {
+            return seen == (Long.MIN_VALUE | lease.number());
         }
     }
 

@@ -72,7 +72,8 @@ final class OperationAccess {
             .row(READER, ALL, "listCacheNodes", "listCacheClients")
             .row(READER, NONE, "openCacheLease", "pollCacheLease", "closeCacheLease")
             .row(WRITER, NAMED, "defineCache", "putCacheEntry", "deleteCacheEntry", "patchCacheEntry")
-            .row(WRITER, NAMED, "incrementCacheEntry", "returnFillLease", "putCacheEntries", "deleteCacheEntries")
+            .row(WRITER, NAMED, "incrementCacheEntry", "putCacheEntries", "deleteCacheEntries")
+            .row(WRITER, NAMED, "renewFillLease", "returnFillLease")
             .row(WRITER, NAMED, "purgeCache", "purgeCacheTag")
             // The operation requires an operator unless the caller has created the cache.
             .row(WRITER, NAMED, "deleteCache")

@@ -1,5 +1,8 @@
 package io.holdfast.cache.access;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.time.Duration;
 import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheCommand.Write;
@@ -31,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * the replicated state refuses a fill if the key has changed since the lease's basis. If a leader forgets a lease, or
  * two leaders grant one at the same time, the cost is a second load and never a wrong value.
  *
- * <p>A fill is accepted only under the lease that was granted last, in the current term. After the lease expires,
- * another client can get one; until that happens, its holder may still fill the entry, but no other principal may.
+ * <p>A lease can be renewed. After it expires, another client can get one, and the first of them to finish fills the
+ * entry. A fill is accepted only from the principal that obtained the lease, and in the same term.
  */
 public final class FillLeases implements LeaderResponder, UsageSource {
 
@@ -41,7 +44,27 @@ public final class FillLeases implements LeaderResponder, UsageSource {
      */
     static final int LEASES_MAX = 100_000;
 
-    private record IssuedLease(FillLease lease, String holder, long endNanos) {
+    /** Maximum number of tracked leases that have passed to another client. Beyond it, the oldest becomes void. */
+    static final int SUPERSEDED_MAX = 10_000;
+
+    /** How long a lease can be renewed, and so how long a loader that hangs keeps other clients waiting. */
+    private static final long RENEWABLE_NANOS = Duration.ofMinutes(5).toNanos();
+
+    private record IssuedLease(
+            CacheKey key, FillLease lease, String holder, long beginNanos, long endNanos, boolean isReturned) {
+
+        private IssuedLease until(long nanos) {
+            return new IssuedLease(key, lease, holder, beginNanos, nanos, false);
+        }
+
+        private IssuedLease returnedAt(long nanos) {
+            return new IssuedLease(key, lease, holder, beginNanos, nanos, true);
+        }
+
+        /** Returns whether the holder may be loading a value that can still be stored. */
+        private boolean isUsable(long term, EntryLookup entry) {
+            return !isReturned && lease.term() == term && entry.changed() <= lease.basis();
+        }
 
         private boolean isOf(String principal) {
             return holder.isEmpty() || holder.equals(principal);
@@ -52,6 +75,7 @@ public final class FillLeases implements LeaderResponder, UsageSource {
     public record Count(long granted, long pending, long refused) {}
 
     private final Map<CacheKey, IssuedLease> given = new ConcurrentHashMap<>();
+    private final SequencedMap<FillLease, IssuedLease> superseded = new LinkedHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong pending = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
@@ -95,7 +119,7 @@ public final class FillLeases implements LeaderResponder, UsageSource {
         given.computeIfPresent(
                 returned.key(),
                 (_, last) -> last.lease().equals(returned.fill())
-                        ? new IssuedLease(last.lease(), last.holder(), nanos.getAsLong())
+                        ? last.returnedAt(nanos.getAsLong())
                         : last);
     }
 
@@ -103,6 +127,9 @@ public final class FillLeases implements LeaderResponder, UsageSource {
         var entryLookup = (EntryLookup) leaderContext.ask(new OfEntry(command.key()));
         if (entryLookup.kind() == Kind.NO_CACHE) {
             return new Refused(Reason.NO_CACHE, 0);
+        }
+        if (command.isRenewal()) {
+            return renew(command, leaderContext.term(), entryLookup);
         }
         if (entryLookup.kind() == Kind.DUE || entryLookup.version() != command.seen()) {
             return new FillPending(1);
@@ -112,30 +139,64 @@ public final class FillLeases implements LeaderResponder, UsageSource {
         long term = leaderContext.term();
         var answer = new CacheResult[1];
         given.compute(command.key(), (_, last) -> {
-            if (last != null && isLive(last, term, entryLookup, now)) {
-                pending.incrementAndGet();
-                answer[0] = new FillPending(Math.max(1, (last.endNanos() - now) / 1_000_000));
-                return last;
+            if (last != null && last.isUsable(term, entryLookup)) {
+                if (now < last.endNanos()) {
+                    pending.incrementAndGet();
+                    answer[0] = new FillPending(Math.max(1, (last.endNanos() - now) / 1_000_000));
+                    return last;
+                }
+                supersede(last);
             }
             var lease = new FillLease(term, numbers.incrementAndGet(), entryLookup.basis());
             answer[0] = new FillGranted(lease, command.millis());
-            return new IssuedLease(lease, command.holder(), now + command.millis() * 1_000_000);
+            return new IssuedLease(
+                    command.key(), lease, command.holder(), now, now + command.millis() * 1_000_000, false);
         });
         return answer[0];
     }
 
-    private static boolean isLive(IssuedLease last, long term, EntryLookup entryLookup, long now) {
-        return now < last.endNanos()
-                && last.lease().term() == term
-                && entryLookup.changed() <= last.lease().basis();
+    private CacheResult renew(GrantFill command, long term, EntryLookup entry) {
+        long now = nanos.getAsLong();
+        var last = given.get(command.key());
+        if (last == null
+                || !command.renews(last.lease())
+                || !last.isUsable(term, entry)
+                || now - last.beginNanos() >= RENEWABLE_NANOS) {
+            return new Refused(Reason.FILL_VOID, 0);
+        }
+        if (!last.isOf(command.holder())) {
+            return new Refused(Reason.FILL_FOREIGN, 0);
+        }
+        return given.replace(command.key(), last, last.until(now + command.millis() * 1_000_000))
+                ? new FillGranted(last.lease(), command.millis())
+                : renew(command, term, entry);
+    }
+
+    private void supersede(IssuedLease expired) {
+        synchronized (superseded) {
+            superseded.put(expired.lease(), expired);
+            if (superseded.size() > SUPERSEDED_MAX) {
+                superseded.pollFirstEntry();
+            }
+        }
+    }
+
+    private @Nullable IssuedLease find(CacheKey key, FillLease lease) {
+        var last = given.get(key);
+        if (last != null && last.lease().equals(lease)) {
+            return last;
+        }
+        synchronized (superseded) {
+            return superseded.get(lease);
+        }
     }
 
     private @Nullable CacheResult check(LeaderContext leaderContext, CacheKey key, FillLease lease, String principal) {
-        var last = given.get(key);
-        if (last == null || !last.lease().equals(lease) || lease.term() != leaderContext.term()) {
+        var issued = find(key, lease);
+        if (issued == null || !issued.key().equals(key) || lease.term() != leaderContext.term()) {
             return refuse(Reason.FILL_VOID);
         }
-        return last.isOf(principal) ? null : refuse(Reason.FILL_FOREIGN);
+        return issued.isOf(principal) ? null : refuse(Reason.FILL_FOREIGN);
     }
 
     private Refused refuse(Reason reason) {

@@ -181,7 +181,7 @@ public final class CacheProblems {
             case FILL_VOID ->
                 Problem.of(
                         FILL_VOID,
-                        what + " has changed since the fill lease was granted, or another client has the lease now;"
+                        what + " has changed since the fill lease was granted, or the lease is no longer known;"
                                 + " read it again");
             case FILL_FOREIGN ->
                 Problem.of(
@@ -244,5 +244,12 @@ public final class CacheProblems {
                                         + " caches, which is the limit; delete some")
                         .with("limit", CacheCatalogMachine.CACHES_MAX);
         };
+    }
+
+    public static Problem notRenewed() {
+        return Problem.of(
+                FILL_VOID,
+                "the fill lease has ended or is five minutes old, or the entry's home runs an earlier version;"
+                        + " stop renewing it, and write the entry when it is loaded");
     }
 }

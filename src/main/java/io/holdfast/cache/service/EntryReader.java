@@ -1,5 +1,6 @@
 package io.holdfast.cache.service;
 
+import io.holdfast.cache.FillLease;
 import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheEvent.EntryTopic;
 import io.holdfast.cache.CacheKey;
@@ -191,6 +192,11 @@ public final class EntryReader {
         }
         refreshes.put(
                 key, new Refresh(readResult.version(), readResult.changed(), System.nanoTime() + millis * 1_000_000));
+    }
+
+    /** Returns the command that renews the caller's fill lease. */
+    public GrantFill renewal(CacheKey key, FillLease lease) {
+        return GrantFill.renewal(key, Caller.current().principal(), lease, properties.fillLease().toMillis());
     }
 
     private Result grant(CacheKey key, ReadResult readResult) {

@@ -108,6 +108,7 @@ class CacheWebConfiguration {
                 OperationDocs.of("getCacheEntry", ValueBody.class).common(),
                 OperationDocs.of("deleteCacheEntry").removes().anywhere(),
                 OperationDocs.of("returnFillLease").removes().anywhere(),
+                OperationDocs.of("renewFillLease").anywhere(),
                 OperationDocs.of("patchCacheEntry").anywhere(),
                 OperationDocs.of("incrementCacheEntry", CountView.class).anywhere(),
                 OperationDocs.of("getCacheEntries", ItemsView.class).anywhere().reads(),

@@ -1,5 +1,7 @@
 package io.holdfast.cache.web;
 
+import org.springframework.web.bind.annotation.PostMapping;
+import io.holdfast.cache.FillLease;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheKey;
@@ -234,11 +236,35 @@ class EntryController {
             @PathVariable String cache,
             @Parameter(description = "The key", example = "alice") @PathVariable String key,
             DataGroupMutation mutation) {
+        var fill = requiredLease(mutation);
+        return replies.returnFill(new ReturnFill(CacheRouter.key(cacheRouter.cache(cache), key), fill), mutation);
+    }
+
+    @PostMapping("/fill-lease")
+    @Operation(operationId = "renewFillLease", summary = "Renew a fill lease", description = """
+            Restarts the `ttl` of the lease, so that no other client begins the same load. Call this every third of \
+            the `ttl` while loading. A lease can be renewed for five minutes. If a renewal fails, finish the load \
+            and write the entry, which may still succeed.""")
+    @Parameter(
+            name = WriteOptions.FILL_LEASE,
+            in = ParameterIn.HEADER,
+            required = true,
+            description = "The lease that was returned with the miss")
+    ResponseEntity<Object> renewFill(
+            @PathVariable String cache,
+            @Parameter(description = "The key", example = "alice") @PathVariable String key,
+            DataGroupMutation mutation) {
+        var fill = requiredLease(mutation);
+        var renewal = entryReader.renewal(CacheRouter.key(cacheRouter.cache(cache), key), fill);
+        return replies.renewFill(renewal, fill, mutation);
+    }
+
+    private static FillLease requiredLease(DataGroupMutation mutation) {
         var fill = WriteOptions.fill(mutation);
         if (fill == null) {
             throw ProblemException.badRequest(
                     WriteOptions.FILL_LEASE + " is missing; send the lease returned by the cache miss");
         }
-        return replies.returnFill(new ReturnFill(CacheRouter.key(cacheRouter.cache(cache), key), fill), mutation);
+        return fill;
     }
 }

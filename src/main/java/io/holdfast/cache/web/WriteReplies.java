@@ -1,5 +1,8 @@
 package io.holdfast.cache.web;
 
+import io.holdfast.cache.CacheResult.FillGranted;
+import io.holdfast.cache.CacheCommand.GrantFill;
+import io.holdfast.cache.FillLease;
 import io.holdfast.cache.CacheCommand.Delete;
 import io.holdfast.cache.CacheCommand.Increment;
 import io.holdfast.cache.CacheCommand.NewEntry;
@@ -75,6 +78,15 @@ final class WriteReplies {
         return switch (writer.change(command.key(), "", command, mutation)) {
             case Refused refused when refused.reason() != Reason.FILL_VOID -> refuse(command.key(), refused, mutation);
             default -> ResponseEntity.noContent().build();
+        };
+    }
+
+    ResponseEntity<Object> renewFill(GrantFill command, FillLease lease, DataGroupMutation mutation) {
+        mutation.check();
+        return switch (writer.change(command.key(), "", command, mutation)) {
+            case FillGranted granted when granted.lease().equals(lease) -> ResponseEntity.noContent().build();
+            case Refused refused when refused.reason() != Reason.FILL_VOID -> refuse(command.key(), refused, mutation);
+            default -> mutation.refuse(CacheProblems.notRenewed());
         };
     }
 

@@ -1,5 +1,7 @@
 package io.holdfast.cache.access;
 
+import io.holdfast.cache.CacheResult.Written;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.CacheCommand;
@@ -34,6 +36,7 @@ class FillLeasesTest {
 
     private static final CacheKey ALICE = new CacheKey(new CacheName("users"), "alice");
     private static final long SECONDS = 1_000_000_000;
+    private static final Refused VOID = new Refused(Reason.FILL_VOID, 0);
 
     private final CacheMachine machine = new CacheMachine(new InMemoryKeyValueStore());
     private long nanos;
@@ -58,8 +61,8 @@ class FillLeasesTest {
         apply(new Configure(ALICE.cache(), 1, 1, CacheSettings.DEFAULT, 1_000));
     }
 
-    private void apply(CacheCommand command) {
-        machine.apply(new Stamp(++sequence, 0), command);
+    private Object apply(CacheCommand command) {
+        return machine.apply(new Stamp(++sequence, 0), command).result();
     }
 
     private Object ask() {
@@ -73,6 +76,11 @@ class FillLeasesTest {
     private Object giveBack(String principal, FillLease lease) {
         return desk.answer(
                 leaderContext, new Request(new IdempotencyKey(principal, "r"), 0, null, new ReturnFill(ALICE, lease)));
+    }
+
+    private Object renew(String principal, FillLease lease) {
+        var renewal = GrantFill.renewal(ALICE, principal, lease, 10_000);
+        return desk.answer(leaderContext, new Request(null, 0, null, renewal));
     }
 
     private FillLease granted() {
@@ -110,8 +118,64 @@ class FillLeasesTest {
         assertThat(late)
                 .as("until somebody else has one, its holder is welcome")
                 .isNull();
-        assertThat(fill(first)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        assertThat(fill(first)).isNull();
         assertThat(fill(second)).isNull();
+    }
+
+    @Test
+    void firstOfSeveralSlowLoadsIsStored() {
+        var first = ((FillGranted) ask("alice")).lease();
+        nanos = 10 * SECONDS;
+        var second = granted();
+        nanos = 20 * SECONDS;
+        granted();
+
+        assertThat(fill("bob", first)).isEqualTo(new Refused(Reason.FILL_FOREIGN, 0));
+        assertThat(fill("alice", first)).isNull();
+        assertThat(apply(write(first))).isInstanceOf(Written.class);
+        assertThat(apply(write(second))).isInstanceOf(Refused.class);
+    }
+
+    @Test
+    void oldestSupersededLeaseIsForgottenAtTheLimit() {
+        var leases = new ArrayList<FillLease>();
+        while (leases.size() < FillLeases.SUPERSEDED_MAX + 2) {
+            leases.add(granted());
+            nanos += 10 * SECONDS;
+        }
+
+        assertThat(fill(leases.get(0))).isEqualTo(VOID);
+        assertThat(fill(leases.get(1))).isNull();
+    }
+
+    @Test
+    void renewalsKeepOthersWaitingForFiveMinutes() {
+        var lease = granted();
+        for (nanos = 0; nanos < 300 * SECONDS; nanos += 5 * SECONDS) {
+            assertThat(renew("", lease)).isEqualTo(new FillGranted(lease, 10_000));
+            assertThat(ask()).isEqualTo(new FillPending(10_000));
+        }
+
+        assertThat(renew("", lease)).isEqualTo(VOID);
+        nanos += 5 * SECONDS;
+        assertThat(granted()).isNotEqualTo(lease);
+    }
+
+    @Test
+    void onlyTheHolderOfTheCurrentLeaseCanRenewIt() {
+        var superseded = ((FillGranted) ask("alice")).lease();
+        assertThat(renew("bob", superseded)).isEqualTo(new Refused(Reason.FILL_FOREIGN, 0));
+        nanos = 10 * SECONDS;
+        var returned = granted();
+        assertThat(renew("alice", superseded)).isEqualTo(VOID);
+        giveBack("", returned);
+        assertThat(renew("", returned)).isEqualTo(VOID);
+        var outdated = granted();
+        apply(new Delete(ALICE, CacheCommand.ANY_VERSION));
+        assertThat(renew("", outdated)).isEqualTo(VOID);
+        var ofEarlierTerm = granted();
+        term = 2;
+        assertThat(renew("", ofEarlierTerm)).isEqualTo(VOID);
     }
 
     @Test
@@ -133,7 +197,7 @@ class FillLeasesTest {
 
         assertThat(returned).as("the log wakes those who wait").isNull();
         assertThat(again).as("the first attempt may have been lost").isNull();
-        assertThat(giveBack("", first)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        assertThat(giveBack("", first)).isEqualTo(VOID);
         assertThat(ask()).as("the second one stays").isInstanceOf(FillPending.class);
         assertThat(fill(second)).isNull();
     }
@@ -143,7 +207,7 @@ class FillLeasesTest {
         var lease = granted();
         term = 2;
 
-        assertThat(fill(lease)).isEqualTo(new Refused(Reason.FILL_VOID, 0));
+        assertThat(fill(lease)).isEqualTo(VOID);
         assertThat(granted().term()).isEqualTo(2);
     }
 

@@ -14,11 +14,9 @@ import io.holdfast.cache.model.ModelBounds.Budget;
 final class FillModel {
 
     private final ModelBounds bounds;
-    private final Rules rules;
 
-    FillModel(ModelBounds bounds, Rules rules) {
+    FillModel(ModelBounds bounds) {
         this.bounds = bounds;
-        this.rules = rules;
     }
 
     void spontaneous(State state, int term, Steps steps) {
@@ -42,13 +40,8 @@ final class FillModel {
         return Message.withToken(fill, token, next.home(term, APPLIED_SEQUENCE));
     }
 
-    /** Returns whether the write may proceed. An admitted write consumes or invalidates the current fill lease. */
-    boolean admits(State next, int term, long put) {
-        int token = Message.token(put);
-        if (token != 0 && token != next.home(term, LAST_TOKEN) && rules.keep(Rule.FILL_CHECKED_ON_ARRIVAL)) {
-            return false;
-        }
+    /** A write ends the current lease. It proceeds under any lease, because only the check on apply is needed. */
+    void onWrite(State next, int term) {
         next.home(term, LAST_TOKEN, 0);
-        return true;
     }
 }

@@ -56,7 +56,7 @@ final class HomeMoves {
         this.machine = new ModelMachine(bounds, rules);
         this.purgeModel = new PurgeModel(bounds, rules, machine);
         this.expiryModel = new ExpiryModel(bounds, rules, machine);
-        this.fillModel = new FillModel(bounds, rules);
+        this.fillModel = new FillModel(bounds);
         this.leadershipModel = new LeadershipModel(bounds, rules);
     }
 
@@ -352,10 +352,7 @@ final class HomeMoves {
         if (next.queue(term) == State.PUTS_MAX) {
             return;
         }
-        if (!fillModel.admits(next, term, message)) {
-            next.send(Message.answer(Kind.PUT_DONE, n, put, term));
-            return;
-        }
+        fillModel.onWrite(next, term);
         next.enqueue(term, put);
         if (next.home(term, PHASE) != IDLE) {
             return;

@@ -107,7 +107,7 @@ class ModelTest {
             TWO.with(PUTS, 2).with(DELETES, 1).with(WRITE_BACKS, 2).with(DUPLICATES, 1));
 
     /** Rules that are redundant as long as all other rules hold. They provide defence in depth. */
-    private static final Set<Rule> SPARE = EnumSet.of(Rule.ANSWER_NAMES_TERM, Rule.FILL_CHECKED_ON_ARRIVAL);
+    private static final Set<Rule> SPARE = EnumSet.of(Rule.ANSWER_NAMES_TERM);
 
     static Stream<ModelBounds> bounds() {
         var small = Stream.concat(LINES.stream(), MORE.stream());
@@ -160,7 +160,7 @@ class ModelTest {
                 calm.with(PURGES, 1);
             case TIME_COUNTS_FROM_REQUEST, TIME_LEFT_BY_THE_CLOCK -> calm.with(TICKS, 3);
             case DUE_WAITS_FOR_THE_LOG -> TWO.with(GETS, 2).with(TICKS, 2);
-            case FILL_CHECKED_WHEN_APPLIED, FILL_CHECKED_AGAINST_PURGES, FILL_CHECKED_ON_ARRIVAL ->
+            case FILL_CHECKED_WHEN_APPLIED, FILL_CHECKED_AGAINST_PURGES ->
                 calm.with(TOKENS, 1).with(PURGES, 1);
             case STORE_TAKES_ONLY_NEWER, CLEAN_NAMES_VERSION -> stored;
             case DELETES_LEAVE_A_MARK, MARKS_LEAVE_A_HORIZON -> stored.with(DELETES, 1);
@@ -180,17 +180,6 @@ class ModelTest {
     void termCheckOnRepliesIsRedundantGivenTheOtherRules() {
         var found = Explorer.searchWithout(
                 Rule.ANSWER_NAMES_TERM, TWO.with(GETS, 2).with(PUTS, 1).with(LAPSES, 1), STATES_MAX);
-
-        assertThat(found.broken()).isNull();
-        assertThat(found.exhausted()).isTrue();
-    }
-
-    @Test
-    void latestFillLeaseCheckIsRedundantGivenTheCheckOnApply() {
-        var found = Explorer.searchWithout(
-                Rule.FILL_CHECKED_ON_ARRIVAL,
-                TWO.with(GETS, 2).with(PUTS, 2).with(TOKENS, 2).calm(),
-                STATES_MAX);
 
         assertThat(found.broken()).isNull();
         assertThat(found.exhausted()).isTrue();

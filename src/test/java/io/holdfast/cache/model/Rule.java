@@ -90,8 +90,6 @@ public enum Rule {
     FILL_CHECKED_WHEN_APPLIED,
     /** A fill is rejected if one of its tags was purged after the fill lease was granted. */
     FILL_CHECKED_AGAINST_PURGES,
-    /** A fill is refused on arrival if its lease is not the last one that the home granted. */
-    FILL_CHECKED_ON_ARRIVAL,
 
     // the backing store
 

@@ -43,7 +43,6 @@ class CacheSimulationTest {
     private static final Set<Rule> ELSEWHERE = EnumSet.of(
             Rule.FILL_CHECKED_WHEN_APPLIED,
             Rule.FILL_CHECKED_AGAINST_PURGES,
-            Rule.FILL_CHECKED_ON_ARRIVAL,
             Rule.STORE_TAKES_ONLY_NEWER,
             Rule.CLEAN_NAMES_VERSION,
             Rule.DELETES_LEAVE_A_MARK,

@@ -146,6 +146,19 @@ class EntryControllerTest extends EntryApiContract {
     }
 
     @Test
+    void fillLeaseIsRenewedWithoutALogEntryUntilItIsUsed() {
+        var lease = lease(http.get(alice, "Prefer", "wait=0"));
+        var path = alice + "/fill-lease";
+
+        assertThat(http.post(path, "", "Fill-Lease", lease).status()).isEqualTo(204);
+        assertThat(http.post(path, "").text()).contains("Fill-Lease is missing");
+        assertThat(put(alice, "1", "Fill-Lease", lease).status()).isEqualTo(201);
+        assertThat(http.post(path, "", "Fill-Lease", lease).code()).isEqualTo("fill-lease-void");
+        assertThat(homeOf("alice").appended())
+                .noneMatch(request -> request.command() instanceof CacheCommand.GrantFill);
+    }
+
+    @Test
     void fillLeaseIsInvalidAfterALeaderChange() {
         var lease = lease(http.get(alice, "Prefer", "wait=0"));
         homeOf("alice").changeLeader();
