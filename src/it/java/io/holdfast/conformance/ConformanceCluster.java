@@ -41,7 +41,6 @@ final class ConformanceCluster implements AutoCloseable {
                 .with("holdfast.data-groups", 1)
                 .with("holdfast.raft.election-timeout-min", "1500ms")
                 .with("holdfast.raft.election-timeout-max", "3s")
-                .with("holdfast.cache.fill-lease", "60s")
                 .with("holdfast.security.authentication", "required")
                 .with("holdfast.security.cluster-secret", "c".repeat(64))
                 .with("holdfast.security.admin-key", ADMIN_KEY));
@@ -82,6 +81,15 @@ final class ConformanceCluster implements AutoCloseable {
                     return api.get(node, "/readyz");
                 },
                 reply -> reply instanceof Reply.Answered answered && answered.status() == 200);
+    }
+
+    /** Returns the node that a resource names as its leader, once it has one. */
+    String leader(String path, String pointer) {
+        return Await.until(
+                START_TIMEOUT,
+                "a leader",
+                () -> require("GET", path, Map.of()).at(pointer).asString(""),
+                NODES::contains);
     }
 
     void kill(String node) {

@@ -58,8 +58,8 @@ final class MixedLanguageLoad {
             loops.addAll(producers);
             awaitProgress();
             participants.forEach(it -> it.isPauseDue = true);
-            cluster.crash(leader("cluster", "/leader"));
-            cluster.kill(leader("queues/" + NAME + "/stats", "/shards/0/leader"));
+            cluster.crash(cluster.leader("cluster", "/leader"));
+            cluster.kill(cluster.leader("queues/" + NAME + "/stats", "/shards/0/leader"));
             await("a pause of each client", it -> !it.isPauseDue);
             awaitProgress();
             isEnding = true;
@@ -69,14 +69,6 @@ final class MixedLanguageLoad {
             threads.shutdownNow();
             participants.forEach(it -> it.client.close());
         }
-    }
-
-    private String leader(String path, String pointer) {
-        return Await.until(
-                PROGRESS_TIMEOUT,
-                "a leader",
-                () -> read(path).at(pointer).asString(""),
-                ConformanceCluster.NODES::contains);
     }
 
     private JsonNode read(String path) {

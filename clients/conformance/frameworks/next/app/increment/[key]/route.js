@@ -1,0 +1,14 @@
+// Increments a counter with a read and a write, which only the lock makes atomic.
+import { Holdfast } from "holdfast-client";
+
+const holdfast = new Holdfast();
+const counters = holdfast.cache("counters");
+
+// Next.js caches the responses of fetch only in a GET route.
+export function GET(_request, { params: { key } }) {
+  return holdfast.withLock(key, {}, async () => {
+    const value = ((await counters.get(key))?.value ?? 0) + 1;
+    await counters.set(key, value);
+    return Response.json(value);
+  });
+}

@@ -1,0 +1,2 @@
+// These settings only shorten the build.
+module.exports = { outputFileTracing: false, experimental: { cpus: 1 } };
