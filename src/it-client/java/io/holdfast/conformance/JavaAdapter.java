@@ -1,5 +1,7 @@
 package io.holdfast.conformance;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.Callable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.holdfast.client.ClusterUnavailableException;
@@ -86,6 +88,13 @@ public final class JavaAdapter {
         }
 
         Content body() {
+            if (has("native")) {
+                return switch (text("native")) {
+                    case "nan" -> Content.json(Map.of("a", List.of(Double.NaN)));
+                    case "opaque" -> Content.json(Map.of("a", List.of(new Object())));
+                    default -> Content.text("a" + Character.MIN_HIGH_SURROGATE);
+                };
+            }
             if (has("base64")) {
                 return new Content(
                         "application/octet-stream", Base64.getDecoder().decode(text("base64")));
@@ -155,7 +164,7 @@ public final class JavaAdapter {
                 case HoldfastException problem ->
                     problem instanceof ClusterUnavailableException ? "unavailable" : problem.code();
                 case InterruptedException _ -> "cancelled";
-                case IllegalArgumentException _ -> "invalid-argument";
+                case IllegalArgumentException _, NullPointerException _ -> "invalid-argument";
                 case IllegalStateException _ -> "client-closed";
                 default -> "thrown";
             };
@@ -185,9 +194,10 @@ public final class JavaAdapter {
                                 : client.cache(name).createIfMissing(settings));
             }
             case "sendAll" -> {
-                var messages = Collections.nCopies((int) c.number("count", 0), Message.of(c.body()));
+                var messages = Collections.nCopies((int) c.number("count", 0), message(c));
                 yield Map.of("count", client.queue(name).sendAll(messages).size());
             }
+            case "burst" -> burst(c);
             case "publish" ->
                 Map.of(
                         "queues",
@@ -210,6 +220,19 @@ public final class JavaAdapter {
         };
     }
 
+    private Map<String, ?> burst(Call c) throws InterruptedException, ExecutionException {
+        var fields = new HashMap<Object, Object>(c.fields());
+        fields.put("call", c.text("each"));
+        Callable<Object> each = () -> perform(new Call(fields));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var results = threads.invokeAll(Collections.nCopies((int) c.number("count", 0), each));
+            for (var result : results) {
+                result.get();
+            }
+            return Map.of("count", results.size());
+        }
+    }
+
     private void performWithoutResult(Call c, String name, AutoCloseable target) throws Exception {
         switch (c.text("call")) {
             case "release" -> target.close();
@@ -226,7 +249,7 @@ public final class JavaAdapter {
             case "send" -> send(client.queue(name), c);
             case "consume" -> {
                 for (int i = 0; i < c.number("concurrency", 1); i++) {
-                    Thread.ofPlatform().daemon().start(() -> consume(client.queue(name)));
+                    Thread.ofPlatform().daemon().start(() -> consume(client.queue(name), c));
                 }
             }
             case "purge" -> client.cache(name).purge(c.tags());
@@ -272,29 +295,39 @@ public final class JavaAdapter {
         emit(Map.of("event", "state", "values", values.toList()));
     }
 
-    private void send(MessageQueue queue, Call c) {
+    private static Message message(Call c) {
         var message = c.has("group") ? Message.of(c.body()).group(c.text("group")) : Message.of(c.body());
         if (c.fields().get("attributes") instanceof Map<?, ?> attributes) {
             for (var attribute : attributes.entrySet()) {
                 message = message.attribute((String) attribute.getKey(), (String) attribute.getValue());
             }
         }
-        (handles.get(c.text("guard")) instanceof Hold hold ? queue.guardedBy(hold.guard()) : queue).send(message);
+        return message;
+    }
+
+    private void send(MessageQueue queue, Call c) {
+        (handles.get(c.text("guard")) instanceof Hold hold ? queue.guardedBy(hold.guard()) : queue).send(message(c));
     }
 
     /** The client has no worker, so this is the consumer loop of its documentation. */
-    private void consume(MessageQueue queue) {
+    private void consume(MessageQueue queue, Call c) {
         while (true) {
             try {
-                queue.receive(1, Duration.ofSeconds(2)).forEach(this::handle);
+                queue.receive(1, Duration.ofSeconds(c.number("wait", 2)))
+                        .forEach(message -> handle(message, c.time("handlerTimeout")));
             } catch (HoldfastException | InterruptedException e) {
                 System.err.println(e);
             }
         }
     }
 
-    private void handle(ReceivedMessage message) {
-        message.keepHidden(Thread.currentThread()::interrupt);
+    private void handle(ReceivedMessage message, Duration timeout) {
+        var lost = new CompletableFuture<Void>();
+        message.keepHidden(timeout, () -> lost.complete(null));
+        if (message.isLost()) {
+            return;
+        }
+        var unused = lost.thenRun(Thread.currentThread()::interrupt);
         var fields = Map.of(
                 "messageId",
                 message.id(),

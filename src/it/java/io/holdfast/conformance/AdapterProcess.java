@@ -88,7 +88,11 @@ final class AdapterProcess implements AutoCloseable {
     }
 
     JsonNode take(JsonNode pattern) throws InterruptedException {
-        return poll(pattern, TIMEOUT).orElseThrow(() -> new AssertionError("no line matches " + pattern));
+        return take(pattern, TIMEOUT);
+    }
+
+    JsonNode take(JsonNode pattern, Duration time) throws InterruptedException {
+        return poll(pattern, time).orElseThrow(() -> new AssertionError("no line matches " + pattern));
     }
 
     synchronized Optional<JsonNode> poll(JsonNode pattern, Duration time) throws InterruptedException {

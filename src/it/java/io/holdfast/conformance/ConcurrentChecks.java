@@ -1,5 +1,6 @@
 package io.holdfast.conformance;
 
+import java.util.concurrent.Phaser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -20,11 +21,17 @@ final class ConcurrentChecks {
     private final ExecutorService threads =
             Executors.newFixedThreadPool(Integer.getInteger("holdfast.concurrency", 16));
     private final List<DynamicTest> tests = new ArrayList<>();
+    private final Phaser running = new Phaser(1);
 
     void add(String name, Check check) {
+        running.register();
         var result = threads.submit(() -> {
             long begun = System.nanoTime();
-            check.run();
+            try {
+                check.run();
+            } finally {
+                running.arriveAndDeregister();
+            }
             System.out.printf("%s passed in %d s%n", name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
             return null;
         });
@@ -36,6 +43,11 @@ final class ConcurrentChecks {
                 throw new AssertionError(name + ": " + e.getCause().getMessage(), e.getCause());
             }
         }));
+    }
+
+    /** Waits until the checks that were added so far have ended. */
+    void awaitAll() {
+        running.arriveAndAwaitAdvance();
     }
 
     List<DynamicTest> tests() {

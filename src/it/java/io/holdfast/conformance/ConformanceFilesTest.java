@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ConformanceFilesTest {
 
-    private static final int RULES = 19;
+    private static final int RULES = 24;
 
     @Test
     void everyRuleHasAScenarioAndAnEditThatBreaksIt() throws IOException {

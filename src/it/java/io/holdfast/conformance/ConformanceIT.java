@@ -101,10 +101,12 @@ class ConformanceIT {
             }
         }
         var scenarios = Scenario.all().stream()
-                .filter(Scenario::isSelected)
+                .filter(it -> it.isSelected() && !it.isHeavy())
                 .collect(Collectors.partitioningBy(Scenario::isTimed));
         add(checks, scenarios.get(false));
         add(checks, scenarios.get(true));
+        checks.awaitAll();
+        add(checks, Scenario.all().stream().filter(it -> it.isSelected() && it.isHeavy()).toList());
         return checks.tests();
     }
 

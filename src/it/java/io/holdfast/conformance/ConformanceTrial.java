@@ -86,6 +86,30 @@ class ConformanceTrial {
 
     @TestFactory
     @Order(2)
+    Stream<DynamicTest> nodesStoreEveryMessageOfABurst() {
+        var scenario = Scenario.named("20-burst");
+        return DynamicTest.stream(
+                adapters.stream().filter(it -> it.runs(scenario)), Adapter::name, ConformanceTrial::burst);
+    }
+
+    /** Unlike in the scenario, no proxy replays responses, and the session has its default TTL. */
+    private static void burst(Adapter adapter) throws Exception {
+        var name = "burst-" + adapter.name();
+        cluster.require("PUT", "queues/" + name, Map.of());
+        var options = JsonPatterns.object(Map.of("sessionTtl", 15));
+        try (var client = new AdapterProcess(adapter, cluster.environment(), options)) {
+            var hold = client.call("lock", name, Map.of());
+            var call = Map.of("call", "burst", "name", name, "each", "send", "count", ROUND, "text", "x");
+            var result = client.take(client.start(JsonPatterns.object(call)), Duration.ofMinutes(5));
+            assertThat(result.has("error")).as("%s", result).isFalse();
+            client.call("release", name, Map.of("of", hold.get("id")));
+        }
+        var stats = cluster.require("GET", "queues/" + name + "/stats", Map.of());
+        assertThat(stats.get("ready").asInt()).isEqualTo(ROUND);
+    }
+
+    @TestFactory
+    @Order(3)
     List<DynamicTest> scenarioFailsIfItsRuleIsBroken() {
         var python = Adapter.all().stream()
                 .filter(it -> it.name().equals("python-asyncio"))

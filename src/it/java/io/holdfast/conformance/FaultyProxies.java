@@ -1,5 +1,8 @@
 package io.holdfast.conformance;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.Headers;
@@ -52,7 +55,9 @@ final class FaultyProxies implements AutoCloseable {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final List<ProxyFault> faults = new CopyOnWriteArrayList<>();
-    private final List<Recorded> requests = new CopyOnWriteArrayList<>();
+    private final Queue<Recorded> requests = new ConcurrentLinkedQueue<>();
+    private final Set<List<InetSocketAddress>> connections = ConcurrentHashMap.newKeySet();
+    private final Map<String, HttpResponse<byte[]>> replays = new ConcurrentHashMap<>();
 
     FaultyProxies(List<URI> nodes, @Nullable SSLContext tls) throws IOException {
         for (var node : nodes) {
@@ -81,6 +86,11 @@ final class FaultyProxies implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
+    /** Returns the number of connections that have carried a request. */
+    int connections() {
+        return connections.size();
+    }
+
     void add(ProxyFault fault) {
         faults.add(fault);
     }
@@ -96,21 +106,45 @@ final class FaultyProxies implements AutoCloseable {
         var line = exchange.getRequestMethod() + " "
                 + exchange.getRequestURI().toString().replaceFirst("^/api/v1/", "");
         requests.add(new Recorded(line, exchange.getRequestHeaders(), new String(body, UTF_8), System.nanoTime()));
+        connections.add(List.of(exchange.getLocalAddress(), exchange.getRemoteAddress()));
+        boolean isReplayed = false;
         for (var fault : faults) {
             if (fault.hit(node, line, null)) {
-                if (fault.kind.equals("respond")) {
-                    imitate(exchange, fault.step);
-                    return;
+                switch (fault.kind) {
+                    case "respond" -> {
+                        imitate(exchange, fault.step);
+                        return;
+                    }
+                    case "replay" -> isReplayed = true;
+                    case "observe" -> {}
+                    default -> fault.awaitHealing();
                 }
-                fault.awaitHealing();
             }
         }
+        var identity = line + "\n" + new String(body, UTF_8);
+        var response = isReplayed ? replays.get(identity) : null;
+        if (response == null) {
+            response = forward(node, exchange, body);
+            if (isReplayed && isCompleteSuccess(response)) {
+                replays.put(identity, response);
+            }
+        }
+        relay(node, line, response, exchange);
+    }
+
+    /** The items of a batch can fail although its status is 2xx. */
+    private static boolean isCompleteSuccess(HttpResponse<byte[]> response) {
+        return response.statusCode() < 300 && !new String(response.body(), UTF_8).contains("\"code\"");
+    }
+
+    private static HttpResponse<byte[]> forward(URI node, HttpExchange exchange, byte[] body)
+            throws IOException, InterruptedException {
         var content = body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
         var request = HttpRequest.newBuilder(
                         URI.create(node + exchange.getRequestURI().toString()))
                 .method(exchange.getRequestMethod(), content);
         forwarded(exchange.getRequestHeaders()).forEach(request::header);
-        relay(node, line, UPSTREAM.send(request.build(), BodyHandlers.ofByteArray()), exchange);
+        return UPSTREAM.send(request.build(), BodyHandlers.ofByteArray());
     }
 
     private void relay(URI node, String line, HttpResponse<byte[]> response, HttpExchange exchange)

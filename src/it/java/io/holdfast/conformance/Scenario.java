@@ -25,6 +25,11 @@ record Scenario(String name, JsonNode definition) {
         return definition.has("timed");
     }
 
+    /** Returns whether the scenario needs so much processor time that it would disturb the timed ones. */
+    boolean isHeavy() {
+        return definition.has("heavy");
+    }
+
     boolean isSelected() {
         return selects(name);
     }

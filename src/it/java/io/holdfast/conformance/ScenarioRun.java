@@ -38,7 +38,7 @@ final class ScenarioRun {
         this.client = client;
         this.name = name;
         variables = JsonPatterns.object(
-                Map.of("name", name, "node", cluster.urls().getFirst().toString()));
+                Map.of("name", name, "node", cluster.urls().getFirst().toString(), "long", "ü".repeat(500)));
     }
 
     static void run(ConformanceCluster cluster, Adapter adapter, Scenario scenario)
@@ -135,6 +135,7 @@ final class ScenarioRun {
                         hits -> hits > 0);
             case "heal" -> faults.get(subject.asString()).heal();
             case "requests" -> expectRequests(subject.asString(), step);
+            case "connections" -> assertThat(proxies.connections()).isLessThanOrEqualTo(subject.asInt());
             case "sleep" -> Thread.sleep(seconds(subject));
             case "signal" -> client.signal(subject.asString());
             case "writeKey" -> Files.writeString(cluster.directory().resolve(name), subject.asString());
@@ -148,7 +149,7 @@ final class ScenarioRun {
     }
 
     private JsonNode start(ObjectNode step, JsonNode operation) throws IOException {
-        var call = step.deepCopy().remove(List.of("start", "as", "expect", "repeat"));
+        var call = step.deepCopy().remove(List.of("start", "as", "expect", "repeat", "within"));
         if (step.has("as")) {
             call.set("id", step.get("as"));
         }
@@ -156,7 +157,7 @@ final class ScenarioRun {
     }
 
     private JsonNode expectResult(JsonNode selector, ObjectNode step) throws InterruptedException {
-        var line = client.take(selector);
+        var line = client.take(selector, step.has("within") ? seconds(step.get("within")) : AdapterProcess.TIMEOUT);
         var expected = JsonPatterns.object(Map.of()).putNull("error").setAll(step.withObjectProperty("expect"));
         assertThat(JsonPatterns.matches(expected, line))
                 .withFailMessage("got %s", line)
