@@ -1,5 +1,7 @@
 package io.holdfast.conformance;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.HashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.Queue;
@@ -36,7 +38,10 @@ final class FaultyProxies implements AutoCloseable {
 
     private static final Set<String> NOT_FORWARDED = Set.of(
             "connection", "content-length", "date", "host", "keep-alive", "transfer-encoding", "accept-encoding");
-    private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
+    /** Virtual threads would share their carriers with the requests of embedded nodes. */
+    private static final ExecutorService THREADS =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+
     private static final HttpClient UPSTREAM = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .executor(THREADS)
@@ -57,7 +62,9 @@ final class FaultyProxies implements AutoCloseable {
     private final List<ProxyFault> faults = new CopyOnWriteArrayList<>();
     private final Queue<Recorded> requests = new ConcurrentLinkedQueue<>();
     private final Set<List<InetSocketAddress>> connections = ConcurrentHashMap.newKeySet();
-    private final Map<String, HttpResponse<byte[]>> replays = new ConcurrentHashMap<>();
+    private final Map<String, HttpResponse<byte[]>> replays = new HashMap<>();
+    private final AtomicInteger concurrent = new AtomicInteger();
+    private final AtomicInteger concurrentMax = new AtomicInteger();
 
     FaultyProxies(List<URI> nodes, @Nullable SSLContext tls) throws IOException {
         for (var node : nodes) {
@@ -68,10 +75,13 @@ final class FaultyProxies implements AutoCloseable {
             server.bind(new InetSocketAddress("127.0.0.1", 0), 512);
             server.setExecutor(THREADS);
             server.createContext("/", exchange -> {
+                concurrentMax.accumulateAndGet(concurrent.incrementAndGet(), Math::max);
                 try (exchange) {
                     serve(node, exchange);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
+                } finally {
+                    concurrent.decrementAndGet();
                 }
             });
             server.start();
@@ -89,6 +99,10 @@ final class FaultyProxies implements AutoCloseable {
     /** Returns the number of connections that have carried a request. */
     int connections() {
         return connections.size();
+    }
+
+    int concurrentMax() {
+        return concurrentMax.get();
     }
 
     void add(ProxyFault fault) {
@@ -121,15 +135,20 @@ final class FaultyProxies implements AutoCloseable {
                 }
             }
         }
+        relay(node, line, isReplayed ? replay(node, line, exchange, body) : forward(node, exchange, body), exchange);
+    }
+
+    private synchronized HttpResponse<byte[]> replay(URI node, String line, HttpExchange exchange, byte[] body)
+            throws IOException, InterruptedException {
         var identity = line + "\n" + new String(body, UTF_8);
-        var response = isReplayed ? replays.get(identity) : null;
+        var response = replays.get(identity);
         if (response == null) {
             response = forward(node, exchange, body);
-            if (isReplayed && isCompleteSuccess(response)) {
+            if (isCompleteSuccess(response)) {
                 replays.put(identity, response);
             }
         }
-        relay(node, line, response, exchange);
+        return response;
     }
 
     /** The items of a batch can fail although its status is 2xx. */

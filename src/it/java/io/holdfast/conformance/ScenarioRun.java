@@ -135,7 +135,12 @@ final class ScenarioRun {
                         hits -> hits > 0);
             case "heal" -> faults.get(subject.asString()).heal();
             case "requests" -> expectRequests(subject.asString(), step);
-            case "connections" -> assertThat(proxies.connections()).isLessThanOrEqualTo(subject.asInt());
+            case "connections" -> {
+                assertThat(proxies.connections()).as("connections").isLessThanOrEqualTo(subject.asInt());
+                assertThat(proxies.concurrentMax())
+                        .as("concurrent requests")
+                        .isLessThanOrEqualTo(step.required("concurrent").asInt());
+            }
             case "sleep" -> Thread.sleep(seconds(subject));
             case "signal" -> client.signal(subject.asString());
             case "writeKey" -> Files.writeString(cluster.directory().resolve(name), subject.asString());
