@@ -39,7 +39,8 @@ class FrameworkTrial {
     void counterStaysExactWhileLeadersAreKilled(@TempDir Path directory) throws Exception {
         assertThat(CounterApplication.DIRECTORY).as("run ./holdfast prove frameworks").isDirectory();
         var threads = Executors.newVirtualThreadPerTaskExecutor();
-        try (var cluster = new ConformanceCluster(directory)) {
+        var cluster = new ConformanceCluster(directory);
+        try {
             start(cluster);
             for (var application : applications) {
                 for (int i = 0; i < CALLERS; i++) {
@@ -64,6 +65,7 @@ class FrameworkTrial {
         } finally {
             threads.shutdownNow();
             applications.forEach(CounterApplication::close);
+            cluster.close();
         }
     }
 
@@ -89,7 +91,8 @@ class FrameworkTrial {
                 CounterApplication.TIMEOUT,
                 "increments by every application " + phase,
                 this::counts,
-                now -> IntStream.range(0, now.size()).allMatch(i -> now.get(i) >= before.get(i) + INCREMENTS_PER_PHASE));
+                now -> IntStream.range(0, now.size())
+                        .allMatch(i -> now.get(i) >= before.get(i) + INCREMENTS_PER_PHASE));
         var totals = applications.stream().map(it -> it.name + " " + it.values.size());
         System.out.println("PROGRESS increments " + phase + ": " + totals.toList());
     }

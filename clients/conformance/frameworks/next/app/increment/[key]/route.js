@@ -1,11 +1,13 @@
 // Increments a counter with a read and a write, which only the lock makes atomic.
 import { Holdfast } from "holdfast-client";
 
-const holdfast = new Holdfast();
-const counters = holdfast.cache("counters");
+// The build loads this module too, without HOLDFAST_URL.
+let holdfast;
 
 // Next.js caches the responses of fetch only in a GET route.
 export function GET(_request, { params: { key } }) {
+  holdfast ??= new Holdfast();
+  const counters = holdfast.cache("counters");
   return holdfast.withLock(key, {}, async () => {
     const value = ((await counters.get(key))?.value ?? 0) + 1;
     await counters.set(key, value);
