@@ -8,8 +8,13 @@ type Texts = "id" | "call" | "name" | "of" | "key" | "member" | "value" | "task"
 
 interface Call
   extends Record<Texts, string>,
-    Partial<Record<"wait" | "lease" | "ttl" | "timeout" | "permits" | "concurrency", number>>,
-    Partial<Record<"kind" | "type" | "base64" | "group" | "guard" | "prefix" | "throw" | "ifVersion", string>> {
+    Partial<Record<"wait" | "lease" | "ttl" | "timeout" | "permits" | "concurrency" | "handlerTimeout", number>>,
+    Partial<
+      Record<
+        "kind" | "type" | "base64" | "group" | "guard" | "prefix" | "throw" | "ifVersion" | "native" | "each",
+        string
+      >
+    > {
   count: number;
   json?: unknown;
   tags?: string[];
@@ -43,7 +48,10 @@ async function task(event: string, signal?: AbortSignal, fields?: object): Promi
   return finish.text;
 }
 
+const NATIVE: Record<string, unknown> = { nan: { a: [NaN] }, opaque: { a: [new Set([1])] }, surrogate: "a\ud800" };
+
 function body(c: Call): unknown {
+  if (c.native) return NATIVE[c.native];
   if (c.type) return new hf.Content(Buffer.from(c.text), c.type);
   return c.base64 === undefined ? (c.json ?? c.text) : Buffer.from(c.base64, "base64");
 }
@@ -96,8 +104,19 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     send: async () => {
       await client.queue(name).send(body(c), { group: c.group, attributes: c.attributes, guard: target(c.guard) });
     },
-    sendAll: async () => ({ count: (await client.queue(name).sendAll(Array(c.count).fill({ body: c.text }))).length }),
-    consume: async () => keep(await client.queue(name).consume(handle, { concurrency: c.concurrency })),
+    sendAll: async () => {
+      const message = { body: body(c), group: c.group, attributes: c.attributes };
+      return { count: (await client.queue(name).sendAll(Array(c.count).fill(message))).length };
+    },
+    burst: async () => ({
+      count: (await Promise.all(Array.from({ length: c.count }, operation(c.each, c, signal)))).length,
+    }),
+    consume: async () =>
+      keep(
+        await client
+          .queue(name)
+          .consume(handle, { concurrency: c.concurrency, handlerTimeout: millis(c.handlerTimeout) }),
+      ),
     serve: async () => {
       const terminated = once(process, "SIGTERM");
       await using _ = await client.queue(name).consume(handle);
@@ -105,7 +124,7 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
     },
     drain: async () => keep(await client.queue(name).consume(() => {}, { concurrency: 100 })),
     memory: async () => {
-      // The finalizers that fetch registers run between two collections.
+      // Buffers are freed only after a collection.
       for (let round = 0; round < 3; round++) await new Promise((resolve) => setTimeout(resolve, 100, gc?.()));
       const { heapUsed, external } = process.memoryUsage();
       return { bytes: heapUsed + external };
@@ -128,6 +147,12 @@ function operations(c: Call, signal: AbortSignal): Record<string, () => unknown>
   };
 }
 
+function operation(name: string | undefined, c: Call, signal: AbortSignal): () => unknown {
+  const found = operations(c, signal)[String(name)];
+  if (!found) throw new Error(`unknown call ${name}`);
+  return found;
+}
+
 function codeOf(error: unknown): string {
   if (error instanceof hf.BusyError) return "busy";
   if (error instanceof hf.GrantLostError) return "grant-lost";
@@ -141,12 +166,9 @@ createInterface(process.stdin).on("line", async (line) => {
   const controller = new AbortController();
   calls.set(c.id, controller);
   try {
-    const operation = operations(c, controller.signal)[c.call];
-    if (!operation) throw new Error(`unknown call ${c.call}`);
-    emit({ id: c.id, ...((await operation()) as object) });
+    emit({ id: c.id, ...((await operation(c.call, c, controller.signal)()) as object) });
   } catch (error) {
     emit({ id: c.id, error: codeOf(error), message: String(error) });
   }
 });
-new Headers(); // loads the implementation of fetch before a scenario's time runs
 emit({ event: "ready" });

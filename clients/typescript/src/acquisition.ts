@@ -76,7 +76,13 @@ class Attempt {
     const wait = Math.min(deadline - now(), WAIT_MAX_MILLIS);
     const waiting = wait > 0 && members({ wait, claim: CLAIM_MILLIS });
     const body = { ...options, ...waiting, session: claim.session.id, [claim.primitive.owner]: claim.owner };
-    this.#request = { method: "POST", path: `${claim.path}/${claim.primitive.acquire}`, body, query: { poll: "0s" } };
+    this.#request = {
+      method: "POST",
+      path: `${claim.path}/${claim.primitive.acquire}`,
+      body,
+      query: { poll: "0s" },
+      lane: "acquisition",
+    };
   }
 
   /** Returns false if the session or the grant was lost before the caller could get it. */
@@ -117,10 +123,9 @@ class Attempt {
   }
 
   async #send(request: Request): Promise<void> {
-    const sent = now();
     const outcome = await this.claim.session.send<Outcome>(request, this.signal);
     this.#adopt(outcome);
-    if (this.claim.token && outcome.leaseMillis) this.claim.leaseUntil(sent + outcome.leaseMillis);
+    if (this.claim.token && outcome.leaseMillis) this.claim.leaseUntil((request.sent ?? 0) + outcome.leaseMillis);
   }
 
   #adopt(outcome: Outcome): void {

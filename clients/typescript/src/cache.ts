@@ -1,11 +1,17 @@
-import { FAREWELL_MILLIS, Handle } from "./context.js";
+import { requireFunction } from "./callbacks.js";
+import { type Codec, Content } from "./content.js";
+import { Handle } from "./context.js";
+import { FillLease } from "./fill-lease.js";
 import { fence, type Guarded } from "./grants.js";
 import type { Reply, Request } from "./transport.js";
-import { Content, type Duration, encode, members, rejectUnknown, requireFunction, segment } from "./values.js";
+import { type Duration, known, members, requireOptions, segment, textOf } from "./values.js";
 import { type Abortable, ignore, pause, RETRY_MILLIS } from "./waiting.js";
 
 const MISSES = ["entry-unknown", "entry-absent"];
-const FILL_WAIT = { headers: { Prefer: "wait=5" }, wait: 5000 };
+/** Does not wait for another caller's loader, which would occupy the place of an ordinary request. */
+const FIRST_READ: Partial<Request> = { headers: { Prefer: "wait=0" } };
+const FILL_WAIT: Partial<Request> = { headers: { Prefer: "wait=5" }, wait: 5000, lane: "fillWait" };
+const STALE_READ: Partial<Request> = { headers: { "Cache-Control": "max-stale" } };
 
 export interface CacheSettings {
   ttl?: Duration;
@@ -39,13 +45,22 @@ interface View {
 }
 
 export class Entry<T = unknown> extends Content<T> {
+  readonly #codec: Codec;
+
   constructor(
+    codec: Codec,
     data: Uint8Array,
     contentType: string,
     readonly version: bigint,
     readonly stale = false,
   ) {
     super(data, contentType);
+    this.#codec = codec;
+  }
+
+  /** The result of the client's serializer, or else parsed JSON, a string or bytes, according to the media type. */
+  override get value(): T {
+    return this.#codec.decode(this) as T;
   }
 }
 
@@ -60,16 +75,16 @@ export class Cache<T = unknown> extends Handle {
     return this.context.define(this.path, settings);
   }
 
-  async get(key: string, { signal, ...rest }: Abortable = {}): Promise<Entry<T> | undefined> {
-    rejectUnknown(rest);
-    return entryOf(await this.context.transport.send({ method: "GET", path: this.#at(key), accept: MISSES }, signal));
+  async get(key: string, options: Abortable = {}): Promise<Entry<T> | undefined> {
+    return this.#entryOf(await this.#read(this.#at(key), {}, known(options, "signal").signal));
   }
 
   /** Stores a value. Returns false if `ifAbsent` or `ifVersion` prevented that. */
-  async set(key: string, value: T | Content, { ttl, tags, ifAbsent, ...options }: SetOptions = {}): Promise<boolean> {
+  async set(key: string, value: T | Content, options: SetOptions = {}): Promise<boolean> {
+    const { ttl, tags, ifAbsent, ...rest } = requireOptions(options, 'options, such as { ttl: "5m" }');
     const request = this.#write(key, ttl, tags);
     if (ifAbsent) request.headers = { ...request.headers, "If-None-Match": "*" };
-    return this.#change({ ...request, body: encode(value) }, options);
+    return this.#change({ ...request, body: this.context.config.codec.encode(value) }, rest);
   }
 
   /** Deletes the entry, if any. Returns false if `ifVersion` prevented that. */
@@ -78,12 +93,8 @@ export class Cache<T = unknown> extends Handle {
   }
 
   /** Adds to a counter atomically, and returns its value. The options apply to a new counter. */
-  async increment(
-    key: string,
-    by: number | bigint = 1,
-    { ttl, tags, signal, ...rest }: EntryOptions = {},
-  ): Promise<bigint> {
-    rejectUnknown(rest);
+  async increment(key: string, by: number | bigint = 1, options: EntryOptions = {}): Promise<bigint> {
+    const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     const write = this.#write(key, ttl, tags);
     const request: Request = { ...write, method: "POST", path: `${write.path}/increment`, body: { by: String(by) } };
     return BigInt((await this.context.transport.json<{ value: string }>(request, signal)).value);
@@ -96,64 +107,67 @@ export class Cache<T = unknown> extends Handle {
 
   /**
    * Returns the decoded value. On a miss, one caller in the cluster loads it, and the others wait. A loader returns
-   * `undefined` to record that there is no value.
+   * `undefined` to record that there is no value. If it fails, a stale value is returned while the cache retains one.
+   * Without a serializer, the result is the JSON form of the loaded value, in which a `Date` is a string.
    */
   async getOrLoad<V extends T | undefined>(
     key: string,
     load: () => V | Promise<V>,
-    { ttl, tags, signal, ...rest }: EntryOptions = {},
+    options: EntryOptions = {},
   ): Promise<V> {
-    rejectUnknown(rest);
+    const { ttl, tags, signal } = known(options, "ttl", "tags", "signal");
     requireFunction("the loader", load);
     const write = this.#write(key, ttl, tags);
-    for (;;) {
-      const reply = await this.context.transport.send(
-        { method: "GET", path: write.path, accept: MISSES, ...FILL_WAIT },
-        signal,
-      );
-      const lease = reply.headers.get("Fill-Lease")?.split(";")[0];
-      if (lease) return (await this.#fill(write, lease, load))?.value as V;
-      if (reply.code !== "entry-unknown") return entryOf(reply)?.value as V;
-      await pause(RETRY_MILLIS, signal);
+    for (let mode = FIRST_READ; ; mode = FILL_WAIT) {
+      const reply = await this.#read(write.path, mode, signal);
+      const lease = reply.header("Fill-Lease");
+      if (lease) return (await this.#load(write, lease, load, signal)) as V;
+      if (reply.code !== "entry-unknown") return this.#entryOf(reply)?.value as V;
+      if (mode === FILL_WAIT) await pause(RETRY_MILLIS, signal);
     }
   }
 
   /** Yields the entries with a prefix now and after changes, until the client is closed. */
   watch(prefix = "", options: Abortable = {}): AsyncGenerator<ReadonlyMap<string, Entry<T>>, void> {
-    const request: Request = { method: "GET", path: `${this.path}/view`, query: { prefix, base64: true } };
-    return this.context.watch(request, async (view: View) => [view.state, entriesOf<T>(view)], options);
+    const { codec } = this.context.config;
+    const request: Request = {
+      method: "GET",
+      path: `${this.path}/view`,
+      query: { prefix: textOf("the prefix", prefix), base64: true },
+    };
+    return this.context.watch(request, async (view: View) => [view.state, entriesOf<T>(view, codec)], options);
   }
 
   /** Returns the loaded value even if it is outdated or cannot be stored. */
-  async #fill(write: Request, lease: string, load: () => unknown): Promise<Content | undefined> {
-    const { transport, config } = this.context;
-    const headers = { "Fill-Lease": lease };
-    const returnLease = () =>
-      transport
-        .send({ method: "DELETE", path: `${write.path}/fill-lease`, headers, timeout: FAREWELL_MILLIS })
-        .catch(ignore);
+  async #load(write: Request, header: string, load: () => unknown, signal?: AbortSignal): Promise<unknown> {
+    const { codec, warn } = this.context.config;
+    const lease = new FillLease(this.context, write, header);
+    let value: unknown;
     let body: Content | undefined;
     try {
-      const value = await load();
-      body = value === undefined ? undefined : encode(value);
+      value = await load();
+      body = value === undefined ? undefined : codec.encode(value);
     } catch (error) {
-      await returnLease();
-      throw error;
+      await lease.release();
+      if (value !== undefined) throw error; // a stale value must not hide that the new one cannot be encoded
+      const stale = await this.#read(write.path, STALE_READ, signal).then((reply) => this.#entryOf(reply), ignore);
+      if (!stale) throw error;
+      warn(`the loader of ${write.path} has failed, so the stored value is returned`, error);
+      return stale.value;
     }
-    try {
-      const query = body ? write.query : { absent: true };
-      await transport.send({
-        ...write,
-        body,
-        query,
-        headers: { ...write.headers, ...headers },
-        accept: ["fill-lease-void"],
-      });
-    } catch (error) {
-      config.warn(`cannot store the loaded value of ${write.path}`, error);
-      await returnLease();
-    }
-    return body;
+    await lease.fill(body);
+    return body && codec.decode(body);
+  }
+
+  #read(path: string, mode: Partial<Request>, signal?: AbortSignal): Promise<Reply> {
+    return this.context.transport.send({ method: "GET", path, accept: MISSES, ...mode }, signal);
+  }
+
+  #entryOf({ code, header, content }: Reply): Entry<T> | undefined {
+    if (code) return undefined;
+    const version = BigInt(String(header("ETag")).replace(/W\/|"/g, ""));
+    const stale = header("Cache-Status")?.includes("detail=stale");
+    return new Entry(this.context.config.codec, content.data, content.contentType, version, stale);
   }
 
   #at(key: string): string {
@@ -161,9 +175,9 @@ export class Cache<T = unknown> extends Handle {
   }
 
   #write(key: string, ttl?: Duration, tags: readonly string[] = []): Request {
-    if (!Array.isArray(tags) || tags.some((tag) => /\p{Cc}/u.test(tag)))
+    if (!Array.isArray(tags) || tags.some((tag) => /\p{Cc}/u.test(textOf("a tag", tag))))
       throw new TypeError("tags must be an array of printable strings");
-    // The header is UTF-8, and fetch sends one byte for each character.
+    // The header is UTF-8, and Node sends one byte for each character.
     const quoted = Buffer.from(tags.map((tag) => JSON.stringify(tag)).join(" ")).toString("latin1");
     return {
       method: "PUT",
@@ -173,24 +187,18 @@ export class Cache<T = unknown> extends Handle {
     };
   }
 
-  async #change(request: Request, { ifVersion, guard, signal, ...rest }: DeleteOptions): Promise<boolean> {
-    rejectUnknown(rest);
+  async #change(request: Request, options: DeleteOptions): Promise<boolean> {
+    const { ifVersion, guard, signal } = known(options, "ifVersion", "guard", "signal");
     const headers = { ...request.headers, ...fence(guard) };
     if (ifVersion !== undefined) headers["If-Match"] = `"${ifVersion}"`;
     return !(await this.context.transport.send({ ...request, headers, accept: ["version-differs"] }, signal)).code;
   }
 }
 
-function entryOf<T>({ code, headers, content }: Reply): Entry<T> | undefined {
-  if (code) return undefined;
-  const version = BigInt(String(headers.get("ETag")).replace(/W\/|"/g, ""));
-  return new Entry(content.data, content.contentType, version, headers.get("Cache-Status")?.includes("detail=stale"));
-}
-
-function entriesOf<T>(view: View): Map<string, Entry<T>> {
+function entriesOf<T>(view: View, codec: Codec): Map<string, Entry<T>> {
   const entries = new Map<string, Entry<T>>();
   for (const { key, value, contentType, version, stale } of view.entries) {
-    entries.set(key, new Entry(Buffer.from(value, "base64"), contentType ?? "", BigInt(version), stale));
+    entries.set(key, new Entry(codec, Buffer.from(value, "base64"), contentType ?? "", BigInt(version), stale));
   }
   return entries;
 }

@@ -1,5 +1,6 @@
 import { acquire, type WaitOptions } from "./acquisition.js";
 import { Cache } from "./cache.js";
+import { requireFunction } from "./callbacks.js";
 import { LOCK } from "./claim.js";
 import { type ClientOptions, configure } from "./config.js";
 import { CLOSE_MILLIS, Context } from "./context.js";
@@ -7,7 +8,7 @@ import { Election, Group, Semaphore } from "./coordination.js";
 import { Hold, holding } from "./grants.js";
 import { Queue } from "./queue.js";
 import { Topic } from "./topic.js";
-import { type Duration, millis, rejectUnknown, requireFunction } from "./values.js";
+import { type Duration, known, timeLimit } from "./values.js";
 
 export interface LockOptions extends WaitOptions {
   /** Excludes only exclusive holders. */
@@ -28,9 +29,7 @@ export class Holdfast implements AsyncDisposable {
 
   /** Acquires a lock. Locks are not reentrant. */
   async lock(name: string, options: LockOptions = {}): Promise<Hold> {
-    if (typeof options !== "object") throw new TypeError('expected options, such as { wait: "5s" }');
-    const { shared, wait, signal, lease, minHold, ...rest } = options;
-    rejectUnknown(rest);
+    const { shared, wait, signal, lease, minHold } = known(options, "wait", "shared", "lease", "minHold", "signal");
     const claim = await acquire(this.#context, LOCK, name, { wait, signal, lease, minHold, mode: shared ? "S" : "X" });
     return new Hold(claim, this.#context.config.timeout);
   }
@@ -38,7 +37,7 @@ export class Holdfast implements AsyncDisposable {
   /** Holds a lock until `work` has ended. Throws `GrantLostError` if the lock was lost meanwhile. */
   async withLock<T>(name: string, options: LockOptions, work: (hold: Hold) => T): Promise<Awaited<T>> {
     requireFunction("the third argument", work);
-    return holding(await this.lock(name, options), work);
+    return holding(await this.lock(name, options), (hold) => this.#context.callbacks.run(() => work(hold)));
   }
 
   semaphore(name: string): Semaphore {
@@ -65,10 +64,13 @@ export class Holdfast implements AsyncDisposable {
     return new Cache(this.#context, "caches", name);
   }
 
-  /** Waits up to `timeout` (10 seconds) for handlers and holders, and ends the session. If holders remain, it expires. */
+  /**
+   * Waits up to `timeout` (10 seconds; may be `Infinity`) for handlers and holders, and ends the session. If holders
+   * remain, it expires.
+   */
   async close(timeout: Duration = CLOSE_MILLIS): Promise<void> {
-    this.#context.closing ??= this.#context.close(millis("timeout", timeout));
-    await this.#context.closing;
+    this.#context.closing ??= this.#context.close(timeLimit("timeout", timeout));
+    await this.#context.callbacks.awaitClose(this.#context.closing);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { type Duration, millis, rejectUnknown } from "./values.js";
+import { requireFunction } from "./callbacks.js";
+import { Codec, type Serializer } from "./content.js";
+import { type Duration, known, millis, positiveInteger, requireOptions } from "./values.js";
 
 export interface ClientOptions {
   /** The addresses of all nodes, or that of a load balancer. The default is `HOLDFAST_URL`. */
@@ -16,7 +18,11 @@ export interface ClientOptions {
   lockDelay?: Duration;
   /** How long a request is retried. The default is 15 seconds. */
   requestTimeout?: Duration;
-  /** Replaces the global `fetch`, for example to present a client certificate. */
+  /** How many ordinary requests are in progress at once. Further calls wait for their turn. The default is 32. */
+  requestsMax?: number;
+  /** Replaces JSON as the format of message bodies and cache values. */
+  serializer?: Serializer | undefined;
+  /** Makes the requests instead of the client's own connections, for example through a proxy. It must not cache. */
   fetch?: (url: string, init: RequestInit) => Promise<Response>;
   /** Receives the failures of background work. The default writes them to the console. */
   onWarning?: (message: string, cause?: unknown) => void;
@@ -25,23 +31,46 @@ export interface ClientOptions {
 export type Config = ReturnType<typeof configure>;
 
 export function configure(options: ClientOptions) {
-  if (typeof options !== "object") throw new TypeError('expected options, such as { url: "http://127.0.0.1:8081" }');
-  const { url = process.env.HOLDFAST_URL, key, keyFile, fetch = globalThis.fetch, onWarning, ...session } = options;
-  const { sessionName = "node", sessionTtl = "15s", lockDelay = 0, requestTimeout = "15s", ...rest } = session;
-  rejectUnknown(rest);
+  requireOptions(options, 'options, such as { url: "http://127.0.0.1:8081" }');
+  const { url = process.env.HOLDFAST_URL, key, keyFile, fetch, onWarning, serializer, ...rest } = options;
+  known(rest, "sessionName", "sessionTtl", "lockDelay", "requestTimeout", "requestsMax");
+  const { sessionName = "node", sessionTtl = "15s", lockDelay = 0, requestTimeout = "15s", requestsMax = 32 } = rest;
   if (!url?.length) throw new TypeError("pass url, such as http://127.0.0.1:8081, or set HOLDFAST_URL");
   if (key !== undefined && keyFile !== undefined) throw new TypeError("pass either key or keyFile, not both");
   const ttl = millis("sessionTtl", sessionTtl);
   if (ttl < 2000 || ttl > 3_600_000) throw new RangeError(`sessionTtl must be 2s to 1h, but is ${ttl}ms`);
   const timeout = millis("requestTimeout", requestTimeout);
   if (!timeout) throw new RangeError("requestTimeout must be positive");
+  if (serializer !== undefined) {
+    requireFunction("serializer.encode", serializer.encode);
+    requireFunction("serializer.decode", serializer.decode);
+  }
+  const warn: (message: string, cause?: unknown) => void = onWarning ? guarded(onWarning) : warnOnConsole;
   return {
     urls: (typeof url === "string" ? url.split(",") : url).map(address),
     key: keyFile === undefined ? keySource(key) : keyFileSource(keyFile),
     session: { name: sessionName, ttl, lockDelay: millis("lockDelay", lockDelay) },
     timeout,
     fetch,
-    warn: onWarning ?? ((message: string, cause?: unknown) => console.warn("holdfast:", message, cause ?? "")),
+    requestsMax: positiveInteger("requestsMax", requestsMax),
+    codec: new Codec(serializer, warn),
+    warn,
+  };
+}
+
+function warnOnConsole(message: string, cause?: unknown): void {
+  console.warn("holdfast:", message, cause ?? "");
+}
+
+/** A listener that throws or rejects must not end background work, or the process. */
+function guarded(listener: typeof warnOnConsole): typeof warnOnConsole {
+  return async (message, cause) => {
+    try {
+      await listener(message, cause);
+    } catch (error) {
+      warnOnConsole(message, cause);
+      warnOnConsole("onWarning has failed", error);
+    }
   };
 }
 

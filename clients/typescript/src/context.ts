@@ -1,24 +1,34 @@
 import { hostname } from "node:os";
 import { isDeepStrictEqual } from "node:util";
+import { Callbacks } from "./callbacks.js";
 import type { Config } from "./config.js";
 import { ClosedError, HoldfastError, isOutage } from "./errors.js";
 import { type OpenedSession, Session } from "./session.js";
 import { type Request, Transport } from "./transport.js";
-import { type Duration, members, millis, rejectUnknown, segment } from "./values.js";
-import { type Abortable, abortable, ignore, now, pause, Scope, Sequencer, until } from "./waiting.js";
+import { type Duration, known, members, segment, timeLimit } from "./values.js";
+import { type Abortable, abortable, now, pause, Sequencer, until } from "./waiting.js";
 
 export const CLOSE_MILLIS = 10_000;
 /** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
 export const FAREWELL_MILLIS = 4000;
 const WATCH_MILLIS = 10_000;
 
+/** Ends the session of a client that was garbage-collected, once its grants have been released. */
+const abandonedSessions = new FinalizationRegistry<[Session, Config]>(async ([session, config]) => {
+  if (!session.isAlive()) return;
+  config.warn("a client was dropped without close(); create one client for the process, and share it");
+  while (session.claims.size && session.isAlive()) await pause(1000, session.ended);
+  await session.delete(FAREWELL_MILLIS);
+});
+
 /** The state that the handles of one client share. */
 export class Context {
   readonly transport: Transport;
   readonly activities = new Set<Activity>();
+  readonly callbacks = new Callbacks();
   readonly sequencer = new Sequencer();
   /** Aborted once the client acquires nothing more. */
-  readonly granting = new Scope();
+  readonly granting = new AbortController();
   closing: Promise<void> | undefined;
   #session: Session | undefined;
   #opening: Promise<void> | undefined;
@@ -42,9 +52,16 @@ export class Context {
   async #open(): Promise<void> {
     const sent = now();
     const body = members({ ...this.config.session, metadata: { host: hostname(), pid: String(process.pid) } });
-    const opened = await this.transport.json<OpenedSession>({ method: "POST", path: "sessions", body });
+    const opened = await this.transport.json<OpenedSession>({
+      method: "POST",
+      path: "sessions",
+      body,
+      lane: "unlimited",
+    });
     this.granting.signal.throwIfAborted();
     this.#session = new Session(this.transport, opened, sent, this.config.warn);
+    abandonedSessions.unregister(this);
+    abandonedSessions.register(this, [this.#session, this.config], this);
   }
 
   async create(path: string, settings: object): Promise<boolean> {
@@ -60,16 +77,17 @@ export class Context {
   async *watch<R, T>(
     first: Request,
     parse: (response: R) => Promise<[string, T]>,
-    { signal, ...rest }: Abortable,
+    options: Abortable,
   ): AsyncGenerator<T, void> {
-    rejectUnknown(rest);
+    const { signal } = known(options, "signal");
     let [after, state] = await parse(await this.transport.json<R>(first, signal));
     yield state;
     for (;;) {
       const previous = state;
       try {
         const query = { ...first.query, after, wait: `${WATCH_MILLIS}ms` };
-        [after, state] = await parse(await this.transport.json<R>({ ...first, query, wait: WATCH_MILLIS }, signal));
+        const poll: Request = { ...first, query, wait: WATCH_MILLIS, lane: "unlimited" };
+        [after, state] = await parse(await this.transport.json<R>(poll, signal));
       } catch (error) {
         if (error instanceof ClosedError) return;
         if (signal?.aborted || !(isOutage(error) || (error instanceof HoldfastError && error.status === 429)))
@@ -83,21 +101,18 @@ export class Context {
 
   async close(timeout: number): Promise<void> {
     const deadline = now() + timeout;
-    await Promise.all([...this.activities].map((activity) => activity.close(timeout)));
+    await Promise.all([...this.activities].map((activity) => activity.shutDown(timeout)));
     this.granting.abort(new ClosedError());
     const session = this.#session;
     if (session) {
       const granted = () => [...session.claims.values()].filter((claim) => claim.token);
       await until(() => !granted().length, deadline - now());
       const inUse = granted().flatMap((claim) => (claim.released ? [] : [claim.name]));
-      const wasAlive = session.isAlive();
-      session.end("the client was closed");
       if (inUse.length) {
+        session.end("the client was closed");
         this.config.warn(`closed while holding ${inUse}, which will be released when the session expires`);
-      } else if (wasAlive) {
-        await session
-          .send({ method: "DELETE", path: `sessions/${session.id}`, timeout: FAREWELL_MILLIS })
-          .catch(ignore);
+      } else {
+        await session.delete(FAREWELL_MILLIS);
       }
     }
     this.transport.close();
@@ -108,19 +123,28 @@ export class Context {
 export abstract class Activity implements AsyncDisposable {
   readonly #life = new AbortController();
   protected readonly stopping: AbortSignal = this.#life.signal;
+  protected readonly callbacks: Callbacks;
   #closing: Promise<void> | undefined;
 
-  constructor(protected readonly context: Context) {
+  constructor(
+    protected readonly context: Context,
+    private readonly kind: string,
+  ) {
+    this.callbacks = new Callbacks(context.callbacks);
     if (context.closing) throw new ClosedError();
     context.activities.add(this);
   }
 
-  /** Stops, and waits up to `timeout` (10 seconds) for work in progress. */
+  /** Stops, and waits up to `timeout` (10 seconds; may be `Infinity`) for work in progress. */
   async close(timeout: Duration = CLOSE_MILLIS): Promise<void> {
-    const limit = millis("timeout", timeout);
-    this.#life.abort(new ClosedError(`this ${this.constructor.name}`));
-    this.#closing ??= this.stop(limit).finally(() => this.context.activities.delete(this));
-    await this.#closing;
+    await this.callbacks.awaitClose(this.shutDown(timeLimit("timeout", timeout)));
+  }
+
+  /** @internal */
+  shutDown(timeout: number): Promise<void> {
+    this.#life.abort(new ClosedError(`this ${this.kind}`));
+    this.#closing ??= this.stop(timeout).finally(() => this.context.activities.delete(this));
+    return this.#closing;
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,11 +1,12 @@
 import { acquire, type WaitOptions } from "./acquisition.js";
+import { rejectGenerator, requireFunction } from "./callbacks.js";
 import { type Claim, ELECTION, SEMAPHORE } from "./claim.js";
 import { Activity, type Context, Handle } from "./context.js";
 import { BusyError } from "./errors.js";
 import { Hold, holding, Leadership } from "./grants.js";
 import type { Session } from "./session.js";
 import type { Request } from "./transport.js";
-import { type Duration, rejectUnknown, requireFunction, segment } from "./values.js";
+import { type Duration, known, requireOptions, segment } from "./values.js";
 import { type Abortable, atMost, ignore, pause } from "./waiting.js";
 
 export interface PermitOptions extends WaitOptions {
@@ -49,7 +50,7 @@ export class Semaphore extends Handle {
   }
 
   async acquire(options: PermitOptions = {}): Promise<Hold> {
-    if (typeof options !== "object") throw new TypeError("expected options, such as { permits: 2 }");
+    requireOptions(options, "options, such as { permits: 2 }");
     return new Hold(await acquire(this.context, SEMAPHORE, this.name, { ...options }), this.context.config.timeout);
   }
 }
@@ -58,21 +59,18 @@ export class Election extends Handle {
   /** Becomes the leader for one term, and publishes `value`. */
   async campaign(options: WaitOptions & { value?: string } = {}): Promise<Leadership> {
     return new Leadership(
-      await acquire(this.context, ELECTION, this.name, { ...options }),
+      await acquire(this.context, ELECTION, this.name, { ...requireOptions(options) }),
       this.context.config.timeout,
     );
   }
 
   /** Runs `work` in each term; it must end when its `signal` aborts. Then resigns and campaigns again. */
-  async participate(
-    work: (term: Leadership) => unknown,
-    { value, ...rest }: { value?: string } = {},
-  ): Promise<Candidacy> {
+  async participate(work: (term: Leadership) => unknown, options: { value?: string } = {}): Promise<Candidacy> {
     requireFunction("work", work);
-    rejectUnknown(rest);
+    const { value } = known(options, "value");
     return Candidacy.start(
       this.context,
-      (options) => acquire(this.context, ELECTION, this.name, { ...options, value }),
+      (waiting) => acquire(this.context, ELECTION, this.name, { ...waiting, value }),
       work,
     );
   }
@@ -103,7 +101,7 @@ export class Candidacy extends Activity {
 
   /** @internal */
   static start(context: Context, campaign: Campaign, work: (term: Leadership) => unknown): Promise<Candidacy> {
-    const candidacy = new Candidacy(context);
+    const candidacy = new Candidacy(context, "Candidacy");
     return candidacy.started(candidacy.#begin(campaign, work));
   }
 
@@ -117,10 +115,11 @@ export class Candidacy extends Activity {
   }
 
   async #run(campaign: Campaign, work: (term: Leadership) => unknown): Promise<void> {
+    const lead = async (term: Leadership) => rejectGenerator("work", await this.callbacks.run(() => work(term)));
     while (this.#term || !this.stopping.aborted) {
       try {
         this.#term ??= await campaign({ signal: this.stopping });
-        await holding(new Leadership(this.#term, this.context.config.timeout), this.stopping.aborted ? ignore : work);
+        await holding(new Leadership(this.#term, this.context.config.timeout), this.stopping.aborted ? ignore : lead);
       } catch (error) {
         if (!this.stopping.aborted) this.context.config.warn("a term or campaign has failed", error);
       }
@@ -178,7 +177,7 @@ export class Membership extends Activity {
     context: Context,
     private readonly path: string,
   ) {
-    super(context);
+    super(context, "Membership");
   }
 
   /** @internal */

@@ -1,9 +1,14 @@
 import { inspect } from "node:util";
+import { rejectGenerator } from "./callbacks.js";
+import { type Codec, Content } from "./content.js";
 import type { Context } from "./context.js";
-import { HoldfastError, hasCode, RetryLaterError, UnprocessableError } from "./errors.js";
+import { HoldfastError, RetryLaterError, UnprocessableError } from "./errors.js";
+import { traced } from "./tracing.js";
 import type { Request } from "./transport.js";
-import { Content, members, segment } from "./values.js";
-import { now } from "./waiting.js";
+import { nextTurn } from "./turns.js";
+import { members, segment } from "./values.js";
+import { Visibility } from "./visibility.js";
+import { onAbort, Scope } from "./waiting.js";
 
 export interface MessageRow {
   id: string;
@@ -27,8 +32,9 @@ export class Message<T = unknown> extends Content<T> {
   readonly group: string | undefined;
   readonly attributes: Readonly<Record<string, string>>;
   readonly #work: AbortController;
+  readonly #codec: Codec;
 
-  constructor(row: MessageRow, work: AbortController) {
+  constructor(row: MessageRow, work: AbortController, codec: Codec) {
     super(Buffer.from(row.body, "base64"), row.contentType ?? "");
     this.id = row.id;
     this.attempt = row.attempt;
@@ -36,9 +42,15 @@ export class Message<T = unknown> extends Content<T> {
     this.group = row.group || undefined;
     this.attributes = row.attributes ?? {};
     this.#work = work;
+    this.#codec = codec;
   }
 
-  /** Aborts when the handler should stop: the delivery has ended, or the time to close has run out. */
+  /** The result of the client's serializer, or else parsed JSON, a string or bytes, according to the media type. */
+  override get value(): T {
+    return this.#codec.decode(this) as T;
+  }
+
+  /** Aborts when the handler should stop: its delivery is ending, or it or the closing of its worker has timed out. */
   get signal(): AbortSignal {
     return this.#work.signal;
   }
@@ -50,40 +62,65 @@ export type Handler<T = unknown> = (message: Message<T>) => unknown;
 /** Runs the handler for one message, and keeps the message hidden meanwhile. */
 export class Delivery {
   readonly #work = new AbortController();
-  #cancelled = false;
-  /** Set for as long as the message is to stay hidden. */
-  #timer: NodeJS.Timeout | undefined;
+  readonly #visibility: Visibility;
+  #state: "active" | "cancelled" | "timedOut" | "handled" = "active";
 
+  /** @param requested when the receive was first sent */
   constructor(
     private readonly context: Context,
     private readonly queue: string,
     readonly row: MessageRow,
+    requested: number,
   ) {
     if (row.bodyEncoding !== "base64")
       throw new HoldfastError("the node does not return exact bodies; upgrade it", "not-supported");
+    const onLoss = (reason: unknown) => this.cancel("cannot be kept hidden", reason);
+    this.#visibility = new Visibility(context.transport, this.#path(), row.visibilityMillis, requested, onLoss);
   }
 
   /** Returns true if the message is to be acknowledged, and otherwise settles it. */
-  async process(handler: Handler): Promise<boolean> {
-    this.#scheduleExtension(now());
-    let failure: { error: unknown } | undefined;
-    try {
-      await handler(new Message(this.row, this.#work));
-    } catch (error) {
-      failure = { error };
+  async process(handler: Handler, timeout: number, stopping: AbortSignal): Promise<boolean> {
+    if (!stopping.aborted) {
+      await this.#visibility.start();
+      await nextTurn();
+      this.#visibility.check();
     }
-    this.#stopExtending();
+    if (stopping.aborted) this.#state = "cancelled";
+    const failure = this.#state === "active" ? await this.#run(handler, timeout) : undefined;
+    const state = this.#state;
+    this.#state = "handled";
+    this.#visibility.stop();
     // A cancelled handler may have returned early.
-    if (this.#cancelled) await this.settle("release");
+    if (state === "cancelled") await this.settle("release");
+    else if (state === "timedOut") await this.settle("fail", { reason: "the handler exceeded handlerTimeout" });
     else if (failure) await this.#fail(failure.error);
-    return !this.#cancelled && !failure;
+    return state === "active" && !failure;
   }
 
-  cancel(reason: unknown): void {
-    if (!this.#timer) return;
-    this.#cancelled = true;
-    this.#stopExtending();
+  /** Requests the handler to stop. If possible, the message stays hidden until it has. */
+  cancel(why: string, reason: unknown, state: "cancelled" | "timedOut" = "cancelled"): void {
+    if (this.#state !== "active") return;
+    this.#state = state;
+    this.#warn(`${why}, so its handler is cancelled`, reason);
     this.#work.abort(reason);
+  }
+
+  async #run(handler: Handler, timeout: number): Promise<{ error: unknown } | undefined> {
+    const limit = timeout < Infinity ? new Scope(timeout) : undefined;
+    onAbort(limit?.signal, () => {
+      this.#visibility.stop();
+      this.cancel("has exceeded handlerTimeout", limit?.signal.reason, "timedOut");
+    });
+    try {
+      const message = new Message(this.row, this.#work, this.context.config.codec);
+      const queueName = decodeURIComponent(this.queue.slice("queues/".length));
+      rejectGenerator("the handler", await traced(queueName, message, () => handler(message)));
+      return undefined;
+    } catch (error) {
+      return { error };
+    } finally {
+      limit?.dispose();
+    }
   }
 
   async settle(action: "ack" | "fail" | "release" | "dead", options: object = {}): Promise<void> {
@@ -92,7 +129,9 @@ export class Delivery {
       action === "ack"
         ? { method: "DELETE", path }
         : { method: "POST", path: `${path}/${action}`, body: members(options) };
-    await this.context.transport.send(request).catch((error) => this.#warn("may be redelivered", error));
+    await this.context.transport
+      .send({ ...request, lane: "completion", afterClose: true })
+      .catch((error) => this.#warn("may be redelivered", error));
   }
 
   #fail(error: unknown): Promise<void> {
@@ -101,32 +140,6 @@ export class Delivery {
     // The server rejects the half of a surrogate pair, which the round trip replaces.
     const reason = Buffer.from(`${error instanceof Error ? error : inspect(error)}`.slice(0, 255)).toString();
     return this.settle(error instanceof UnprocessableError ? "dead" : "fail", { reason });
-  }
-
-  #scheduleExtension(since: number): void {
-    this.#timer = setTimeout(() => void this.#extend(), Math.max(1, since + this.row.visibilityMillis / 3 - now()));
-  }
-
-  #stopExtending(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-  }
-
-  async #extend(): Promise<void> {
-    const sent = now();
-    const visibility = this.row.visibilityMillis;
-    try {
-      await this.context.transport.send({
-        method: "PATCH",
-        path: this.#path(),
-        body: members({ visibility }),
-        timeout: visibility,
-      });
-    } catch (error) {
-      if (this.#timer) this.#warn("cannot be kept hidden", error);
-      if (hasCode(error, "stale-receipt")) this.cancel(error);
-    }
-    if (this.#timer) this.#scheduleExtension(sent);
   }
 
   #path(): string {

@@ -86,6 +86,21 @@ export class UnprocessableError extends Error {
   override readonly name = "UnprocessableError";
 }
 
+// A minifier renames classes, but not properties.
+for (const [name, type] of Object.entries({
+  BatchError,
+  BusyError,
+  ClosedError,
+  ConfigurationError,
+  GrantLostError,
+  HoldfastError,
+  NotAllowedError,
+  OutcomeUnknownError,
+  UnavailableError,
+})) {
+  Object.defineProperty(type, "name", { value: name });
+}
+
 const TYPES: [typeof HoldfastError, string[]][] = [
   [BusyError, ["lock-held", "permits-exhausted", "election-taken", "wait-timeout"]],
   [GrantLostError, ["lock-lost", "not-owner", "permits-lost", "leadership-lost", "session-gone"]],

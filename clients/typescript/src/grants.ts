@@ -1,4 +1,4 @@
-import type { Claim } from "./claim.js";
+import { type Claim, LOCK } from "./claim.js";
 import { ClosedError, GrantLostError } from "./errors.js";
 import { type Duration, members, millis, segment } from "./values.js";
 import { atMost, ignore, now } from "./waiting.js";
@@ -41,6 +41,11 @@ export class Grant implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.release();
+  }
+
+  /** @internal */
+  get isLock(): boolean {
+    return this.claim.primitive === LOCK;
   }
 
   protected async change(action: string, options: object): Promise<void> {
@@ -86,6 +91,10 @@ export interface Guarded {
 }
 
 export function fence(guard: Hold | undefined): Record<string, string> {
+  // A plain name and token, as passed on by the holder, also identify a lock.
+  if (guard && (guard.isLock === false || guard.token === undefined)) {
+    throw new TypeError("guard must be the hold of a lock; permits and terms cannot guard a change");
+  }
   return guard ? { "If-Fence": `lock=${segment(guard.name)};token=${guard.token}` } : {};
 }
 

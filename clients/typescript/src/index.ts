@@ -4,6 +4,7 @@ export type { WaitOptions } from "./acquisition.js";
 export type { Cache, CacheSettings, DeleteOptions, Entry, EntryOptions, SetOptions } from "./cache.js";
 export { Holdfast, type LockOptions } from "./client.js";
 export type { ClientOptions } from "./config.js";
+export { Content, type Serializer } from "./content.js";
 export type {
   Candidacy,
   Election,
@@ -15,6 +16,7 @@ export type {
   Semaphore,
 } from "./coordination.js";
 export type { Handler, Message } from "./delivery.js";
+export type { SendOptions } from "./destination.js";
 export {
   BatchError,
   BusyError,
@@ -30,7 +32,7 @@ export {
   UnprocessableError,
 } from "./errors.js";
 export type { Grant, Hold, Leadership } from "./grants.js";
-export type { Outgoing, Queue, QueueSettings, Rate, SendOptions } from "./queue.js";
+export type { Outgoing, PurgeOptions, Queue, QueueSettings, QueueStats, Rate, RedriveOptions } from "./queue.js";
 export type { PublishOptions, SubscribeOptions, Topic } from "./topic.js";
-export { Content, type Duration } from "./values.js";
+export type { Duration } from "./values.js";
 export type { Worker, WorkerOptions } from "./worker.js";

@@ -1,13 +1,23 @@
-import { Handle } from "./context.js";
+import type { Content } from "./content.js";
 import type { Handler } from "./delivery.js";
-import { BatchError, fromProblem, HoldfastError, OutcomeUnknownError, UnavailableError } from "./errors.js";
-import { fence, type Guarded } from "./grants.js";
-import { type Request, type Route, TRANSIENT } from "./transport.js";
-import { type Content, type Duration, encode, members, rejectUnknown } from "./values.js";
-import { type Abortable, now, pause } from "./waiting.js";
+import {
+  batchItem,
+  Destination,
+  type MessageOptions,
+  messageFields,
+  type SendOptions,
+  sendHeaders,
+} from "./destination.js";
+import { BatchError, HoldfastError } from "./errors.js";
+import type { Guarded } from "./grants.js";
+import type { Request } from "./transport.js";
+import { type Duration, known, members, requireOptions, segment } from "./values.js";
+import { type Abortable, pause, RETRY_MILLIS } from "./waiting.js";
 import { BATCH_MAX, Worker, type WorkerOptions } from "./worker.js";
 
 const BATCH_BYTES = 512 * 1024;
+/** How long a node purges before it responds. */
+const PURGE_MILLIS = 5000;
 
 export interface Rate {
   count: number;
@@ -39,35 +49,42 @@ export interface QueueSettings {
   whenFull?: "reject" | "skip";
 }
 
-export interface MessageOptions {
-  group?: string;
-  deduplicationId?: string;
-  priority?: number;
-  delay?: Duration;
-  ttl?: Duration;
-  attributes?: Readonly<Record<string, string>>;
-}
-
-export interface SendOptions extends MessageOptions, Guarded, Abortable {}
-
 /** A message of a batch. */
 export interface Outgoing<T = unknown> extends MessageOptions {
   body: T | Content;
 }
 
-type Result = string | HoldfastError;
-
-/** A queue or a topic. */
-export abstract class Destination extends Handle {
-  protected readonly route: Route = {};
-
-  protected post<R>(body: unknown, { guard, signal, attributes = {}, ...options }: SendOptions): Promise<R> {
-    const query = members(options);
-    for (const [name, value] of Object.entries(attributes)) query[`attribute.${name}`] = value;
-    const request: Request = { method: "POST", path: `${this.path}/messages`, query, headers: fence(guard) };
-    return this.context.transport.json({ ...request, body: encode(body), route: this.route }, signal);
-  }
+export interface QueueStats {
+  readonly ready: number;
+  readonly inFlight: number;
+  readonly delayed: number;
+  readonly dead: number;
+  readonly bytes: number;
+  /** How many messages workers could process at once. It is unknown while a shard is unavailable. */
+  readonly runnable: number | undefined;
+  /** The age of the oldest ready message in milliseconds. */
+  readonly oldestReady: number;
+  /** The shards that are missing from these numbers. */
+  readonly unavailableShards: readonly number[];
 }
+
+export interface PurgeOptions extends Abortable {
+  /** The default is all states except `in-flight`. */
+  states?: readonly ("ready" | "delayed" | "dead" | "in-flight")[];
+  olderThan?: Duration;
+}
+
+export interface RedriveOptions extends Abortable {
+  group?: string;
+  /** A prefix of the dead letter's reason or last failure. */
+  reason?: string;
+  perSecond?: number;
+}
+
+type StatsResponse = Omit<QueueStats, "oldestReady" | "unavailableShards"> & {
+  oldestReadyMillis?: number;
+  unavailable?: number[];
+};
 
 export class Queue<T = unknown> extends Destination {
   /** Creates the queue unless it exists, and returns whether it did. With `topic`, it is a subscription. */
@@ -86,27 +103,19 @@ export class Queue<T = unknown> extends Destination {
   }
 
   /** Sends any number of messages in batches. Throws `BatchError` after the first batch with a failure. */
-  async sendAll(
-    messages: Iterable<Outgoing<T>>,
-    { guard, signal, ...rest }: Guarded & Abortable = {},
-  ): Promise<string[]> {
-    rejectUnknown(rest);
-    const items = Array.from(messages, ({ body, ...options }) => {
-      const { data, contentType } = encode(body);
-      return members({ ...options, base64: Buffer.from(data).toString("base64"), contentType });
+  async sendAll(messages: Iterable<Outgoing<T>>, options: Guarded & Abortable = {}): Promise<string[]> {
+    const { guard, signal } = known(options, "guard", "signal");
+    if (typeof messages?.[Symbol.iterator] !== "function")
+      throw new TypeError("expected messages, such as [{ body: 1 }]");
+    const headers = sendHeaders(guard);
+    const items = Array.from(messages, (message) => {
+      const { body, ...rest } = requireOptions(message, "a message, such as { body: 1 }");
+      return batchItem(this.context.config.codec.encode(body), messageFields(rest));
     });
-    const path = `${this.path}/messages/batch`;
-    const results: Result[] = [];
+    const results: (string | HoldfastError)[] = [];
     for (const batch of batches(items)) {
-      const request: Request = {
-        method: "POST",
-        path,
-        body: { messages: batch },
-        headers: fence(guard),
-        route: this.route,
-      };
-      const outcomes = await this.#sendBatch(request, batch.length, signal);
-      results.push(...outcomes);
+      const outcomes = await this.postBatch<{ id: string }>(batch, { headers }, signal);
+      results.push(...outcomes.map((outcome) => (outcome instanceof HoldfastError ? outcome : outcome.id)));
       const cause = outcomes.find((outcome) => outcome instanceof HoldfastError);
       if (cause) {
         const skipped = new HoldfastError("not sent, because an earlier message failed", "not-sent");
@@ -124,27 +133,66 @@ export class Queue<T = unknown> extends Destination {
     return Worker.start(this.context, { path: this.path }, handler, options);
   }
 
-  async #sendBatch(request: Request, length: number, signal?: AbortSignal): Promise<Result[]> {
-    const { config, transport } = this.context;
-    const deadline = now() + config.timeout;
-    const definite = new Map<number, Result>();
-    let failure: HoldfastError = new UnavailableError("the message's shard is unavailable");
-    try {
-      while (definite.size < length && now() < deadline) {
-        const { messages } = await transport.json<{ messages: { status: number; id: string }[] }>(request, signal);
-        for (const [index, row] of messages.entries()) {
-          if (TRANSIENT.includes(row.status)) request.uncertain ||= row.status !== 503;
-          else definite.set(index, row.status < 300 ? row.id : fromProblem(row));
-        }
-        if (definite.size < length) await pause(100 + 200 * Math.random(), signal);
-      }
-    } catch (error) {
-      if (signal?.aborted || !(error instanceof HoldfastError)) throw error;
-      failure = error;
+  /** Returns the totals of all shards. */
+  async stats(options: Abortable = {}): Promise<QueueStats> {
+    const { signal } = known(options, "signal");
+    const stats = await this.context.transport.json<StatsResponse>(
+      { method: "GET", path: `${this.path}/stats` },
+      signal,
+    );
+    const { ready, inFlight, delayed, dead, bytes, runnable } = stats;
+    const { oldestReadyMillis: oldestReady = 0, unavailable: unavailableShards = [] } = stats;
+    return { ready, inFlight, delayed, dead, bytes, runnable, oldestReady, unavailableShards };
+  }
+
+  /** Deletes a message, and returns whether it existed. Fails with `message-in-flight` while it is being handled. */
+  async cancel(id: string, options: Abortable = {}): Promise<boolean> {
+    return this.#delete(`${this.path}/messages/${segment(id)}`, "message-unknown", options);
+  }
+
+  /** Deletes messages, and returns their number. */
+  async purge(options: PurgeOptions = {}): Promise<number> {
+    const { signal, ...filter } = known(options, "states", "olderThan", "signal");
+    let total = 0;
+    for (let upTo: string[] | undefined; ; ) {
+      const request: Request = {
+        method: "POST",
+        path: `${this.path}/purge`,
+        body: members({ ...filter, upTo }),
+        wait: PURGE_MILLIS,
+      };
+      const step = await this.context.transport.json<{ purged: number; more: boolean; upTo?: string[] }>(
+        request,
+        signal,
+      );
+      total += step.purged;
+      if (!step.more) return total;
+      upTo = step.upTo;
     }
-    if (request.uncertain && !(failure instanceof OutcomeUnknownError))
-      failure = new OutcomeUnknownError(failure.message);
-    return Array.from({ length }, (_, index) => definite.get(index) ?? failure);
+  }
+
+  /** Makes dead letters ready again, and returns their number. If the call is abandoned, the redrive continues. */
+  async redrive(options: RedriveOptions = {}): Promise<number> {
+    const { signal, ...filter } = known(options, "group", "reason", "perSecond", "signal");
+    const { transport } = this.context;
+    const path = `${this.path}/redrive`;
+    const { task } = await transport.json<{ task: string }>({ method: "POST", path, body: members(filter) }, signal);
+    for (;;) {
+      const request: Request = { method: "GET", path, query: { task } };
+      const { state, redriven } = await transport.json<{ state: string; redriven: number }>(request, signal);
+      if (state !== "RUNNING") return redriven;
+      await pause(RETRY_MILLIS, signal);
+    }
+  }
+
+  /** Deletes the queue with all its messages, and returns whether it existed. */
+  delete(options: Abortable = {}): Promise<boolean> {
+    return this.#delete(this.path, "queue-unknown", options);
+  }
+
+  async #delete(path: string, missing: string, options: Abortable): Promise<boolean> {
+    const { signal } = known(options, "signal");
+    return !(await this.context.transport.send({ method: "DELETE", path, accept: [missing] }, signal)).code;
   }
 }
 

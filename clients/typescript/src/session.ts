@@ -2,7 +2,8 @@ import type { Claim } from "./claim.js";
 import type { Config } from "./config.js";
 import { hasCode, isOutage, NotAllowedError } from "./errors.js";
 import type { Request, Transport } from "./transport.js";
-import { now, pause, RETRY_MILLIS, Scope, Sequencer } from "./waiting.js";
+import { renewal } from "./turns.js";
+import { ignore, now, pause, RETRY_MILLIS, Sequencer } from "./waiting.js";
 
 const FEED_MILLIS = 5000;
 const LISTED_HOLDERS_MAX = 100;
@@ -25,7 +26,7 @@ interface EventPage {
 export class Session {
   readonly id: string;
   readonly claims = new Map<string, Claim>();
-  readonly #life = new Scope();
+  readonly #life = new AbortController();
   readonly ended: AbortSignal = this.#life.signal;
   readonly #transport: Transport;
   readonly #ttl: number;
@@ -53,7 +54,15 @@ export class Session {
     for (const claim of this.claims.values()) claim.lose(reason);
   }
 
+  /** Ends the session here and in the cluster, which releases its grants. */
+  async delete(timeout: number): Promise<void> {
+    if (!this.isAlive()) return;
+    this.end("the client was closed");
+    await this.send({ method: "DELETE", path: `sessions/${this.id}`, timeout, lane: "unlimited" }).catch(ignore);
+  }
+
   async send<T>(request: Request, signal?: AbortSignal): Promise<T> {
+    request.lane ??= "completion";
     try {
       return await this.#transport.json<T>(request, signal);
     } catch (error) {
@@ -74,7 +83,7 @@ export class Session {
     }
   }
 
-  /** Reads few tickets at a time, so that many waiters do not crowd out a keepalive. */
+  /** Reads few tickets at a time, so that many waiters do not crowd out a release. */
   queueTicketRead(read: () => Promise<void>): Promise<void> {
     return this.#ticketReads.run(this.#readCount++ % TICKET_READS_MAX, read);
   }
@@ -90,7 +99,8 @@ export class Session {
       if (!this.isAlive()) return;
       const sent = now();
       try {
-        await this.send({ method: "POST", path: `sessions/${this.id}/keepalive`, timeout: this.#remaining() });
+        const path = `sessions/${this.id}/keepalive`;
+        await renewal(this.send({ method: "POST", path, timeout: this.#remaining(), lane: "unlimited" }));
         if (this.isAlive()) this.#confirmed = sent;
       } catch (error) {
         if (this.isAlive()) warn("a keepalive failed", error);
@@ -105,7 +115,7 @@ export class Session {
       const wait = since === "oldest" ? 0 : FEED_MILLIS;
       const query = { types: EVENTS, waited: true, since, wait: `${wait}ms` };
       try {
-        const page = await this.send<EventPage>({ method: "GET", path, query, wait }, this.ended);
+        const page = await this.send<EventPage>({ method: "GET", path, query, wait, lane: "unlimited" }, this.ended);
         for (const event of page.events) {
           const claim = this.claims.get(event.owner ?? event.candidate ?? "");
           claim?.changed.abort();

@@ -1,10 +1,12 @@
 import { randomBytes } from "node:crypto";
+import { type Callbacks, requireFunction } from "./callbacks.js";
+import type { Content } from "./content.js";
 import { type Context, FAREWELL_MILLIS } from "./context.js";
 import type { Handler } from "./delivery.js";
+import { Destination, type SendOptions } from "./destination.js";
 import { UnavailableError } from "./errors.js";
-import { Destination, type SendOptions } from "./queue.js";
 import type { Session } from "./session.js";
-import { type Content, segment } from "./values.js";
+import { requireOptions, segment } from "./values.js";
 import { atMost, ignore } from "./waiting.js";
 import { type Source, Worker, type WorkerOptions } from "./worker.js";
 
@@ -28,9 +30,11 @@ export class Topic<T = unknown> extends Destination {
   }
 
   /** Starts a worker on a temporary queue, which gets every publication after this call has resolved. */
-  subscribe(handler: Handler<T>, { match = "#", onGap = ignore, ...options }: SubscribeOptions = {}): Promise<Worker> {
+  async subscribe(handler: Handler<T>, options: SubscribeOptions = {}): Promise<Worker> {
+    const { match = "#", onGap = ignore, ...rest } = requireOptions(options);
+    requireFunction("onGap", onGap);
     const source = new TemporaryQueue(this.context, this.name, [match].flat(), onGap);
-    return Worker.start(this.context, source, handler, options);
+    return Worker.start(this.context, source, handler, rest);
   }
 }
 
@@ -47,7 +51,7 @@ class TemporaryQueue implements Source {
     private readonly onGap: () => unknown,
   ) {}
 
-  prepare(): Promise<void> {
+  prepare(callbacks: Callbacks): Promise<void> {
     return this.context.sequencer.run(this, async () => {
       const session = await this.context.session();
       if (session !== this.#session) {
@@ -55,11 +59,11 @@ class TemporaryQueue implements Source {
         this.#exists = false;
         this.path = `queues/${segment(this.topic)}.tmp-${randomBytes(8).toString("hex")}`;
       }
-      if (!this.#exists) await this.#create(session);
+      if (!this.#exists) await this.#create(session, callbacks);
     });
   }
 
-  async #create(session: Session): Promise<void> {
+  async #create(session: Session, callbacks: Callbacks): Promise<void> {
     const body = { topic: this.topic, match: this.match, session: session.id };
     const queue = await session.send<{ pendingShards?: number[] }>({ method: "PUT", path: this.path, body });
     if (queue.pendingShards?.length)
@@ -67,7 +71,7 @@ class TemporaryQueue implements Source {
     this.#exists = true;
     if (this.#existed) {
       this.context.config.warn(`subscribed to ${this.topic} again; messages may have been missed`);
-      await this.onGap();
+      await callbacks.run(this.onGap);
     }
     this.#existed = true;
   }

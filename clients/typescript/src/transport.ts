@@ -1,25 +1,38 @@
 import { randomUUID } from "node:crypto";
+import { validateHeaderValue } from "node:http";
+import { Admission } from "./admission.js";
 import type { Config } from "./config.js";
+import { Connections, type HttpResponse } from "./connections.js";
+import { Content } from "./content.js";
 import {
   ClosedError,
   ConfigurationError,
   fromProblem,
+  HoldfastError,
   OutcomeUnknownError,
   type Problem,
   UnavailableError,
 } from "./errors.js";
-import { Content, encode } from "./values.js";
-import { abortable, now, pause, Scope } from "./waiting.js";
+import { abortable, now, pause, ResponseScope } from "./waiting.js";
 
 export const TRANSIENT = [408, 500, 502, 503, 504];
+const LANE_REQUESTS_MAX = 32;
+/** No node accepts more. It would close the connection before its rejection could be read. */
+const BODY_BYTES_MAX = 4 * 1024 * 1024;
 const AVOID_MILLIS = 60_000;
 const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|bad port)$/;
-const UNTRUSTED = /CERT|UNABLE_TO_|INVALID_CA|WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/;
+const UNTRUSTED = /CERT|UNABLE_TO_|INVALID_CA|EPROTO|WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/;
 
 /** Remembers the node that serves a queue without a further hop. */
 export interface Route {
-  leader?: string | null;
+  leader?: string;
 }
+
+/**
+ * A request waits only for others of its lane, so that a burst of new work cannot delay the renewal or completion of
+ * work in progress. The `unlimited` ones are few: those of the session itself, and the polls of workers and watches.
+ */
+type Lane = "ordinary" | "acquisition" | "renewal" | "completion" | "fill" | "fillWait" | "unlimited";
 
 /** Sending the same object again repeats the request with the same idempotency key. */
 export interface Request {
@@ -35,15 +48,18 @@ export interface Request {
   wait?: number;
   timeout?: number;
   route?: Route;
+  /** The default is `ordinary`. */
+  lane?: Lane;
+  /** Whether a closed client still sends it, for a handler that is still running. */
+  afterClose?: boolean;
   key?: string;
+  /** When the first attempt began. */
+  sent?: number;
   /** Whether a failed attempt may have taken effect. */
   uncertain?: boolean;
 }
 
-export interface Reply {
-  status: number;
-  headers: Headers;
-  content: Content;
+export interface Reply extends HttpResponse {
   /** The code of an accepted problem. */
   code?: string;
 }
@@ -60,14 +76,38 @@ interface Failure {
   retryAfter?: number;
 }
 
+/** A result, a final rejection, or a failure to retry. */
+type Outcome = Reply | HoldfastError | Failure;
+
+/** A request with the limits of its attempts. */
+interface Call {
+  request: Request;
+  timeout: number;
+  deadline: number;
+  signal: AbortSignal | undefined;
+  closed: AbortSignal | undefined;
+}
+
 /** Sends a request to one node after another, with the same idempotency key, until its outcome is definite. */
 export class Transport {
   readonly #config: Config;
   readonly #nodes: Node[];
-  readonly #open = new Scope();
+  readonly #connections: Connections;
+  readonly #lanes: Record<Lane, Admission>;
+  readonly #open = new AbortController();
 
   constructor(config: Config) {
     this.#config = config;
+    this.#connections = new Connections(config);
+    this.#lanes = {
+      ordinary: new Admission(config.requestsMax),
+      acquisition: new Admission(LANE_REQUESTS_MAX),
+      renewal: new Admission(LANE_REQUESTS_MAX),
+      completion: new Admission(LANE_REQUESTS_MAX),
+      fill: new Admission(LANE_REQUESTS_MAX),
+      fillWait: new Admission(LANE_REQUESTS_MAX),
+      unlimited: new Admission(Infinity),
+    };
     // The random part spreads the clients over the nodes.
     this.#nodes = config.urls.map((url) => ({ url, failedAt: -AVOID_MILLIS - Math.random() }));
   }
@@ -78,41 +118,64 @@ export class Transport {
   }
 
   async send(request: Request, signal?: AbortSignal): Promise<Reply> {
-    if (request.body !== undefined) request.body = encode(request.body);
+    encodeBody(request);
+    const lane = this.#lanes[request.lane ?? "ordinary"];
     const timeout = Math.min(request.timeout ?? Infinity, this.#config.timeout);
-    const wait = request.wait ?? 0;
-    const deadline = now() + timeout + wait;
-    for (let backoff = 50; ; backoff = Math.min(2 * backoff, 1000)) {
-      let misconfigured = 0;
-      let detail = "";
-      let delay = backoff * (0.5 + Math.random());
-      for (const node of this.#order(request.route)) {
-        this.#check(signal);
-        // A frozen node accepts connections, so an attempt must leave time for the others.
-        const scope = new Scope(Math.min(timeout / 3, deadline - now()) + wait, signal, this.#open.signal);
-        const outcome = await this.#attempt(node, request, scope.signal).finally(() => scope.dispose());
-        if ("status" in outcome) return outcome;
-        this.#check(signal);
-        detail = `${node.url} ${outcome.detail}`;
-        if (outcome.misconfigured) misconfigured++;
-        if (outcome.retryAfter) delay += outcome.retryAfter;
-        else node.failedAt = now();
-        if (outcome.retryAfter || deadline - now() < timeout / 10) break;
+    const closed = request.afterClose ? undefined : this.#open.signal;
+    const call: Call = { request, timeout, deadline: now() + timeout + (request.wait ?? 0), signal, closed };
+    let detail = "the requests ahead of it got no response";
+    let admitted = false;
+    try {
+      for (let backoff = 50; ; backoff = Math.min(2 * backoff, 1000)) {
+        if (!admitted) call.deadline += await lane.enter(request.path, signal);
+        admitted = true;
+        throwIfEnded(call);
+        if (!hasTime(call)) throw giveUp(request, detail, false);
+        const outcome = await this.#tryNodes(call);
+        if (!("detail" in outcome)) {
+          lane.progressAt = now();
+          if (outcome instanceof HoldfastError) throw outcome;
+          return outcome;
+        }
+        detail = outcome.detail;
+        const delay = backoff * (0.5 + Math.random()) + (outcome.retryAfter ?? 0);
+        if (outcome.misconfigured || !hasTime(call, delay)) throw giveUp(request, detail, !!outcome.misconfigured);
+        // A request that may have taken effect keeps its place, to be repeated while the nodes remember its key.
+        if (!request.uncertain) {
+          admitted = false;
+          lane.leave();
+        }
+        await pause(delay, signal, closed);
       }
-      if (misconfigured === this.#nodes.length) throw giveUp(request, detail, true);
-      // An attempt with hardly any time would only make the outcome uncertain.
-      if (deadline - now() - delay < timeout / 10) throw giveUp(request, detail, false);
-      await pause(delay, signal, this.#open.signal);
+    } finally {
+      if (admitted) lane.leave();
     }
   }
 
   close(): void {
     this.#open.abort();
+    this.#connections.close();
   }
 
-  #check(signal?: AbortSignal): void {
-    signal?.throwIfAborted();
-    if (this.#open.signal.aborted) throw new ClosedError();
+  /** Makes at most one attempt at each node. */
+  async #tryNodes(call: Call): Promise<Outcome> {
+    const { request, timeout, deadline, signal, closed } = call;
+    request.sent ??= now();
+    let misconfigured = 0;
+    let detail = "";
+    for (const node of this.#order(request.route)) {
+      // A frozen node accepts connections, so an attempt must leave time for the others.
+      const scope = new ResponseScope(Math.min(timeout / 3, deadline - now()) + (request.wait ?? 0), signal, closed);
+      const outcome = await this.#attempt(node, request, scope.signal).finally(() => scope.dispose());
+      if (!("detail" in outcome)) return outcome;
+      throwIfEnded(call);
+      detail = `${node.url} ${outcome.detail}`;
+      if (outcome.retryAfter) return { ...outcome, detail };
+      if (outcome.misconfigured) misconfigured++;
+      node.failedAt = now();
+      if (!hasTime(call)) break;
+    }
+    return { detail, misconfigured: misconfigured === this.#nodes.length };
   }
 
   /** Prefers the route's leader, or else a node that may turn out to be it. */
@@ -125,27 +188,15 @@ export class Transport {
     return this.#nodes.toSorted((a, b) => rank(a) - rank(b) || a.failedAt - b.failedAt);
   }
 
-  async #attempt(node: Node, request: Request, signal: AbortSignal): Promise<Reply | Failure> {
+  async #attempt(node: Node, request: Request, signal: AbortSignal): Promise<Outcome> {
     const headers = headersOf(request);
-    const query = Object.entries(request.query ?? {}).map((pair) => pair.map(String).map(encodeURIComponent).join("="));
-    const url = `${node.url}/api/v1/${request.path}${query.length ? "?" : ""}${query.join("&")}`;
+    const url = `${node.url}/api/v1/${targetOf(request)}`;
     const body = request.body instanceof Content ? request.body.data : null;
     let sent = false;
-    const exchange = async (key: string): Promise<Reply> => {
-      if (key) headers.set("Authorization", `Bearer ${key}`);
+    const exchange = (key: string) => {
+      if (key) headers.Authorization = `Bearer ${key}`;
       sent = true;
-      const response = await this.#config.fetch(url, {
-        method: request.method,
-        headers,
-        body,
-        signal,
-        redirect: "manual",
-      });
-      const content = new Content(
-        Buffer.from(await response.arrayBuffer()),
-        response.headers.get("Content-Type") ?? "",
-      );
-      return { status: response.status, headers: response.headers, content };
+      return this.#connections.exchange(url, { method: request.method, headers, body, signal });
     };
     let reply: Reply;
     try {
@@ -154,13 +205,19 @@ export class Transport {
       const rotated = reply.status === 401 ? await abortable(this.#config.key(), signal) : key;
       if (rotated !== key) reply = await exchange(rotated);
     } catch (error) {
-      const cause = (error instanceof Error && error.cause ? error.cause : error) as NodeJS.ErrnoException | undefined;
+      const cause = ((error as Error | undefined)?.cause || error) as NodeJS.ErrnoException | undefined;
       const code = typeof cause?.code === "string" ? cause.code : String(cause?.message);
       const reason = cause?.message || code;
       const misconfigured = this.#nodes.every(({ name }) => name === undefined);
       if (!sent)
         return { detail: `was not contacted, because the source of the key failed (${reason})`, misconfigured };
-      if (UNTRUSTED.test(code)) return { detail: `cannot be trusted (${reason})`, misconfigured: true };
+      if (UNTRUSTED.test(code)) {
+        const variable = this.#config.fetch ? "NODE_EXTRA_CA_CERTS" : "HOLDFAST_CA";
+        return {
+          detail: `cannot be trusted (${reason}); ${variable} can name its authority's file`,
+          misconfigured: true,
+        };
+      }
       if (NOT_CONNECTED.test(code) || cause?.syscall === "connect")
         return { detail: `cannot be reached (${reason})`, misconfigured };
       request.uncertain = true;
@@ -170,39 +227,67 @@ export class Transport {
   }
 }
 
-function headersOf(request: Request): Headers {
-  const headers = new Headers({ ...request.headers, ...(request.uncertain && request.retryHeaders) });
-  headers.set("Holdfast-Routing", "forward");
+function throwIfEnded({ signal, closed }: Call): void {
+  signal?.throwIfAborted();
+  if (closed?.aborted) throw new ClosedError();
+}
+
+/** An attempt with hardly any time would only make the outcome uncertain. */
+function hasTime({ deadline, timeout }: Call, delay = 0): boolean {
+  return deadline - now() - delay >= timeout / 10;
+}
+
+function encodeBody(request: Request): void {
+  const { body } = request;
+  if (body === undefined) return;
+  const content = body instanceof Content ? body : new Content(Buffer.from(JSON.stringify(body)), "application/json");
+  if (content.data.length > BODY_BYTES_MAX) {
+    const detail = `a body of ${content.data.length} bytes is too large; store it elsewhere, and send a reference`;
+    throw fromProblem({ status: 413, code: "body-too-large", detail });
+  }
+  request.body = content;
+}
+
+/** Returns the path with the query. */
+export function targetOf({ path, query = {} }: Request): string {
+  const pairs = Object.entries(query).map((pair) => pair.map(String).map(encodeURIComponent).join("="));
+  return pairs.length ? `${path}?${pairs.join("&")}` : path;
+}
+
+function headersOf(request: Request): Record<string, string> {
+  const headers: Record<string, string> = { ...request.headers, ...(request.uncertain && request.retryHeaders) };
+  headers["Holdfast-Routing"] = "forward";
+  headers["User-Agent"] = "holdfast-client-typescript";
   request.key ??= randomUUID();
-  if (request.method !== "GET") headers.set("Idempotency-Key", request.key);
-  if (request.body instanceof Content) headers.set("Content-Type", request.body.contentType);
+  if (request.method !== "GET") headers["Idempotency-Key"] = request.key;
+  if (request.body instanceof Content) headers["Content-Type"] = request.body.contentType;
+  for (const [name, value] of Object.entries(headers)) validateHeaderValue(name, value);
   return headers;
 }
 
-/** Returns a result or a failure to retry, and throws a final rejection. */
-function classify(node: Node, request: Request, reply: Reply): Reply | Failure {
-  const { status, headers, content } = reply;
+function classify(node: Node, request: Request, reply: Reply): Outcome {
+  const { status, header, content } = reply;
   if (status >= 300 && status < 400) {
-    return { detail: `redirects to ${headers.get("Location")}, but redirects are not followed`, misconfigured: true };
+    return { detail: `redirects to ${header("Location")}, but redirects are not followed`, misconfigured: true };
   }
-  const name = headers.get("Holdfast-Node");
+  const name = header("Holdfast-Node");
   let problem: Problem = { detail: `status ${status} is not from a Holdfast node` };
   if (name) {
     node.name = name;
-    if (request.route) request.route.leader = headers.get("Holdfast-Queue-Leader");
+    if (request.route) request.route.leader = header("Holdfast-Queue-Leader");
     if (status < 300) return reply;
     if (content.contentType.startsWith("application/problem+json")) problem = content.json() as Problem;
   }
   if (problem.code && request.accept?.includes(problem.code)) return { ...reply, code: problem.code };
   const detail = `responded: ${problem.detail}`;
-  if (status === 429 && /^\d+$/.test(headers.get("Retry-After") ?? "") && !headers.has("Idempotency-Replayed")) {
-    return { detail, retryAfter: 1000 * Number(headers.get("Retry-After")) };
+  if (status === 429 && /^\d+$/.test(header("Retry-After") ?? "") && !header("Idempotency-Replayed")) {
+    return { detail, retryAfter: 1000 * Number(header("Retry-After")) };
   }
   if (TRANSIENT.includes(status) || (status >= 500 && !name)) {
     request.uncertain ||= status >= 500 && !(status === 503 && name);
     return { detail };
   }
-  if (name || [400, 413, 414, 429, 431].includes(status)) throw fromProblem({ ...problem, status });
+  if (name || [400, 413, 414, 429, 431].includes(status)) return fromProblem({ ...problem, status });
   request.uncertain ||= status < 300;
   return { detail, misconfigured: true };
 }

@@ -3,47 +3,7 @@ export type Duration = number | `${number}${"ms" | "s" | "m" | "h" | "d"}`;
 
 const UNITS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const DURATIONS =
-  /^(backoff(max)?|claim|deduplication|(lock)?delay|keepdead|lease|minhold|per|stale.+|(negative)?ttl|visibility|wait)$/i;
-
-/** The exact bytes of a message or cache entry, with their media type. */
-export class Content<T = unknown> {
-  constructor(
-    readonly data: Uint8Array,
-    readonly contentType: string,
-  ) {}
-
-  text(): string {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(this.data);
-  }
-
-  json(): T {
-    return JSON.parse(this.text());
-  }
-
-  /** Parsed JSON, a string or bytes, according to the media type. */
-  get value(): T {
-    if (/^[^;]*[/+]json\s*(;|$)/i.test(this.contentType)) return this.json();
-    return (/^text\//i.test(this.contentType) ? this.text() : this.data) as T;
-  }
-}
-
-export function encode(value: unknown): Content {
-  if (value instanceof Content) return value;
-  if (typeof value === "string") return new Content(Buffer.from(value), "text/plain;charset=utf-8");
-  if (value instanceof ArrayBuffer) return encode(new Uint8Array(value));
-  if (ArrayBuffer.isView(value)) {
-    // A copy, so that a retry sends the same bytes.
-    return new Content(
-      new Uint8Array(value.buffer, value.byteOffset, value.byteLength).slice(),
-      "application/octet-stream",
-    );
-  }
-  const json = JSON.stringify(value);
-  if (json === undefined || [Blob, Map, Promise, Set].some((type) => value instanceof type)) {
-    throw new TypeError(`a body must be bytes, a string or a JSON value, not ${String(value)}`);
-  }
-  return new Content(Buffer.from(json), "application/json");
-}
+  /^(backoff(max)?|claim|deduplication|(lock)?delay|keepdead|lease|minhold|olderthan|per|stale.+|(negative)?ttl|visibility|wait)$/i;
 
 export function millis(name: string, duration: Duration): number {
   const [, count, unit = ""] = /^([\d.]+)([a-z]+)$/.exec(String(duration)) ?? [];
@@ -54,29 +14,68 @@ export function millis(name: string, duration: Duration): number {
   return value;
 }
 
+/** Like `millis`, but accepts `Infinity`. */
+export function timeLimit(name: string, duration: Duration): number {
+  return duration === Infinity ? duration : millis(name, duration);
+}
+
 export function segment(name: string): string {
   if (typeof name !== "string" || /^\.{0,2}$/.test(name)) {
     throw new TypeError(`a name or key must be a string other than "", "." and "..", not ${JSON.stringify(name)}`);
   }
-  return encodeURIComponent(name);
+  return encodeURIComponent(wellFormed("a name or key", name));
 }
 
 /** Returns options as the API formats them. The server rejects unknown ones. */
 export function members(options: object): Record<string, unknown> {
   const result: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(options)) {
+  for (const [name, value] of Object.entries(requireOptions(options))) {
     if (value === undefined || value === null) continue;
     if (DURATIONS.test(name)) result[name] = `${Math.ceil(millis(name, value))}ms`;
+    else if (Number.isNaN(value)) throw new TypeError(`${name} must not be NaN`);
     else result[name] = /^(group)?rate$/i.test(name) ? members(value) : value;
   }
   return result;
 }
 
-/** Takes what remains of an options object after destructuring. */
-export function rejectUnknown(rest: object): void {
-  for (const name of Object.keys(rest)) throw new TypeError(`unknown option ${name}`);
+/** Returns the built-in type, such as `Set`. Unlike `instanceof`, it also works across Jest's realms. */
+export function kindOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice("[object ".length, -1);
 }
 
-export function requireFunction(name: string, value: unknown): void {
-  if (typeof value !== "function") throw new TypeError(`${name} must be a function, not ${typeof value}`);
+/** Rejects a value in the place of options, which destructuring would ignore. */
+export function requireOptions<T extends object>(options: T, expected = "an object with options"): T {
+  const kind = kindOf(options);
+  if (kind !== "Object" && kind !== "Module") throw new TypeError(`expected ${expected}, not ${kind}`);
+  return options;
+}
+
+/** Returns the options if they have only the given names. */
+export function known<T extends object>(options: T, ...names: (keyof T)[]): T {
+  for (const name of Object.keys(requireOptions(options, `an object with options (${names.join(", ")})`))) {
+    if (!names.includes(name as keyof T)) throw new TypeError(`unknown option ${name}`);
+  }
+  return options;
+}
+
+export function positiveInteger(name: string, value: number): number {
+  if (!Number.isInteger(value) || value < 1)
+    throw new RangeError(`${name} must be a positive integer, but is ${value}`);
+  return value;
+}
+
+/** Rejects text that UTF-8 cannot represent. */
+export function wellFormed(name: string, text: string): string {
+  if (/\p{Surrogate}/u.test(text)) throw new TypeError(`${name} must not contain half of a surrogate pair`);
+  return text;
+}
+
+/** Returns the text of a string, a number, a boolean, or an object that defines its own, such as a database id. */
+export function textOf(name: string, value: unknown): string {
+  const kind = kindOf(value);
+  const opaque = typeof value === "object" && (!value?.toString || String(value) === `[object ${kind}]`);
+  if (opaque || Number.isNaN(value) || /^(Undefined|Array|Symbol|\w*Function)$/.test(kind)) {
+    throw new TypeError(`${name} must be a string, not ${Number.isNaN(value) ? value : kind}`);
+  }
+  return wellFormed(name, String(value));
 }

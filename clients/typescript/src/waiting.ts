@@ -1,4 +1,6 @@
-import { setMaxListeners } from "node:events";
+// The fake timers of test frameworks replace the global clock and timers.
+import { performance } from "node:perf_hooks";
+import { clearTimeout, setImmediate, setTimeout } from "node:timers";
 
 /** A longer timer would fire at once. */
 const TIMER_MAX = 2 ** 31 - 1;
@@ -14,32 +16,57 @@ export const now = (): number => performance.now();
 
 export const ignore = (): void => {};
 
+const abortListeners = new WeakMap<EventTarget, Set<() => void>>();
+
+function notifyListeners(this: EventTarget): void {
+  for (const listener of abortListeners.get(this) ?? []) listener();
+}
+
+/**
+ * Calls the listener when the signal aborts, or now if it has, and returns a function that removes it. All listeners
+ * share one registration, because the cost of `addEventListener` grows with their number.
+ */
+export function onAbort(signal: AbortSignal | undefined, listener: () => void): () => void {
+  if (signal?.aborted) listener();
+  if (!signal || signal.aborted) return ignore;
+  const listeners = abortListeners.get(signal) ?? new Set();
+  if (!listeners.size) signal.addEventListener("abort", notifyListeners);
+  abortListeners.set(signal, listeners.add(listener));
+  return () => {
+    if (listeners.delete(listener) && !listeners.size) signal.removeEventListener("abort", notifyListeners);
+  };
+}
+
 /** Aborts after a time or with any of its parents. Unlike `AbortSignal.any`, it leaves nothing behind in them. */
 export class Scope extends AbortController {
-  readonly #parents: (AbortSignal | undefined)[];
-  readonly #onAbort = () => this.abort(this.#parents.find((parent) => parent?.aborted)?.reason);
+  readonly #removers: (() => void)[];
   #timer: NodeJS.Timeout | undefined;
 
   constructor(timeout = Infinity, ...parents: (AbortSignal | undefined)[]) {
     super();
-    setMaxListeners(Number.MAX_SAFE_INTEGER, this.signal);
-    this.#parents = parents;
-    for (const parent of parents) {
-      if (parent?.aborted) this.#onAbort();
-      parent?.addEventListener("abort", this.#onAbort);
-    }
+    this.#removers = parents.map((parent) => onAbort(parent, () => this.abort(parent?.reason)));
     if (timeout < Infinity) this.#expireAt(now() + timeout);
   }
 
   #expireAt(end: number): void {
-    const expire = () =>
-      now() < end ? this.#expireAt(end) : this.abort(new DOMException("timed out", "TimeoutError"));
+    const expire = () => (now() < end ? this.#expireAt(end) : this.expire());
     this.#timer = setTimeout(expire, Math.max(1, Math.min(end - now(), TIMER_MAX)));
+  }
+
+  protected expire(): void {
+    this.abort(new DOMException("timed out", "TimeoutError"));
   }
 
   dispose(): void {
     clearTimeout(this.#timer);
-    for (const parent of this.#parents) parent?.removeEventListener("abort", this.#onAbort);
+    for (const remove of this.#removers) remove();
+  }
+}
+
+/** Expires only after pending input has been read: a response may have arrived while the event loop was blocked. */
+export class ResponseScope extends Scope {
+  protected override expire(): void {
+    setImmediate(() => super.expire());
   }
 }
 
@@ -59,10 +86,7 @@ export async function atMost(time: number, work: Promise<unknown>): Promise<void
 /** Rejects when the signal aborts. The work continues. */
 export function abortable<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   return new Promise((resolve, reject) => {
-    const onAbort = () => reject(signal?.reason);
-    if (signal?.aborted) onAbort();
-    signal?.addEventListener("abort", onAbort);
-    work.then(resolve, reject).finally(() => signal?.removeEventListener("abort", onAbort));
+    work.then(resolve, reject).finally(onAbort(signal, () => reject(signal?.reason)));
   });
 }
 

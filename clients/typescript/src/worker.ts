@@ -1,8 +1,9 @@
+import { type Callbacks, requireFunction } from "./callbacks.js";
 import { Activity, type Context, FAREWELL_MILLIS } from "./context.js";
 import { Delivery, type Handler, type MessageRow } from "./delivery.js";
 import { hasCode } from "./errors.js";
 import type { Route } from "./transport.js";
-import { rejectUnknown, requireFunction } from "./values.js";
+import { type Duration, known, positiveInteger, timeLimit } from "./values.js";
 import { now, pause, until } from "./waiting.js";
 
 export const BATCH_MAX = 100;
@@ -14,13 +15,15 @@ const LINGER_MILLIS = 2;
 export interface WorkerOptions {
   /** How many messages are handled at once. The default is 1. */
   concurrency?: number;
+  /** After this time, a handler is cancelled and its message fails. The default is no limit. */
+  handlerTimeout?: Duration;
 }
 
 /** The queue that a worker consumes. */
 export interface Source {
   readonly path: string;
   /** Called before each receive. */
-  prepare?(): Promise<void>;
+  prepare?(callbacks: Callbacks): Promise<void>;
   /** Called when the queue does not exist. */
   onMissing?(): void;
   /** Called when the worker has stopped. */
@@ -46,8 +49,9 @@ export class Worker extends Activity {
     context: Context,
     private readonly source: Source,
     private readonly handler: Handler,
+    private readonly handlerTimeout: number,
   ) {
-    super(context);
+    super(context, "Worker");
   }
 
   /** @internal */
@@ -57,13 +61,12 @@ export class Worker extends Activity {
     handler: Handler<T>,
     options: WorkerOptions,
   ): Promise<Worker> {
-    const { concurrency = 1, ...rest } = options;
-    rejectUnknown(rest);
+    const { concurrency = 1, handlerTimeout = Infinity } = known(options, "concurrency", "handlerTimeout");
     requireFunction("the handler", handler);
-    if (!Number.isInteger(concurrency) || concurrency < 1) {
-      throw new RangeError(`concurrency must be a positive integer, but is ${concurrency}`);
-    }
-    const worker = new Worker(context, source, handler as Handler);
+    positiveInteger("concurrency", concurrency);
+    const timeout = timeLimit("handlerTimeout", handlerTimeout);
+    if (!timeout) throw new RangeError("handlerTimeout must be positive");
+    const worker = new Worker(context, source, handler as Handler, timeout);
     worker.#free = concurrency;
     await worker.#exchange(true);
     return worker;
@@ -85,9 +88,10 @@ export class Worker extends Activity {
       // A receive within a settlement prefers one shard, and could starve the others.
       if (done.length && (!count || now() >= this.#plainReceiveDue)) await this.#send(done, 0, 0);
       if (!count) return;
-      await this.source.prepare?.();
+      await this.source.prepare?.(this.callbacks);
+      const requested = now();
       for (const row of await this.#send(done, count, first ? 0 : POLL_MILLIS)) {
-        void this.#process(new Delivery(this.context, this.source.path, row));
+        void this.#process(new Delivery(this.context, this.source.path, row, requested));
         count--;
       }
     } catch (error) {
@@ -118,6 +122,7 @@ export class Worker extends Activity {
       retryHeaders: { Prefer: "base64, requeue, retry" },
       route: this.#route,
       wait,
+      lane: "unlimited",
     });
     for (const [index, delivery] of done.splice(0).entries()) {
       if (["done", "already"].includes(outcomes?.[index]?.outcome ?? "")) continue;
@@ -129,8 +134,9 @@ export class Worker extends Activity {
 
   async #process(delivery: Delivery): Promise<void> {
     this.#running.add(delivery);
-    if (this.stopping.aborted) await delivery.settle("release");
-    else if (await delivery.process(this.handler)) this.#done.push(delivery);
+    const { handler, callbacks } = this;
+    const isolated: Handler = (message) => callbacks.run(() => handler(message));
+    if (await delivery.process(isolated, this.handlerTimeout, this.stopping)) this.#done.push(delivery);
     this.#running.delete(delivery);
     this.#free++;
     if (this.#running.size) this.#linger ??= setTimeout(() => this.#dispatch(), LINGER_MILLIS);
@@ -140,7 +146,7 @@ export class Worker extends Activity {
   protected async stop(timeout: number): Promise<void> {
     const isIdle = () => !this.#running.size && !this.#requests && !this.#done.length;
     await until(isIdle, timeout);
-    for (const delivery of this.#running) delivery.cancel(this.stopping.reason);
+    for (const delivery of this.#running) delivery.cancel("has outlasted the timeout of close", this.stopping.reason);
     await until(isIdle, FAREWELL_MILLIS);
     await this.source.dispose?.();
   }

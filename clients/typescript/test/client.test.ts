@@ -98,3 +98,13 @@ test("batches are split by size, and none follows a failure", async () => {
     ["0-1", "queue-full", "not-sent"],
   );
 });
+
+test("a purge continues where the node stopped", async () => {
+  const bodies: unknown[] = [];
+  await using client = answering(({ body }) => {
+    bodies.push(JSON.parse(String(body)));
+    return { purged: 2, more: bodies.length === 1, upTo: ["0-9"] };
+  });
+  assert.equal(await client.queue("a").purge({ states: ["dead"] }), 4);
+  assert.deepEqual(bodies, [{ states: ["dead"] }, { states: ["dead"], upTo: ["0-9"] }]);
+});

@@ -21,7 +21,7 @@ async function brokenBy(edits: Edit[]): Promise<string[]> {
     for (const [file, from, to] of edits) {
       const text = readFileSync(join(copy, file), "utf8");
       assert(text.includes(from), `${file} lacks ${from}`);
-      writeFileSync(join(copy, file), text.replace(from, to));
+      writeFileSync(join(copy, file), file.endsWith(".js") ? text.replaceAll(from, to) : text.replace(from, to));
     }
     return await brokenStatements(copy);
   } finally {
@@ -36,7 +36,7 @@ test("the released API is intact", async () => {
 test("incompatible changes are detected", async () => {
   const edits: Record<string, Edit> = {
     "package holdfast-client": ["package.json", "holdfast-client", "other"],
-    "export value BusyError": ["dist/index.js", "BusyError,", ""],
+    "export value BusyError": ["dist/index.js", "BusyError", "Renamed"],
     "export type Member": ["dist/index.d.ts", "Member,", ""],
     "Cache.purge(...1) accepts string[]": ["dist/cache.d.ts", "purge(", "clear("],
     "Cache.get(2).signal accepts AbortSignal": ["dist/cache.d.ts", "?: Abortable", "?: { abort?: AbortSignal }"],

@@ -1,0 +1,7 @@
+// Declares the module format of each build. Node loads the CommonJS one for both import and require, and bundlers
+// load the other for both, so a program never has two copies of a class.
+
+import { writeFileSync } from "node:fs";
+
+writeFileSync("dist/package.json", JSON.stringify({ type: "commonjs", sideEffects: false }));
+writeFileSync("dist/esm/package.json", JSON.stringify({ type: "module", sideEffects: false }));

@@ -1,0 +1,132 @@
+import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
+import { once } from "node:events";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { StubNode, until } from "./stub-node.js";
+
+const LIMIT = { timeout: 120_000 };
+
+test("a generator is refused, and its message is not acknowledged", async () => {
+  await using node = await StubNode.start();
+  async function* generator() {}
+  await assert.rejects(node.client.queue("q").consume(generator), /is a generator/);
+  await assert.rejects(node.client.withLock("a", {}, generator), /is a generator/);
+  await assert.rejects(node.client.election("e").participate(generator), /is a generator/);
+  node.enqueue(1);
+  await node.client.queue("q").consume(() => generator());
+  await until(() => node.seen(/fail/).length);
+  assert.deepEqual(node.acks, []);
+});
+
+test("timers run between the blocking handlers of one receive", async () => {
+  await using node = await StubNode.start();
+  const events: string[] = [];
+  const block = () => {
+    events.push("handler");
+    setTimeout(() => events.push("timer"), 1);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+  };
+  node.enqueue(3);
+  await node.client.queue("q").consume(block, { concurrency: 3 });
+  await until(() => events.length === 6);
+  assert.deepEqual(events, ["handler", "timer", "handler", "timer", "handler", "timer"]);
+});
+
+test("a handler has the context of its worker, and not that of the previous message", async () => {
+  await using node = await StubNode.start();
+  const storage = new AsyncLocalStorage<string>();
+  const seen: unknown[] = [];
+  node.enqueue(3);
+  await storage.run("worker", () =>
+    node.client.queue("q").consume(async ({ id }) => {
+      seen.push(storage.getStore());
+      storage.enterWith(id);
+      await sleep(1);
+      storage.enterWith(id);
+    }),
+  );
+  await until(() => seen.length === 3);
+  assert.deepEqual(seen, ["worker", "worker", "worker"]);
+});
+
+test("an onWarning that throws or rejects does not stop the worker", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  for (const onWarning of [() => assert.fail("logger"), async () => assert.fail("logger")]) {
+    await using node = await StubNode.start({ onWarning });
+    node.enqueue(2);
+    await node.client.queue("q").consume(() => assert.fail("handler"));
+    await until(() => node.seen(/fail/).length === 2);
+  }
+  assert.equal(warn.mock.calls.filter((call) => call.arguments[1] === "onWarning has failed").length, 4);
+});
+
+for (const target of ["worker", "client"]) {
+  test(`closing the ${target} from handlers waits only for the others`, LIMIT, async () => {
+    await using node = await StubNode.start();
+    const ended: string[] = [];
+    let started = 0;
+    const worker = await node.client.queue("q").consume(
+      async ({ id }) => {
+        started++;
+        await until(() => started === 3);
+        await (id === "2" ? sleep(1200) : (target === "worker" ? worker : node.client).close(Infinity));
+        ended.push(id);
+      },
+      { concurrency: 3 },
+    );
+    node.enqueue(3);
+    await until(() => node.acks.length === 3);
+    assert.equal(ended[0], "2");
+  });
+}
+
+test("a close that a handler starts without awaiting it resolves after the acknowledgement", async () => {
+  await using node = await StubNode.start();
+  let acks: number | undefined;
+  node.enqueue(1);
+  await node.client.queue("q").consume(() => {
+    void node.client.close(Infinity).then(() => {
+      acks = node.acks.length;
+    });
+  });
+  await until(() => acks !== undefined);
+  assert.equal(acks, 1);
+});
+
+test("closing under a lock in a term releases both afterwards", LIMIT, async () => {
+  await using node = await StubNode.start();
+  const { client } = node;
+  await client.election("e").participate(() => client.withLock("a", {}, () => client.close(Infinity)));
+  await until(() => node.seen(/DELETE sessions/).length);
+  assert.equal(node.seen(/release|resign/).length, 2);
+  assert.deepEqual(node.warnings, []);
+});
+
+test("a handler that exceeds its timeout fails even if it returns", async () => {
+  await using node = await StubNode.start();
+  node.enqueue(1);
+  await node.client.queue("q").consume(({ signal }) => once(signal, "abort"), { handlerTimeout: 10 });
+  await until(() => node.seen(/fail/).length);
+  assert.match(node.warnings.join(), /handlerTimeout/);
+  assert.deepEqual(node.acks, []);
+});
+
+test("a handler that outlasts its client is reported, extended and then released", async () => {
+  await using node = await StubNode.start();
+  let finish: ((value?: unknown) => void) | undefined;
+  node.enqueue(1, { visibilityMillis: 15_000 });
+  await node.client.queue("q").consume(
+    () =>
+      new Promise((resolve) => {
+        finish = resolve;
+      }),
+  );
+  await until(() => finish);
+  await node.client.close(0);
+  assert.match(node.warnings.join(), /timeout of close/);
+  const before = node.seen(/PATCH/).length;
+  await until(() => node.seen(/PATCH/).length > before);
+  finish?.();
+  await until(() => node.seen(/release/).length);
+});

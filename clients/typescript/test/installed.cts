@@ -1,0 +1,67 @@
+// Tests the installed package from CommonJS, on the cluster at HOLDFAST_URL. See clients/conformance/check-package.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { deserialize, serialize } from "node:v8";
+import { Content, Holdfast, type Message, type Serializer, UnprocessableError } from "holdfast-client";
+
+const OPTIONS = { requestTimeout: "1m", onWarning: () => {} } as const;
+
+test("messages are counted, cancelled, redriven and purged, and the queue is deleted", async () => {
+  await using client = new Holdfast(OPTIONS);
+  const queue = client.queue(randomUUID());
+  await queue.create({ visibility: "10m" });
+  const id = await queue.send(1);
+  assert.deepEqual([await queue.cancel(id), await queue.cancel(id)], [true, false]);
+  await queue.sendAll([{ body: "a" }, { body: "b" }, { body: "later", delay: "1h" }]);
+  const worker = await queue.consume((message) => Promise.reject(new UnprocessableError(message.text())));
+  while ((await queue.stats()).dead < 2) await sleep(100);
+  await worker.close(Infinity);
+  assert.equal(await queue.redrive({ reason: "UnprocessableError: a" }), 1);
+  const { bytes, oldestReady, ...counts } = await queue.stats();
+  assert(bytes > 0 && oldestReady >= 0);
+  assert.deepEqual(counts, { ready: 1, inFlight: 0, delayed: 1, dead: 1, runnable: 1, unavailableShards: [] });
+  assert.equal(await queue.purge({ olderThan: 3_600_000 }), 0);
+  assert.deepEqual([await queue.purge({ states: ["dead"] }), await queue.purge(), await queue.redrive()], [1, 2, 0]);
+  assert.deepEqual([await queue.delete(), await queue.delete()], [true, false]);
+});
+
+test("a serializer preserves values in caches and in a publication with long attributes", async () => {
+  const serializer: Serializer = {
+    encode: (value) => new Content(serialize(value), "application/x-v8"),
+    decode: ({ data }) => deserialize(data),
+  };
+  await using client = new Holdfast({ ...OPTIONS, serializer });
+  const value = { at: new Date(0), ids: new Set([1n]) };
+  const name = randomUUID();
+  const cache = client.cache(name);
+  await cache.create();
+  assert.deepEqual(await cache.getOrLoad("k", () => value), value);
+  assert.deepEqual((await cache.get("k"))?.value, value);
+  assert.deepEqual((await cache.watch().next()).value?.get("k")?.value, value);
+  await cache.increment("n");
+  assert.equal((await cache.get("n"))?.value, "1");
+
+  const attributes = { a: "ü".repeat(500), b: "ü".repeat(500), c: "ü".repeat(500) };
+  assert.equal(await client.topic(name).publish(value, { attributes, optional: true }), 0);
+  await client.queue(name).create({ topic: name });
+  assert.equal(await client.topic(name).publish(value, { attributes, subject: "s" }), 1);
+  const message = await new Promise<Message>((resolve) => client.queue(name).consume(resolve));
+  assert.deepEqual([message.value, message.attributes.c, message.attributes.subject], [value, attributes.c, "s"]);
+});
+
+test("a failed load returns a retained value, but not a deleted one", async () => {
+  await using client = new Holdfast(OPTIONS);
+  const cache = client.cache(randomUUID());
+  const failing = () => Promise.reject(new Error("database"));
+  await cache.create({ ttl: "1s", staleIfError: "1h" });
+  await cache.set("k", "old");
+  while (await cache.get("k")) await sleep(200);
+  assert.equal(await cache.getOrLoad("k", failing), "old");
+  await assert.rejects(
+    cache.getOrLoad("k", () => cache.delete("k").then(failing)),
+    /database/,
+  );
+});
