@@ -1,3 +1,4 @@
+/// <reference lib="es2022.error" preserve="true" />
 /// <reference lib="esnext.disposable" preserve="true" />
 
 export type { WaitOptions } from "./acquisition.js";
