@@ -21,7 +21,8 @@ const LANE_REQUESTS_MAX = 32;
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
 const AVOID_MILLIS = 60_000;
 const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|bad port)$/;
-const UNTRUSTED = /CERT|UNABLE_TO_|INVALID_CA|EPROTO|WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/;
+const UNTRUSTED = /CERT|UNABLE_TO_|INVALID_CA/;
+const NO_TLS = /EPROTO|WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/;
 
 /** Remembers the node that serves a queue without a further hop. */
 export interface Route {
@@ -211,6 +212,7 @@ export class Transport {
       const misconfigured = this.#nodes.every(({ name }) => name === undefined);
       if (!sent)
         return { detail: `was not contacted, because the source of the key failed (${reason})`, misconfigured };
+      if (NO_TLS.test(code)) return { detail: `failed the TLS handshake (${reason.trim()})`, misconfigured: true };
       if (UNTRUSTED.test(code)) {
         const variable = this.#config.fetch ? "NODE_EXTRA_CA_CERTS" : "HOLDFAST_CA";
         return {

@@ -1,26 +1,37 @@
 // Shares the event loop between handlers and the requests that keep sessions and deliveries alive. The state is
 // global, because the handlers of one client also block the others.
 
-import { setImmediate } from "node:timers/promises";
+import { setImmediate } from "node:timers";
 import { now, until } from "./waiting.js";
 
-const BLOCKED_MILLIS = 100;
+/** Quick handlers start in the same turn of the event loop, so that one request acknowledges them all. */
+const TURN_MILLIS = 100;
 const RENEWALS_WAIT_MILLIS = 2000;
 
-let lastTurn = Promise.resolve();
+const waiters: (() => void)[] = [];
+let turnStart: number | undefined;
 let renewals = 0;
 
-/** Resolves when the caller may start a handler. One starts per turn of the event loop. */
+/** Resolves when the caller may start a handler. None starts in a turn that earlier ones have used up. */
 export function nextTurn(): Promise<void> {
-  const turn = lastTurn.then(() => setImmediate());
-  lastTurn = turn.then(async () => {
-    const start = now();
-    await setImmediate();
-    const blocked = now() - start;
-    // A request needs several turns, and would time out if each of them were this long.
-    if (blocked > BLOCKED_MILLIS) await until(() => !renewals, Math.min(blocked, RENEWALS_WAIT_MILLIS));
-  });
-  return turn;
+  setImmediate(startHandler);
+  return new Promise((resolve) => waiters.push(resolve));
+}
+
+function startHandler(): void {
+  if (turnStart === undefined) {
+    turnStart = now();
+    setImmediate(endTurn, turnStart);
+  }
+  if (now() - turnStart <= TURN_MILLIS) waiters.shift()?.();
+}
+
+async function endTurn(start: number): Promise<void> {
+  const duration = now() - start;
+  // A request needs several turns, and would time out if each of them were this long.
+  if (duration > TURN_MILLIS) await until(() => !renewals, Math.min(duration, RENEWALS_WAIT_MILLIS));
+  turnStart = undefined;
+  for (const _ of waiters) setImmediate(startHandler);
 }
 
 /** Gives a request precedence over handlers that block the event loop. */

@@ -1,3 +1,4 @@
+import { clearTimeout, setTimeout } from "node:timers";
 import { type Callbacks, requireFunction } from "./callbacks.js";
 import { Activity, type Context, FAREWELL_MILLIS } from "./context.js";
 import { Delivery, type Handler, type MessageRow } from "./delivery.js";

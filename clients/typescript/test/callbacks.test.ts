@@ -25,7 +25,7 @@ test("timers run between the blocking handlers of one receive", async () => {
   const block = () => {
     events.push("handler");
     setTimeout(() => events.push("timer"), 1);
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150);
   };
   node.enqueue(3);
   await node.client.queue("q").consume(block, { concurrency: 3 });
@@ -129,4 +129,17 @@ test("a handler that outlasts its client is reported, extended and then released
   await until(() => node.seen(/PATCH/).length > before);
   finish?.();
   await until(() => node.seen(/release/).length);
+});
+
+test("an extension that becomes due during a blocking handler is sent before the next one starts", async () => {
+  await using node = await StubNode.start();
+  const extensions: number[] = [];
+  const block = () => {
+    const isFirst = extensions.push(node.seen(/PATCH/).length) === 1;
+    if (isFirst) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5100);
+  };
+  node.enqueue(2, { visibilityMillis: 15_000 });
+  await node.client.queue("q").consume(block, { concurrency: 2 });
+  await until(() => extensions.length === 2);
+  assert.notEqual(extensions[1], 0);
 });
