@@ -1,6 +1,7 @@
 package io.holdfast;
 
 import io.holdfast.cluster.NameCache;
+import io.holdfast.startup.DisposableNode;
 import io.holdfast.startup.JarCommands;
 import io.holdfast.startup.StartFailure;
 import io.holdfast.startup.UnsafeAccess;
@@ -34,7 +35,9 @@ public class HoldfastApplication {
         JarCommands.run(List.of(args), System.out, System.err).ifPresent(System::exit);
         NameCache.configure();
         try {
-            SpringApplication.run(HoldfastApplication.class, args);
+            var application = new SpringApplication(HoldfastApplication.class);
+            DisposableNode.configure(application);
+            application.run(args);
         } catch (RuntimeException e) {
             endWithCode(e);
             throw e;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/** Handles the arguments of the jar that start no node: help, version, offline backup, and usage errors. */
+/** Handles the commands of the jar, which start no node in this JVM, and usage errors. */
 public final class JarCommands {
 
     static final int USAGE_ERROR = 2;
@@ -18,10 +18,13 @@ public final class JarCommands {
 
     private static final String HELP = """
             Usage: java -jar holdfast.jar [--PROPERTY=VALUE ...]
+                   java -jar holdfast.jar disposable [--PROPERTY=VALUE ...]
                    java -jar holdfast.jar backup save --from-disk DIR... FILE
                    java -jar holdfast.jar --help | --version [--verbose]
 
             Starts a Holdfast node. By default it is a cluster of its own, on loopback, without authentication.
+            "disposable" starts a node for tests, on free ports and in a temporary directory. It prints the node's URL
+            when it is ready, and ends with its parent process.
             "backup save" instead writes a backup from the data directories of stopped nodes.
 
             Common properties, with their defaults:
@@ -57,7 +60,8 @@ public final class JarCommands {
         if (command.equals(DiskBackupCommand.NAME)) {
             return OptionalInt.of(DiskBackupCommand.run(arguments, out, err));
         }
-        for (int i = 0; i < arguments.size(); i++) {
+        boolean isDisposable = command.equals(DisposableCommand.NAME);
+        for (int i = isDisposable ? 1 : 0; i < arguments.size(); i++) {
             var argument = arguments.get(i);
             if (!argument.isEmpty() && !SETTING.matcher(argument).matches()) {
                 // The argument is not printed: it may be a secret after "--property ".
@@ -65,7 +69,9 @@ public final class JarCommands {
                 return OptionalInt.of(USAGE_ERROR);
             }
         }
-        return OptionalInt.empty();
+        return isDisposable
+                ? OptionalInt.of(DisposableCommand.run(arguments.subList(1, arguments.size()), out, err))
+                : OptionalInt.empty();
     }
 
     private static boolean isOnTerminal() {

@@ -1,0 +1,85 @@
+package io.holdfast.startup;
+
+import io.holdfast.cluster.NodeRuntime;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.util.FileSystemUtils;
+
+/** Connects a node to the {@link DisposableCommand} that started it: reports the URL, and ends with the command. */
+public final class DisposableNode implements ApplicationListener<ApplicationReadyEvent> {
+
+    /** The system property that marks the JVM of a disposable node, and names its temporary directory. */
+    static final String DIRECTORY = "io.holdfast.disposable.directory";
+
+    private static final Duration READINESS_CHECK_INTERVAL = Duration.ofMillis(20);
+    private static final int DELETE_ATTEMPTS = 10;
+
+    private final PrintStream command;
+
+    private DisposableNode(PrintStream command) {
+        this.command = command;
+    }
+
+    /** Has no effect on an ordinary node. */
+    public static void configure(SpringApplication application) {
+        var directory = System.getProperty(DIRECTORY);
+        if (directory != null) {
+            application.addListeners(new DisposableNode(System.out));
+            System.setOut(System.err);
+            // A graceful shutdown would write to the deleted directory.
+            application.setRegisterShutdownHook(false);
+            Thread.ofPlatform().daemon().start(() -> endWithCommand(Path.of(directory)));
+        }
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationReadyEvent event) {
+        // Spring accepts traffic only after this method has returned.
+        Thread.ofPlatform().daemon().start(() -> reportWhenReady(event.getApplicationContext()));
+    }
+
+    private void reportWhenReady(ApplicationContext context) {
+        var health = context.getBean(HealthEndpoint.class);
+        while (!isReady(health)) {
+            LockSupport.parkNanos(READINESS_CHECK_INTERVAL.toNanos());
+        }
+        var environment = context.getEnvironment();
+        var ssl = Binder.get(environment).bind("server.ssl", Ssl.class);
+        var scheme = ssl.isBound() && ssl.get().isEnabled() ? "https" : "http";
+        command.println(scheme + "://127.0.0.1:" + environment.getProperty("local.server.port"));
+    }
+
+    private static boolean isReady(HealthEndpoint health) {
+        var readiness = health.healthForPath("readiness");
+        return readiness != null && readiness.getStatus().equals(Status.UP);
+    }
+
+    /** Standard input ends only if the command was killed, and so could not clean up. */
+    private static void endWithCommand(Path directory) {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException _) {
+            // A broken pipe has the same meaning.
+        }
+        for (int attempt = 0; attempt < DELETE_ATTEMPTS; attempt++) {
+            try {
+                FileSystemUtils.deleteRecursively(directory);
+            } catch (IOException _) {
+                // The node has created or removed a file meanwhile.
+            }
+        }
+        NodeRuntime.PROCESS.exit().accept(0);
+    }
+}
