@@ -31,6 +31,10 @@ class JarCommandsTest {
         "backup save --from-disk data --help, 0, Usage:",
         "--version, 0, holdfast",
         "status, 2, argument 1 must",
+        "disposable 8080, 2, argument 2 must",
+        "disposable --holdfast.node.dataDir=data, 2, remove --holdfast.node.dataDir",
+        "disposable --holdfast.cluster.join[0]=127.0.0.1:1, 2, remove --holdfast.cluster.join",
+        "disposable --spring.config.import=node.yaml, 2, remove --spring.config.import",
         "--hlep, 2, see --help",
         "--server.port 9000, 2, argument 2 must"
     })
