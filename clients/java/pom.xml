@@ -20,6 +20,8 @@
     <modules>
         <module>holdfast-client</module>
         <module>holdfast-spring-boot-starter</module>
+        <module>holdfast-test-server</module>
+        <module>holdfast-spring-boot-test</module>
         <module>holdfast-testcontainers</module>
         <module>spring-boot3-tests</module>
         <module>database-tests</module>
@@ -112,6 +114,7 @@
                         </properties>
                         <systemPropertyVariables>
                             <holdfast.jar>${holdfast.jar}</holdfast.jar>
+                            <holdfast.test.jar>${maven.multiModuleProjectDirectory}/target/holdfast.jar</holdfast.test.jar>
                             <holdfast.root>${maven.multiModuleProjectDirectory}</holdfast.root>
                         </systemPropertyVariables>
                     </configuration>
@@ -262,7 +265,7 @@
             </build>
         </profile>
 
-        <!-- Attaches source and Javadoc jars to the libraries, which are the modules with an API baseline. -->
+        <!-- Attaches source and Javadoc jars to the libraries, which are the modules with a directory src/api. -->
         <profile>
             <id>sources-and-javadoc</id>
             <activation>
@@ -318,7 +321,7 @@
             <id>api-compatibility</id>
             <activation>
                 <file>
-                    <exists>${basedir}/src/api</exists>
+                    <exists>${basedir}/src/api/baseline.jar</exists>
                 </file>
             </activation>
             <build>

@@ -58,9 +58,8 @@
 
         <dependency>
             <groupId>io.holdfast</groupId>
-            <artifactId>holdfast-client</artifactId>
+            <artifactId>holdfast-spring-boot-test</artifactId>
             <version>${project.version}</version>
-            <type>test-jar</type>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -66,6 +66,8 @@ class ReleaseScriptTest {
                 .contains(
                         "holdfast-1.2.0-RC1.jar: OK",
                         "holdfast-clients-1.2.0-RC1.pom: OK",
+                        "holdfast-test-server-1.2.0-RC1.jar: OK",
+                        "holdfast-spring-boot-test-1.2.0-RC1.jar: OK",
                         "holdfast-client-1.2.0-RC1-javadoc.jar: OK");
     }
 
@@ -87,7 +89,7 @@ class ReleaseScriptTest {
             echo false >>~/bin/docker                 | Docker engine does not respond
             sed -i s/25/21/ ~/bin/jlink               | JDK 25 is required
             echo >pom.xml; git commit -qam other      | cannot set the version in pom.xml
-            echo false >>mvnw; git commit -qam broken | building the Java clients
+            echo false >>mvnw; git commit -qam broken | building the server
             ln -s $(type -P bash dirname uname) ~/bin; PATH=~/bin | install these programs first: git tar
             """)
     void failedReleaseLeavesNoFiles(String preparation, String message) throws Exception {

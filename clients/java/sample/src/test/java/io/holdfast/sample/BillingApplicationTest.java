@@ -1,16 +1,12 @@
 package io.holdfast.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.holdfast.client.ServerCluster;
 import io.holdfast.sample.Customers.Customer;
-import io.holdfast.spring.HoldfastConnectionDetails;
 import io.holdfast.spring.QueueListenerRegistry;
-import java.io.IOException;
-import java.time.Duration;
+import io.holdfast.test.AutoConfigureHoldfast;
+import io.holdfast.test.HoldfastTester;
 import java.util.HashMap;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,29 +16,11 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
-import org.springframework.test.annotation.DirtiesContext;
 
 /** Runs two instances of the service against one node. */
 @SpringBootTest(properties = {"logging.level.root=warn", "spring.main.banner-mode=off"})
-@Import(BillingApplicationTest.Cluster.class)
-@DirtiesContext
+@AutoConfigureHoldfast
 class BillingApplicationTest {
-
-    /** Not annotated, so that the second instance's component scan does not find it. */
-    static class Cluster {
-
-        @Bean
-        ServerCluster node() throws IOException {
-            return new ServerCluster(1);
-        }
-
-        @Bean
-        HoldfastConnectionDetails connection(ServerCluster node) {
-            return () -> List.of(node.addresses());
-        }
-    }
 
     @Autowired
     private Billing billing;
@@ -56,10 +34,12 @@ class BillingApplicationTest {
     private static ConfigurableApplicationContext other;
 
     @BeforeAll
-    static void startAnother(@Autowired ServerCluster node) {
+    static void startAnother(@Autowired HoldfastTester tester) {
         other = new SpringApplicationBuilder(BillingApplication.class)
                 .run(
-                        "--holdfast.client.nodes=" + node.addresses()[0],
+                        "--holdfast.client.nodes=" + tester.url(),
+                        "--holdfast.client.name-prefix=" + tester.namePrefix(),
+                        "--holdfast.client.queue-prefix=" + tester.queuePrefix(),
                         "--logging.level.root=warn",
                         "--spring.main.banner-mode=off");
     }
@@ -70,15 +50,13 @@ class BillingApplicationTest {
     }
 
     @Test
-    void sendsInvoicesOnceAndBooksEach() {
+    void sendsInvoicesOnceAndBooksEach(@Autowired HoldfastTester tester) {
         billing.sendInvoices();
         other.getBean(Billing.class).sendInvoices();
-        var entries = new HashMap<String, String>();
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
-            entries.putAll(ledger.entries());
-            entries.putAll(other.getBean(Ledger.class).entries());
-            return entries.size() >= 3;
-        });
+        tester.awaitDrained("invoices");
+
+        var entries = new HashMap<>(ledger.entries());
+        entries.putAll(other.getBean(Ledger.class).entries());
         assertThat(entries.values())
                 .containsExactlyInAnyOrder("Ann owes 4900 cents", "Bob owes 4900 cents", "Cem owes 4900 cents");
     }

@@ -3,14 +3,18 @@ package io.holdfast.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.Holdfast;
-import io.holdfast.client.ServerCluster;
 import io.holdfast.spring.HoldfastTemplate;
+import io.holdfast.test.HoldfastTester;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -28,14 +32,32 @@ class FreshProjectTest {
     private Path directory;
 
     @Test
-    void newProjectRunsALockedJobOnce() throws Exception {
+    void newProjectPassesItsTestsWithADisposableNode() throws Exception {
         Files.copy(CLIENTS.resolve("pom.xml"), repositoryFile("holdfast-clients", "pom"));
         install("holdfast-client", Holdfast.class);
         install("holdfast-spring-boot-starter", HoldfastTemplate.class);
+        install("holdfast-spring-boot-test", HoldfastTester.class);
+        installServer();
         FileSystemUtils.copyRecursively(CLIENTS.resolve("sample/src/test/fresh"), directory.resolve("fresh"));
 
-        try (var node = new ServerCluster(1)) {
-            maven("test", "-DargLine=-XX:TieredStopAtLevel=1", "-Dholdfast.client.nodes=" + node.addresses()[0]);
+        maven("test", "-DargLine=-XX:TieredStopAtLevel=1");
+    }
+
+    /** A build that ends with the phase "test" has not packaged the server, so the test does. */
+    private void installServer() throws IOException {
+        var module = "holdfast-test-server";
+        Files.copy(CLIENTS.resolve(module).resolve("pom.xml"), repositoryFile(module, "pom"));
+        var jar = repositoryFile(module, "jar");
+        var packaged = CLIENTS.resolve(module).resolve("target").resolve(jar.getFileName());
+        var server = Path.of(System.getProperty("holdfast.test.jar"));
+        if (packaged.toFile().lastModified() > server.toFile().lastModified()) {
+            Files.copy(packaged, jar);
+            return;
+        }
+        try (var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.putNextEntry(new ZipEntry("META-INF/holdfast/holdfast.jar"));
+            Files.copy(server, zip);
         }
     }
 
@@ -71,8 +93,9 @@ class FreshProjectTest {
                 "-Dmaven.repo.local.tail=" + machine));
         command.addAll(List.of(arguments));
         var log = directory.resolve("maven.log");
-        var process = new ProcessBuilder(command)
-                .directory(directory.resolve("fresh").toFile())
+        var builder = new ProcessBuilder(command);
+        builder.environment().remove("HOLDFAST_JAR");
+        var process = builder.directory(directory.resolve("fresh").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

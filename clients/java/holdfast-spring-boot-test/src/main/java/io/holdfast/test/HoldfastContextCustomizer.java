@@ -1,0 +1,53 @@
+package io.holdfast.test;
+
+import io.holdfast.client.Holdfast;
+import io.holdfast.spring.HoldfastConnectionDetails;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.MergedContextConfiguration;
+
+/**
+ * Connects a test's context to the shared node, and gives it a unique name prefix.
+ *
+ * @param owner the test class, which is part of Spring's cache key; null if classes may share the context
+ */
+record HoldfastContextCustomizer(@Nullable Class<?> owner) implements ContextCustomizer {
+
+    private static final String NAME_PREFIX = "holdfast.client.name-prefix";
+    private static final String QUEUE_PREFIX = "holdfast.client.queue-prefix";
+    private static final AtomicInteger CONTEXTS = new AtomicInteger();
+
+    @Override
+    public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
+        var environment = context.getEnvironment();
+        var url = NodeProcess.sharedUrl(environment);
+        var prefix = "test-" + CONTEXTS.incrementAndGet() + ".";
+        var properties = Map.<String, Object>ofEntries(
+                Map.entry("holdfast.client.nodes", url),
+                Map.entry(NAME_PREFIX, prefix + environment.getProperty(NAME_PREFIX, "")),
+                Map.entry(QUEUE_PREFIX, prefix + environment.getProperty(QUEUE_PREFIX, "")));
+        environment.getPropertySources().addFirst(new MapPropertySource("holdfastTest", properties));
+
+        // Unlike the property, this bean also replaces the application's key, SSL bundle and connection details.
+        HoldfastConnectionDetails details = () -> List.of(url);
+        var connection = new RootBeanDefinition(HoldfastConnectionDetails.class, () -> details);
+        connection.setPrimary(true);
+        var tester = new RootBeanDefinition(
+                HoldfastTester.class,
+                () -> new HoldfastTester(
+                        url,
+                        environment.getRequiredProperty(NAME_PREFIX),
+                        environment.getRequiredProperty(QUEUE_PREFIX),
+                        context.getBeanProvider(Holdfast.class)));
+        var beans = (BeanDefinitionRegistry) context.getBeanFactory();
+        beans.registerBeanDefinition("holdfastTestConnectionDetails", connection);
+        beans.registerBeanDefinition("holdfastTester", tester);
+    }
+}
