@@ -148,3 +148,13 @@ backup:
     className: ""
   # Must contain an API key with the role admin as "key"; needed if secure.enabled
   keySecret: holdfast-backup
+  # Copies the backups out of the cluster with rclone
+  upload:
+    # REMOTE:PATH, such as offsite:my-bucket/holdfast; if empty, nothing is uploaded
+    destination: ""
+    # Defines the remote with RCLONE_* variables; if empty, holdfast-backup-upload
+    secret: ""
+    # An existing account for the job, if the storage authenticates workloads
+    serviceAccountName: ""
+    # Any image with rclone; if empty, rclone/rclone
+    image: ""

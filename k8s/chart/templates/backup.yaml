@@ -57,6 +57,37 @@ spec:
     {{- end }}
 {{- end }}
 
+{{- /* Copies every backup that the destination lacks, and deletes nothing there. Takes backup.upload. */}}
+{{- define "holdfast.uploadContainer" -}}
+name: upload
+image: {{ .image | default "rclone/rclone:1.73.3" | quote }}
+command:
+  - rclone
+  - copy
+  - --config=/dev/null
+  - --include=/holdfast-*.tar
+  - --transfers=1
+  - --verbose
+  - /backups
+  - {{ quote .destination }}
+envFrom:
+  {{- /* Without the secret, the upload fails. A required one would leave the pod waiting, and block later backups. */}}
+  - secretRef:
+      name: {{ .secret | default "holdfast-backup-upload" | quote }}
+      optional: true
+resources:
+  requests:
+    cpu: 50m
+    memory: 64Mi
+  limits:
+    memory: 512Mi
+{{ include "holdfast.containerSecurity" . }}
+volumeMounts:
+  - name: backups
+    mountPath: /backups
+    readOnly: true
+{{- end }}
+
 {{- if .Values.backup.enabled }}
 {{- $labels := dict "app.kubernetes.io/name" (print (include "holdfast.name" .) "-backup") }}
 apiVersion: v1
@@ -74,8 +105,25 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 5
+      {{- $pod := include "holdfast.backupPod" . | fromYaml }}
+      {{- if (.Values.backup.upload).destination }}
+      {{- $upload := .Values.backup.upload }}
+      {{- $_ := set $pod.spec "initContainers" $pod.spec.containers }}
+      {{- $_ := set $pod.spec "containers" (include "holdfast.uploadContainer" $upload | fromYaml | list) }}
+      {{- with $upload.serviceAccountName }}{{ $_ := set $pod.spec "serviceAccountName" . }}{{ end }}
+      {{- /* A stalled upload, or an image that cannot be pulled, must not block the next night's backup. */}}
+      activeDeadlineSeconds: 72000
+      {{- /* rclone retries by itself. Each further pod would save again, and displace an older backup. */}}
+      podFailurePolicy:
+        rules:
+          - action: FailJob
+            onExitCodes:
+              containerName: upload
+              operator: NotIn
+              values: [0]
+      {{- end }}
       template:
-        {{- include "holdfast.backupPod" . | nindent 8 }}
+        {{- toYaml $pod | nindent 8 }}
 ---
 {{- /* The backups outlive the release, like the volumes of the nodes. */}}
 apiVersion: v1

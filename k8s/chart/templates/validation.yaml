@@ -27,6 +27,14 @@
 {{- fail "topology.fromApi needs an account that may read nodes: set serviceAccount.create=true, or serviceAccount.name" }}
 {{- end }}
 
+{{- $upload := .Values.backup.upload | default dict }}
+{{- if and (compact (values $upload)) (not (and .Values.backup.enabled $upload.destination)) }}
+{{- fail "backup.upload has no effect: set backup.enabled=true and backup.upload.destination, or remove it" }}
+{{- end }}
+{{- if and $upload.destination (or (not (regexMatch "^\\w+:" $upload.destination)) (contains "://" $upload.destination)) }}
+{{- fail "backup.upload.destination must be REMOTE:PATH, such as offsite:my-bucket/holdfast, with a remote that backup.upload.secret defines" }}
+{{- end }}
+
 {{- range $value := list "commonLabels" "podLabels" }}
 {{- if hasKey (index $.Values $value | default dict) "app.kubernetes.io/name" }}
 {{- fail (printf "%s must not set app.kubernetes.io/name, which selects the pods: use fullnameOverride" $value) }}

@@ -28,4 +28,6 @@ secure: {enabled: true, issuerRef: {name: private-ca}, dnsNames: [locks.example.
 monitoring: {enabled: true, namespace: observability, keySecret: scraper}
 ingress: {enabled: true, namespace: edge, annotations: {cache: "off"}}
 gateway: {enabled: true}
-backup: {enabled: true}
+backup:
+  enabled: true
+  upload: {destination: "offsite:bucket", secret: storage, serviceAccountName: uploader}

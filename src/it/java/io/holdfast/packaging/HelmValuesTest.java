@@ -72,7 +72,10 @@ class HelmValuesTest {
             ServiceMonitor | locks       | spec.endpoints[0].authorization.credentials.name | scraper
             ServiceMonitor | locks       | spec.endpoints[0].relabelings[2]                 | {replacement=holdfast, targetLabel=job}
             NetworkPolicy  | locks       | spec.ingress[1].from[1].namespaceSelector        | {matchLabels={team=billing}}
-            CronJob | locks-backup | spec.jobTemplate.spec.template.spec.containers[0].env[1].value | https://locks:443
+            CronJob | locks-backup | spec.jobTemplate.spec.template.spec.initContainers[0].env[1].value | https://locks:443
+            CronJob | locks-backup | spec.jobTemplate.spec.template.spec.containers[0].envFrom[0].secretRef.name | storage
+            CronJob | locks-backup | spec.jobTemplate.spec.template.spec.serviceAccountName | uploader
+            CronJob | locks-backup | spec.jobTemplate.spec.podFailurePolicy.rules[0].onExitCodes.containerName | upload
             ClusterRoleBinding | locks-topology-shop | subjects[0] | {kind=ServiceAccount, name=coordinator, namespace=shop}
             """)
     void valuesReachTheOtherObjects(String kind, String name, String path, String expected) {
@@ -167,6 +170,25 @@ class HelmValuesTest {
 
         assertThat(upgraded.at("metadata.name")).isNotEqualTo(installed.at("metadata.name"));
         assertThat(upgraded.at("spec").asMap()).doesNotContainKey("ttlSecondsAfterFinished");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            backup.upload.destination=offsite:bucket                  | set backup.enabled=true
+            backup.enabled=true,backup.upload.secret=storage          | and backup.upload.destination
+            backup.enabled=true,backup.upload.destination=bucket/path | must be REMOTE:PATH
+            backup.enabled=true,backup.upload.destination=s3://bucket | must be REMOTE:PATH
+            """)
+    void uploadThatCannotWorkIsRefused(String values, String remedy) {
+        assertThatThrownBy(() -> render(HelmChartTest.CHART, "--set", values)).hasMessageContaining(remedy);
+    }
+
+    @Test
+    void jobThatBindsTheBackupClaimNeitherSavesNorUploads() {
+        var pod = custom.all("Job").getFirst().at("spec.template.spec");
+
+        assertThat(pod.at("initContainers").isThere()).isFalse();
+        assertThat(pod.at("containers[0].command").text()).isEqualTo("[true]");
     }
 
     @Test
