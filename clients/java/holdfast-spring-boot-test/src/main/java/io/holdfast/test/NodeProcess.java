@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.util.Assert;
-import org.springframework.util.FileSystemUtils;
 
 /** Runs the server's {@code disposable} command until this JVM ends. */
 final class NodeProcess {
@@ -43,7 +42,7 @@ final class NodeProcess {
         Assert.state(
                 Files.isRegularFile(jar),
                 () -> "there is no file " + jar + "; correct or remove holdfast.test.jar or HOLDFAST_JAR");
-        log = directory.resolve("node.log");
+        log = deleteOnExit(directory.resolve("node.log"));
         process = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), "disposable")
                 .redirectError(log.toFile())
                 .start();
@@ -57,12 +56,9 @@ final class NodeProcess {
 
     private static String start(Launch launch) {
         try {
-            var directory = Files.createTempDirectory("holdfast-test-");
-            // These actions run in reverse order, after the contexts have released their locks.
-            var shutdown = SpringApplication.getShutdownHandlers();
-            shutdown.add(() -> FileSystemUtils.deleteRecursively(directory.toFile()));
-            var node = new NodeProcess(launch, directory);
-            shutdown.add(node::stop);
+            var node = new NodeProcess(launch, deleteOnExit(Files.createTempDirectory("holdfast-test-")));
+            // Runs after the contexts have released their locks, and before the files are deleted.
+            SpringApplication.getShutdownHandlers().add(node::stop);
             LOG.info("Starting a Holdfast node, which logs to {}", node.log);
             var url = node.awaitUrl();
             LOG.info("The Holdfast node is ready; its console is at {}/console/", url);
@@ -79,10 +75,15 @@ final class NodeProcess {
                         + " built without the server; run \"./mvnw package -Pquick\" in Holdfast's checkout and install"
                         + " the clients again, or set HOLDFAST_JAR to the server's jar");
             }
-            var jar = directory.resolve("holdfast.jar");
+            var jar = deleteOnExit(directory.resolve("holdfast.jar"));
             Files.copy(bundled, jar);
             return jar;
         }
+    }
+
+    private static Path deleteOnExit(Path path) {
+        path.toFile().deleteOnExit();
+        return path;
     }
 
     private String awaitUrl() throws IOException {
