@@ -53,7 +53,9 @@ final class DocumentedCommands {
         reasons.put("./holdfast audit verify ", KEYS);
         reasons.put("./holdfast restore", MIRROR);
         reasons.put("./holdfast backup save --from-disk ", "needs a stopped node: DamagedReplicaTrial");
-        reasons.put("java -jar holdfast.jar --holdfast.node.data-dir=new ", "starts another cluster: ClusterBackupIT");
+        reasons.put("java -Djarmode=tools ", "PackagedJar does the same");
+        reasons.put("java -jar server/holdfast.jar ", "starts another cluster: ClusterBackupIT");
+        reasons.put("java -jar target/holdfast.jar disposable", "runs until it is stopped: DisposableNodeIT");
         reasons.put("./holdfast backup restore ", "replaces the cluster of the other examples: ClusterBackupIT");
         return reasons;
     }

@@ -27,6 +27,7 @@ class DocumentationTest {
                 "README.md",
                 "docs/guides/idempotent-consumer.md",
                 "docs/guides/outbox.md",
+                "docs/guides/testing.md",
                 "docs/guides/from-curator.md",
                 "docs/guides/from-sqs-rabbitmq.md",
                 "docs/reference/spring-transactions.md",
