@@ -36,7 +36,7 @@ public class HoldfastApplication {
         NameCache.configure();
         try {
             var application = new SpringApplication(HoldfastApplication.class);
-            DisposableNode.configure(application);
+            DisposableNode.configure(application, System.out, System.err);
             application.run(args);
         } catch (RuntimeException e) {
             endWithCode(e);

@@ -33,11 +33,11 @@ public final class DisposableNode implements ApplicationListener<ApplicationRead
     }
 
     /** Has no effect on an ordinary node. */
-    public static void configure(SpringApplication application) {
+    public static void configure(SpringApplication application, PrintStream out, PrintStream err) {
         var directory = System.getProperty(DIRECTORY);
         if (directory != null) {
-            application.addListeners(new DisposableNode(System.out));
-            System.setOut(System.err);
+            application.addListeners(new DisposableNode(out));
+            System.setOut(err);
             // A graceful shutdown would write to the deleted directory.
             application.setRegisterShutdownHook(false);
             Thread.ofPlatform().daemon().start(() -> endWithCommand(Path.of(directory)));

@@ -53,9 +53,10 @@ final class StartupCache {
             return new StartupCache(workspace, classPath, null, err);
         }
         if (!"off".equals(environment.get(VARIABLE))) {
-            var entry = root(environment).toAbsolutePath().resolve(name);
+            var root = root(environment).toAbsolutePath();
+            var entry = root.resolve(name);
             try {
-                prepare(entry, classPath, workspace);
+                prepare(root, entry, classPath, workspace);
                 return new StartupCache(workspace, entry.resolve(JAR).toString(), entry.resolve("classes.jsa"), err);
             } catch (IOException e) {
                 warn(err, e);
@@ -137,7 +138,7 @@ final class StartupCache {
         }
     }
 
-    private static void prepare(Path entry, String jar, DisposableWorkspace workspace)
+    private static void prepare(Path root, Path entry, String jar, DisposableWorkspace workspace)
             throws IOException, InterruptedException {
         Files.createDirectories(entry);
         try (var channel = lockFileBeside(entry);
@@ -150,7 +151,7 @@ final class StartupCache {
             }
             var now = NodeRuntime.PROCESS.clock().instant();
             Files.setLastModifiedTime(entry, FileTime.from(now));
-            try (var entries = Files.newDirectoryStream(entry.getParent(), ENTRY_PREFIX + "????????-*-????????????")) {
+            try (var entries = Files.newDirectoryStream(root, ENTRY_PREFIX + "????????-*-????????????")) {
                 for (var other : entries) {
                     if (Files.getLastModifiedTime(other).toInstant().isBefore(now.minus(RETENTION))) {
                         FileSystemUtils.deleteRecursively(other);
