@@ -25,11 +25,13 @@ final class JwksEndpoint {
 
     private final String issuer;
     private final RestOperations http;
+    private final @Nullable String configured;
     private volatile @Nullable String location;
 
     /** @param location the URL of the keys; null to discover it */
     JwksEndpoint(String issuer, @Nullable String location, SimpleClientHttpRequestFactory connections) {
         this.issuer = issuer;
+        this.configured = location;
         this.location = location;
         this.http = JwksFetchLimit.operations(connections);
     }
@@ -39,9 +41,11 @@ final class JwksEndpoint {
             var url = location;
             if (url == null) {
                 url = discover();
-                location = url;
             }
-            return JWKSet.parse(get(url));
+            location = configured; // after a failure, the next fetch discovers whether the keys have moved
+            var keys = JWKSet.parse(get(url));
+            location = url;
+            return keys;
         } catch (ParseException e) {
             throw new IllegalStateException("the response of " + issuer + " is malformed", e);
         }

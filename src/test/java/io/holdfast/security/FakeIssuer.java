@@ -33,6 +33,7 @@ final class FakeIssuer {
     private final AtomicInteger requests = new AtomicInteger();
     private final List<RSAKey> keys = new ArrayList<>();
     private HttpServer server;
+    private volatile String keysPath = "/keys";
 
     String uri() {
         return "http://127.0.0.1:" + port;
@@ -50,11 +51,22 @@ final class FakeIssuer {
             throw new UncheckedIOException(e);
         }
         serveMetadata(METADATA, uri());
-        server.createContext("/keys", exchange -> {
+        serveKeys();
+        server.start();
+    }
+
+    /** Serves the keys at another path, which the discovery document then names. */
+    synchronized void moveKeys(String path) {
+        server.removeContext(keysPath);
+        keysPath = path;
+        serveKeys();
+    }
+
+    private void serveKeys() {
+        server.createContext(keysPath, exchange -> {
             requests.incrementAndGet();
             answer(exchange, keySet());
         });
-        server.start();
     }
 
     /** Serves the discovery document at another path, with the given issuer. */
@@ -65,8 +77,8 @@ final class FakeIssuer {
 
     private void serveMetadata(String path, String issuer) {
         var json = """
-                {"issuer": "%s", "jwks_uri": "%s/keys", "id_token_signing_alg_values_supported": ["RS256"]}""";
-        server.createContext(path, exchange -> answer(exchange, json.formatted(issuer, uri())));
+                {"issuer": "%s", "jwks_uri": "%s", "id_token_signing_alg_values_supported": ["RS256"]}""";
+        server.createContext(path, exchange -> answer(exchange, json.formatted(issuer, uri() + keysPath)));
     }
 
     synchronized void stop() {

@@ -47,6 +47,17 @@ class JwksEndpointTest {
     }
 
     @Test
+    void movedKeysAreDiscoveredAfterAFailure() {
+        issuer.moveMetadata("/realm/.well-known/openid-configuration", realm);
+        endpoint.fetch();
+        issuer.moveKeys("/certificates");
+
+        assertThatThrownBy(endpoint::fetch).hasMessageContaining("404");
+        assertThat(endpoint.fetch().getKeys()).isEmpty();
+        assertThat(issuer.requests()).isEqualTo(2);
+    }
+
+    @Test
     void metadataOfAnotherIssuerIsRejected() {
         issuer.moveMetadata("/realm/.well-known/openid-configuration", "https://alias.invalid");
 
