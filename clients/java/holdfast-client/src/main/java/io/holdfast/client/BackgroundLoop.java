@@ -33,22 +33,23 @@ final class BackgroundLoop {
     }
 
     private void repeat() {
-        boolean isFailing = false;
+        String lastFailure = null;
         while (!isStopped()) {
             try {
-                if (isFailing && stopped.await(1, TimeUnit.SECONDS)) {
+                if (lastFailure != null && stopped.await(1, TimeUnit.SECONDS)) {
                     return;
                 }
                 step.run();
-                isFailing = false;
+                lastFailure = null;
             } catch (InterruptedException e) {
                 LOG.log(Level.DEBUG, "the {0} was interrupted", description);
             } catch (ClientClosedException e) {
                 return;
-            } catch (RuntimeException e) {
-                var level = isFailing && e instanceof HoldfastException ? Level.DEBUG : Level.WARNING;
+            } catch (Throwable e) { // a listener can throw anything
+                var failure = e instanceof HoldfastException ? "request" : e.toString();
+                var level = failure.equals(lastFailure) ? Level.DEBUG : Level.WARNING;
                 LOG.log(level, "the " + description + " failed; retrying every second", e);
-                isFailing = true;
+                lastFailure = failure;
             }
         }
     }

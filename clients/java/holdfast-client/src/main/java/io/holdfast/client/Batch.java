@@ -34,7 +34,8 @@ record Batch(Request request, List<JsonObject> results) {
                 break; // the caller must still learn which items succeeded
             }
             for (int index = 0; index < results.size(); index++) {
-                if (isTransient(results.get(index))) {
+                // A node does not record a lack of room under the key, so it may have accepted such an item now.
+                if (isTransient(results.get(index)) || lacksRoom(results.get(index))) {
                     results.set(index, retried.get(index));
                 }
             }
@@ -48,6 +49,16 @@ record Batch(Request request, List<JsonObject> results) {
 
     private static boolean isTransient(JsonObject result) {
         return Reply.isTransient(status(result)) || result.text("code").equals("overloaded");
+    }
+
+    /** Returns whether a message was rejected without any effect, by a queue that may accept it later. */
+    static boolean lacksRoom(JsonObject result) {
+        return List.of("queue-full", "ids-exhausted").contains(result.text("code"));
+    }
+
+    /** Returns whether the outcome of every item is known. */
+    boolean isDefinite() {
+        return results.stream().noneMatch(Batch::isTransient);
     }
 
     /** Returns the results, or throws a {@link BatchException} if an item has failed. */

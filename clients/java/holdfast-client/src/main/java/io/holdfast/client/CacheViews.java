@@ -48,7 +48,7 @@ record CacheViews(CacheRequests requests, BackgroundTasks background) {
         private final String target;
         private final Consumer<Map<String, CacheEntry>> listener;
 
-        /** The last reported state: null at first, and empty while the cache does not exist. */
+        /** The last reported state: null until the listener has returned, and empty while the cache does not exist. */
         private @Nullable String state;
 
         Poll(String target, Consumer<Map<String, CacheEntry>> listener) {
@@ -76,8 +76,9 @@ record CacheViews(CacheRequests requests, BackgroundTasks background) {
 
         private void report(String next, Map<String, CacheEntry> entries) {
             if (!next.equals(state)) {
-                state = next;
+                state = null;
                 listener.accept(entries);
+                state = next;
             }
         }
     }

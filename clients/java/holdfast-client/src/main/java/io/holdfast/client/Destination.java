@@ -29,14 +29,14 @@ interface Destination<R> {
             }
         }
         try {
-            return sendAll(List.of(message)).get(0);
+            return new BulkSend<>(this).send(List.of(message)).get(0);
         } catch (BatchException e) {
             throw e.failures().getOrDefault(0, e);
         }
     }
 
     /** Sends messages in one request. */
-    default List<R> sendAll(List<Message> messages) {
+    default Batch sendBatch(List<Message> messages) {
         var batch = Batch.send(
                 cluster(),
                 batchRequest(messages),
@@ -45,6 +45,6 @@ interface Destination<R> {
         if (batch.results().size() != messages.size()) {
             throw HoldfastException.incomplete("result for each message", null);
         }
-        return batch.requireSuccess().stream().map(this::result).toList();
+        return batch;
     }
 }

@@ -103,9 +103,17 @@ public final class Holdfast implements AutoCloseable {
         return TemporaryQueue.create(context, queues, prefix, settings);
     }
 
-    /** Creates a requester, whose replies arrive in a {@linkplain #temporaryQueue temporary queue} with this prefix. */
+    /**
+     * Creates a requester, whose replies arrive in a {@linkplain #temporaryQueue temporary queue} with this prefix. The
+     * first request creates that queue.
+     */
     public Requester requester(String prefix) {
-        return new Requester(temporaryQueue(prefix, QueueSettings.defaults()), background);
+        return new Requester(new TemporaryQueue(context, queues, prefix, QueueSettings.defaults()), background);
+    }
+
+    /** Returns the {@linkplain HoldfastBuilder#requestLimit time for which a request is retried}. */
+    public Duration requestLimit() {
+        return cluster.limit;
     }
 
     /** Returns a handle to the named cache, without creating it. */

@@ -72,6 +72,21 @@ public final class Message {
         return new Message(body, options, attributes.with(name, value));
     }
 
+    /** Returns the attributes, with their names in lower case. */
+    public Map<String, String> attributes() {
+        var all = new LinkedHashMap<String, String>();
+        attributes.members().forEach((name, value) -> all.put(name.toLowerCase(Locale.ROOT), value.toString()));
+        return all;
+    }
+
+    Content body() {
+        return body;
+    }
+
+    Optional<String> option(String name) {
+        return Optional.ofNullable(options.members().get(name)).map(Object::toString);
+    }
+
     /** Sets the attribute {@code subject}, by which a topic selects subscriptions: words separated by dots. */
     public Message subject(String subject) {
         return attribute(SUBJECT, subject);

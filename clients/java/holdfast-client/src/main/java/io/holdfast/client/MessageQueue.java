@@ -79,6 +79,16 @@ public final class MessageQueue {
         return interceptor.send(this, message, isGuarded ? endpoint::send : shared.sends()::send);
     }
 
+    /**
+     * Checks a message that will be sent later against the limits on its body, options and attributes. Only a body of
+     * more than 256 KiB needs a request; if that request fails, the size is assumed to be acceptable.
+     *
+     * @throws IllegalArgumentException if the cluster would reject the message
+     */
+    public void validate(Message message) {
+        queues.limits.check(message, endpoint);
+    }
+
     /** Sends a message without options, and returns its id. */
     public String send(Content body) {
         return send(Message.of(body));
@@ -86,8 +96,9 @@ public final class MessageQueue {
 
     /**
      * Sends any number of messages, in consecutive requests of up to {@value #BATCH_MAX} messages and about 512 KiB. Each
-     * message is accepted or rejected individually. If a valid message fails, for example because the queue is full, so
-     * do the later ones of its group. Resending the failed messages therefore preserves the order.
+     * message is accepted or rejected individually. While the queue is full, messages are retried for one request limit
+     * in total. If a valid message fails, so do the later ones of its group. Resending the failed messages therefore
+     * preserves the order.
      *
      * @return the ids, in the order of the messages
      * @throws BatchException if some messages were not accepted

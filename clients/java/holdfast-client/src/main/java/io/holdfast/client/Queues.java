@@ -18,6 +18,7 @@ final class Queues {
     private final ClusterClient cluster;
     final BackgroundTasks background;
     final SendInterceptor interceptor;
+    final MessageLimits limits = new MessageLimits();
 
     /** An entry lasts while a handle refers to it, so short-lived queues leave nothing behind. */
     private final Map<QueueEndpoint, WeakReference<Shared>> inUse = new WeakHashMap<>();

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,6 +22,7 @@ public final class Requester implements AutoCloseable {
 
     private final TemporaryQueue replies;
     private final BackgroundLoop loop;
+    private final CountDownLatch firstRequest = new CountDownLatch(1);
     private final Map<String, CompletableFuture<ReceivedMessage>> pending = new ConcurrentHashMap<>();
     private List<ReceivedMessage> received = List.of();
 
@@ -42,7 +44,8 @@ public final class Requester implements AutoCloseable {
     public ReceivedMessage request(MessageQueue queue, Message message, Duration timeout)
             throws InterruptedException, TimeoutException {
         long nanos = TimeUnit.NANOSECONDS.convert(timeout);
-        var address = replies.address(Wait.of(Duration.ZERO));
+        var address = replies.address();
+        firstRequest.countDown();
         var id = UUID.randomUUID().toString();
         var reply = new CompletableFuture<ReceivedMessage>();
         pending.put(id, reply);
@@ -62,6 +65,7 @@ public final class Requester implements AutoCloseable {
 
     private void dispatch() throws InterruptedException {
         try {
+            firstRequest.await();
             received = replies.acknowledgeAndReceive(received, MessageQueue.BATCH_MAX, POLL);
         } catch (InterruptedException | ClientClosedException e) {
             abandonRequests();

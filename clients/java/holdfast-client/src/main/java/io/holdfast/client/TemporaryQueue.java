@@ -44,7 +44,8 @@ public final class TemporaryQueue implements AutoCloseable {
     private boolean hasExisted;
     private boolean isClosed;
 
-    private TemporaryQueue(ClientContext context, Queues queues, String prefix, QueueSettings settings) {
+    /** Sends no request; the queue is created on first use. */
+    TemporaryQueue(ClientContext context, Queues queues, String prefix, QueueSettings settings) {
         this.context = context;
         this.queues = queues;
         this.prefix = Objects.requireNonNull(prefix, "prefix");
@@ -112,9 +113,9 @@ public final class TemporaryQueue implements AutoCloseable {
         }
     }
 
-    /** Returns the name, after replacing a queue that is known to be lost. */
-    String address(Wait wait) throws InterruptedException {
-        return current(wait).queue().name();
+    /** Returns the name, after creating the queue if it is new or known to be lost. */
+    String address() throws InterruptedException {
+        return current(Wait.of(context.cluster().limit)).queue().name();
     }
 
     private Incarnation current(Wait wait) throws InterruptedException {
@@ -123,11 +124,11 @@ public final class TemporaryQueue implements AutoCloseable {
             return known;
         }
         if (!changes.tryLock(wait.cap(Wait.FOREVER.toNanos(), 0), TimeUnit.NANOSECONDS)) {
-            throw context.cluster().unavailable("timed out replacing the queue " + name(), null);
+            throw context.cluster().unavailable("timed out creating a temporary queue for " + prefix, null);
         }
         try {
             if (isClosed) {
-                throw new IllegalStateException("the temporary queue " + name() + " is closed");
+                throw new IllegalStateException("the temporary queue for " + prefix + " is closed");
             }
             known = confirmed.get();
             return known != null && known.session().isAlive() ? known : restore(wait);

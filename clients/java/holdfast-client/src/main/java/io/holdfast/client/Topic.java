@@ -74,6 +74,12 @@ public final class Topic {
         return Collections.unmodifiableList(results);
     }
 
+    /** Checks a message and its subject, like {@link MessageQueue#validate}. */
+    public void validate(Message message) {
+        message.subject().ifPresent(MessageLimits::checkSubject);
+        queues.limits.check(message, endpoint);
+    }
+
     /** Halves a request that would make too many copies. Only the server knows how many subscriptions match. */
     private static List<Publication> publishPart(BulkSend<Publication> bulk, List<Message> part) {
         try {

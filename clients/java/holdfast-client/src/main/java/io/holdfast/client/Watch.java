@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * A subscription to the state of an election, a member group or a prefix of a cache. The listener is called on the
  * watch's own thread, always with the latest state, so it may miss short-lived states in between. A watch continues after
- * outages and after exceptions from the listener, both of which are logged.
+ * outages. A listener that throws an exception is called again every second until it returns normally.
  */
 public final class Watch implements AutoCloseable {
 
@@ -39,11 +39,14 @@ public final class Watch implements AutoCloseable {
                                 .held(POLL);
                 var response = context.cluster().sendInterruptibly(request).json();
                 var state = reader.read(response);
-                version = response.text("version");
                 if (!state.equals(reported)) {
-                    reported = state;
+                    // A listener that fails may have applied a part of the state, so any next state is reported.
+                    version = null;
+                    reported = null;
                     listener.accept(state);
+                    reported = state;
                 }
+                version = response.text("version");
             }
         });
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.FakeNode.Call;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,7 @@ class BulkSendTest extends FakeNodeFixture {
         var results = call.json().objects("messages").stream()
                 .map(item -> item.text("deduplicationId"))
                 .map(id -> id.equals(rejected)
-                        ? Map.of("status", 429, "code", "queue-full")
+                        ? Map.of("status", 409, "code", "queue-paused")
                         : Map.of("status", 201, "id", id));
         return Answer.json(200, Map.of("messages", results.toList()));
     }
@@ -82,5 +83,59 @@ class BulkSendTest extends FakeNodeFixture {
                 "/batch",
                 call -> node.calls.size() == 1 ? Answer.problem(413, "body-too-large") : acceptAllBut("", call));
         assertEquals(Set.of(0), failures(messages(3, 600_000)).keySet());
+    }
+
+    private static final Map<String, ?> FULL = Map.of("status", 429, "code", "queue-full");
+
+    private static Map<String, ?> accepted(String id) {
+        return Map.of("status", 201, "id", id);
+    }
+
+    private static Answer results(Object... items) {
+        return Answer.json(200, Map.of("messages", List.of(items)));
+    }
+
+    @Test
+    void onlyMessagesWithoutRoomAreResentUnderANewKey() {
+        node.on("/batch", results(FULL, accepted("b")), results(accepted("a")));
+        assertEquals(List.of("a", "b"), holdfast.queue("jobs").sendAll(messages(2, 1)));
+        assertEquals(2, node.distinctKeys("/batch"));
+        assertEquals("m0", node.calls.get(1).json().objects("messages").get(0).text("deduplicationId"));
+    }
+
+    @Test
+    void messageThatARepetitionHasStoredIsNotResent() {
+        node.on("/batch", results(FULL, Map.of("status", 503)), results(accepted("a"), accepted("b")));
+        assertEquals(List.of("a", "b"), holdfast.queue("jobs").sendAll(messages(2, 1)));
+        assertEquals(1, node.distinctKeys("/batch"));
+    }
+
+    @Test
+    void failedResendReportsOnlyItsOwnMessages() {
+        node.on("/batch", results(accepted("a"), FULL), Answer.problem(412, "guard-failed"));
+        assertEquals(Set.of(1), failures(messages(2, 1)).keySet());
+    }
+
+    @Test
+    void requestsOfOneCallShareTheWaitForRoom() {
+        connect(node.client().requestLimit(Duration.ofSeconds(10)));
+        node.on("/batch", call -> results(FULL));
+        assertEquals("queue-full", failures(messages(2, 270_000)).get(1).code());
+        assertEquals(
+                1,
+                node.calls.stream()
+                        .filter(call -> call.text().contains("\"m1\""))
+                        .map(call -> call.header("Idempotency-Key"))
+                        .distinct()
+                        .count());
+    }
+
+    @Test
+    void raisedBodyLimitIsProbedOnce() {
+        node.on("/messages", call -> Answer.problem(400, "bad-request"));
+        var large = messages(1, 300_000).get(0);
+        holdfast.queue("jobs").validate(large);
+        holdfast.queue("jobs").validate(large);
+        assertEquals(1, node.distinctKeys("/messages"));
     }
 }

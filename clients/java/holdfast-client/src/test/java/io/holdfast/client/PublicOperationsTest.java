@@ -31,7 +31,9 @@ class PublicOperationsTest {
             entry(Election.class, "name"),
             entry(Grant.class, "isHeld|onLost"),
             entry(Hold.class, "guard|locks|mode|token"),
-            entry(Holdfast.class, "builder|cache|connect|election|group|locks|queue|semaphore|statistics|topic"),
+            entry(
+                    Holdfast.class,
+                    "builder|cache|connect|election|group|locks|queue|requester|requestLimit|semaphore|statistics|topic"),
             entry(HoldfastLock.class, "guard|isHeld|name|newCondition|obstacle|onLost|token"),
             entry(Leadership.class, "term"),
             entry(Locks.class, "lock|readLock|readWriteLock"),

@@ -3,11 +3,14 @@ package io.holdfast.client;
 import static io.holdfast.client.ProxiedClient.BODY;
 import static io.holdfast.client.ProxiedClient.HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.holdfast.client.PublicOperations.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** The {@link PublicOperations} of topics, temporary queues and requests. */
 final class TopicOperations {
@@ -28,10 +31,15 @@ final class TopicOperations {
                 "Topic.subscribeTemporarily(String[])",
                 creates(c -> c.holdfast.topic(c.name).subscribeTemporarily()));
         tests.put("Holdfast.temporaryQueue(String, QueueSettings)", creates(TopicOperations::temporary));
-        tests.put("Holdfast.requester(String)", creates(c -> c.holdfast.requester(c.name)));
+        tests.put("Topic.validate(Message)", c -> rejectsLargeBody(c, c.holdfast.topic(c.name)::validate));
+        tests.put("MessageQueue.validate(Message)", c -> rejectsLargeBody(c, durable(c)::validate));
         tests.put("TemporaryQueue.close()", c -> c.completes(temporary(c)::close, () -> c.countQueues() == 0));
-        tests.put(
-                "Requester.close()", c -> c.completes(c.holdfast.requester(c.name)::close, () -> c.countQueues() == 0));
+        tests.put("Requester.close()", c -> {
+            var requester = c.holdfast.requester(c.name);
+            assertThrows(TimeoutException.class, () -> requester.request(durable(c), MESSAGE, Duration.ZERO));
+            assertEquals(2, c.countQueues());
+            c.completes(requester::close, () -> c.countQueues() == 1);
+        });
         tests.put("TemporaryQueue.receive(int, Duration)", c -> {
             var queue = withTwoMessages(c);
             c.returns(2, () -> queue.receive(10, Duration.ZERO).size());
@@ -100,5 +108,21 @@ final class TopicOperations {
 
     private static void assertMessages(int count, ProxiedClient c) {
         assertEquals(count, c.read("queues", "/messages").objects("messages").size());
+    }
+
+    /** Repeats the check, because it accepts the message whenever its request fails. */
+    private static void rejectsLargeBody(ProxiedClient c, Consumer<Message> validate) throws Exception {
+        var large = Message.of(Content.text("x".repeat(263_000)));
+        c.completes(
+                () -> Waits.eventually(() -> {
+                    try {
+
+                        validate.accept(large);
+                        return false;
+                    } catch (IllegalArgumentException e) {
+                        return e.getMessage().contains("a message body");
+                    }
+                }),
+                () -> true);
     }
 }
