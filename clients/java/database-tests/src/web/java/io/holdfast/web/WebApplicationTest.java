@@ -37,6 +37,13 @@ class WebApplicationTest {
                 "--spring.jpa.hibernate.ddl-auto=create-only",
                 "--holdfast.client.nodes=" + SharedNode.get().addresses()[0],
                 "--holdfast.client.request-limit=1m",
+                "--holdfast.client.listener.shutdown-timeout=1s",
+                "--holdfast.client.queues[0].name=web-typed",
+                "--holdfast.client.queues[1].name=web-charge",
+                "--holdfast.client.queues[2].name=web-charged",
+                "--holdfast.client.queues[3].name=web-quotes",
+                "--holdfast.client.queues[4].name=web-slow",
+                "--holdfast.client.queues[5].name=web-out",
                 "--holdfast.client.session.ttl=1m");
     }
 
@@ -54,6 +61,14 @@ class WebApplicationTest {
     class Locks extends WebLocksContract {
 
         Locks() {
+            context.getAutowireCapableBeanFactory().autowireBean(this);
+        }
+    }
+
+    @Nested
+    class Messages extends WebMessagesContract {
+
+        Messages() {
             context.getAutowireCapableBeanFactory().autowireBean(this);
         }
     }

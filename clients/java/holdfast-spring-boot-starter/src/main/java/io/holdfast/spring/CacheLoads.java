@@ -167,6 +167,7 @@ final class CacheLoads {
         }
 
         private void fill(FillLease lease) {
+            lease.keepAlive();
             var ended = new CompletableFuture<Void>();
             running.put(key.slot(), ended);
             var filled = load().whenCompleteAsync(

@@ -31,6 +31,7 @@ final class CacheStore {
 
     final SharedCache cache;
     final CacheEntryFormat format;
+    final Duration requestLimit;
     final LongAdder hits = new LongAdder();
     final LongAdder misses = new LongAdder();
     final LongAdder puts = new LongAdder();
@@ -53,7 +54,9 @@ final class CacheStore {
             CacheEntryFormat format,
             Duration initialTtl,
             CacheOptions chosen,
-            boolean isTransactionAware) {
+            boolean isTransactionAware,
+            Duration requestLimit) {
+        this.requestLimit = requestLimit;
         this.cache = chosen.localCopies ? cache.withLocalCopies() : cache;
         this.format = format;
         evictions = isTransactionAware ? new EvictionMarkers(cache) : null;

@@ -2,7 +2,6 @@ package io.holdfast.spring;
 
 import io.holdfast.client.CacheEntry;
 import io.holdfast.client.Content;
-import io.holdfast.client.HoldfastException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -23,15 +22,22 @@ final class CacheTransaction implements TransactionSynchronization {
      * @param content the new entry, or null for an eviction
      * @param version the version that the entry must still have, or null for an unconditional write
      */
-    private record Change(CacheKey key, Content content, Long version) {}
+    private record Change(CacheKey key, Content content, Long version) {
+
+        Change asEviction() {
+            return new Change(key, null, null);
+        }
+    }
 
     private final CacheStore store;
+    private final CommitDeadline deadline;
     private final Map<String, Change> changes = new LinkedHashMap<>();
     private final long startNanos = TransactionObserver.startNanos();
     private boolean isCleared;
 
     private CacheTransaction(CacheStore store) {
         this.store = store;
+        deadline = CommitDeadline.current(store.requestLimit);
     }
 
     /** Returns the changes of the current thread's transaction, or null if there is no transaction. */
@@ -114,14 +120,18 @@ final class CacheTransaction implements TransactionSynchronization {
     }
 
     private void convertToEvictions() {
-        changes.replaceAll((slot, change) -> new Change(change.key(), null, null));
+        changes.replaceAll((slot, change) -> change.asEviction());
     }
 
     private void apply() {
         if (isCleared) {
-            logFailure("all keys", store::clear);
+            submit("all keys", store::clear);
         }
-        changes.forEach((slot, change) -> logFailure("key " + slot, () -> apply(change)));
+        changes.forEach((slot, change) -> {
+            // In the background, a write could overwrite the value of a later transaction.
+            var effective = deadline.isOver() ? change.asEviction() : change;
+            submit("key " + slot, () -> apply(effective));
+        });
         changes.clear();
         isCleared = false;
     }
@@ -134,16 +144,13 @@ final class CacheTransaction implements TransactionSynchronization {
         }
     }
 
-    /** An exception would skip the remaining changes and make a committed transaction appear to have failed. */
-    private void logFailure(String keys, Runnable write) {
-        try {
-            write.run();
-        } catch (HoldfastException e) {
-            LOG.error(
-                    "Cache {} may be stale for {} because a write failed after a transaction: {}",
-                    store.cache.name(),
-                    keys,
-                    e.getMessage());
-        }
+    private void submit(String keys, Runnable write) {
+        deadline.run(
+                write,
+                failure -> LOG.error(
+                        "Cache {} may be stale for {} because a write failed after a transaction: {}",
+                        store.cache.name(),
+                        keys,
+                        failure.getMessage()));
     }
 }

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Calls a method with all entries of a prefix: soon after the application has started, and whenever they have changed.
  * The method must belong to a singleton, and have one parameter of type {@code Map<String, CacheEntry>}. Both attributes
- * may contain property placeholders.
+ * may contain property placeholders and expressions. A method that throws an exception is called again every second.
  *
  * @see io.holdfast.client.SharedCache#watch
  */

@@ -49,8 +49,8 @@ final class CacheWatches implements SmartLifecycle {
         var bean = beans.getBean(beanName);
         var invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(invocable);
-        var cache = beans.getBean(Holdfast.class).cache(namePrefix + Placeholders.resolve(watch.cache(), beans));
-        var prefix = watch.prefix().isEmpty() ? "" : Placeholders.resolve(watch.prefix(), beans);
+        var cache = beans.getBean(Holdfast.class).cache(namePrefix + Placeholders.evaluate(watch.cache(), beans));
+        var prefix = watch.prefix().isEmpty() ? "" : Placeholders.evaluate(watch.prefix(), beans);
         return () -> cache.watch(prefix, entries -> ReflectionUtils.invokeMethod(invocable, bean, entries));
     }
 

@@ -3,7 +3,6 @@ package io.holdfast.spring;
 import io.holdfast.client.HoldfastLock;
 import io.holdfast.client.Locks;
 import io.holdfast.client.Message;
-import io.holdfast.client.MessageQueue;
 import io.holdfast.client.Publication;
 import io.holdfast.client.Topic;
 import java.util.Collection;
@@ -32,12 +31,31 @@ final class ClientTemplate implements HoldfastTemplate {
 
     @Override
     public String send(String queue, Object body) {
-        return open(queue).send(message(body));
+        var message = message(body);
+        earlySend.report(queue);
+        return queues.send(queue, target -> target.send(message));
     }
 
     @Override
     public List<String> sendAll(String queue, Collection<?> bodies) {
-        return open(queue).sendAll(bodies.stream().map(this::message).toList());
+        var messages = bodies.stream().map(this::message).toList();
+        earlySend.report(queue);
+        return queues.send(queue, target -> target.sendAll(messages));
+    }
+
+    @Override
+    public void sendAllAfterCommit(String queue, Collection<?> bodies) {
+        if (!Transactions.isActive()) {
+            sendAll(queue, bodies);
+            return;
+        }
+        var messages = bodies.stream().map(this::message).toList();
+        messages.forEach(queues.resolve(queue)::validate);
+        DeferredSends.add(
+                new DeferredSends.Target(this, queue, false),
+                messages,
+                all -> sendAll(queue, all),
+                queues.requestLimit());
     }
 
     @Override
@@ -48,12 +66,23 @@ final class ClientTemplate implements HoldfastTemplate {
     @Override
     public Publication publish(String topic, String subject, Object body) {
         earlyPublication.report(topic);
-        return HoldfastTemplate.super.publish(topic, subject, body);
+        var message = message(body).subject(subject);
+        return queues.publish(topic, target -> target.publish(message));
     }
 
-    private MessageQueue open(String name) {
-        earlySend.report(name);
-        return queues.open(name);
+    @Override
+    public void publishAfterCommit(String topic, String subject, Object body) {
+        if (!Transactions.isActive()) {
+            publish(topic, subject, body);
+            return;
+        }
+        var message = message(body).subject(subject);
+        queues.topic(topic).validate(message);
+        DeferredSends.add(
+                new DeferredSends.Target(this, topic, true),
+                List.of(message),
+                all -> queues.publish(topic, target -> target.publishAll(all)),
+                queues.requestLimit());
     }
 
     @Override

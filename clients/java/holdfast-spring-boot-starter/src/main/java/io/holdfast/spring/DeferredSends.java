@@ -1,41 +1,47 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.util.Assert;
 
 /** The messages that one transaction sends to one queue or topic after its commit. */
 final class DeferredSends implements TransactionSynchronization {
 
     private static final Logger LOG = LoggerFactory.getLogger(HoldfastTemplate.class);
 
-    record Target(HoldfastTemplate template, String name, boolean isTopic) {
-
-        void send(List<Message> messages) {
-            if (isTopic) {
-                template.topic(name).publishAll(messages);
-            } else {
-                template.sendAll(name, messages);
-            }
-        }
-    }
+    record Target(HoldfastTemplate template, String name, boolean isTopic) {}
 
     private final Target target;
+    private final Consumer<List<Message>> sender;
+    private final @Nullable CommitDeadline deadline;
     private final List<Message> messages = new ArrayList<>();
     private final Map<Object, Integer> sizeAtSavepoint = new IdentityHashMap<>();
 
-    private DeferredSends(Target target) {
+    private DeferredSends(Target target, Consumer<List<Message>> sender, @Nullable Duration limit) {
         this.target = target;
+        this.sender = sender;
+        deadline = limit == null ? null : CommitDeadline.current(limit);
     }
 
-    static void add(Target target, List<Message> messages) {
+    /** @param limit the request limit; null for an application's own template, which may depend on the calling thread */
+    static void add(Target target, List<Message> messages, Consumer<List<Message>> sender, @Nullable Duration limit) {
+        Assert.state(
+                !FinishedTransaction.isJoined(),
+                () -> "cannot send to " + target.name() + " after the commit, because the transaction has already"
+                        + " completed; in a @TransactionalEventListener, use @Transactional(propagation = REQUIRES_NEW)");
         var sends = Transactions.synchronization(
-                DeferredSends.class, found -> found.target.equals(target), () -> new DeferredSends(target));
+                DeferredSends.class,
+                found -> found.target.equals(target),
+                () -> new DeferredSends(target, sender, limit));
         sends.messages.addAll(messages);
     }
 
@@ -66,15 +72,20 @@ final class DeferredSends implements TransactionSynchronization {
                     messages.size(),
                     target.name());
         } else if (status == STATUS_COMMITTED) {
-            try {
-                target.send(messages);
-            } catch (RuntimeException e) {
-                LOG.error(
-                        "A transaction has committed, but up to {} of its messages were not sent to {}",
-                        messages.size(),
-                        target.name(),
-                        e);
+            Runnable send = () -> sender.accept(messages);
+            if (deadline == null) {
+                CommitDeadline.attempt(send, this::logFailure);
+            } else {
+                deadline.run(send, this::logFailure);
             }
         }
+    }
+
+    private void logFailure(RuntimeException failure) {
+        LOG.error(
+                "A transaction has committed, but up to {} of its messages were not sent to {}",
+                messages.size(),
+                target.name(),
+                failure);
     }
 }

@@ -50,7 +50,7 @@ final class HeaderArgument implements ListenerArgument {
 
     private static AttributeResolver resolverFor(
             Header header, MethodParameter parameter, ConfigurableBeanFactory beans) {
-        var name = header.name().isEmpty() ? parameter.getParameterName() : Placeholders.resolve(header.name(), beans);
+        var name = header.name().isEmpty() ? parameter.getParameterName() : Placeholders.evaluate(header.name(), beans);
         Assert.isTrue(name != null, "@Header must have a name, unless the class is compiled with -parameters");
         var conversions = Objects.requireNonNullElseGet(
                 beans.getConversionService(), ApplicationConversionService::getSharedInstance);

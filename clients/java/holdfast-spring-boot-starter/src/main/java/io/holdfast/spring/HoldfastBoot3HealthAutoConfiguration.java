@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
 import java.util.Map;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.health.AbstractHealthIndicator;
 import org.springframework.boot.actuate.health.CompositeHealthContributor;
 import org.springframework.boot.actuate.health.Health;
@@ -26,18 +27,19 @@ final class HoldfastBoot3HealthAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = {"holdfastHealthIndicator", "holdfastHealthContributor"})
-    HealthContributor holdfastHealthContributor(Map<String, Holdfast> clients) {
+    HealthContributor holdfastHealthContributor(
+            Map<String, Holdfast> clients, ObjectProvider<QueueListeners> listeners) {
         return clients.size() == 1
-                ? indicator(clients.values().iterator().next())
-                : CompositeHealthContributor.fromMap(clients, this::indicator);
+                ? indicator(clients.values().iterator().next(), listeners)
+                : CompositeHealthContributor.fromMap(clients, client -> indicator(client, listeners));
     }
 
-    private HealthContributor indicator(Holdfast client) {
+    private HealthContributor indicator(Holdfast client, ObjectProvider<QueueListeners> listeners) {
         return new AbstractHealthIndicator(HealthDetails.CHECK_FAILED) {
             @Override
             protected void doHealthCheck(Health.Builder health) {
-                var cluster = client.status();
-                health.status(cluster.hasLeader() ? Status.UP : Status.DOWN).withDetails(HealthDetails.of(cluster));
+                var found = HealthDetails.of(client, listeners);
+                health.status(found.isUp() ? Status.UP : Status.DOWN).withDetails(found.details());
             }
         };
     }

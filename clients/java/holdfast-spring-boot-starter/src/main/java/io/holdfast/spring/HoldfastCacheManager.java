@@ -94,7 +94,13 @@ public final class HoldfastCacheManager
         var chosen = options.getOrDefault(name, defaults);
         var format = new CacheEntryFormat(
                 name, Objects.requireNonNullElse(chosen.codec, defaultCodec), chosen.cacheNullValues);
-        var store = new CacheStore(holdfast.cache(namePrefix + name), format, initialTtl, chosen, isTransactionAware);
+        var store = new CacheStore(
+                holdfast.cache(namePrefix + name),
+                format,
+                initialTtl,
+                chosen,
+                isTransactionAware,
+                holdfast.requestLimit());
         return new HoldfastCache(name, store, executors, onWrite);
     }
 

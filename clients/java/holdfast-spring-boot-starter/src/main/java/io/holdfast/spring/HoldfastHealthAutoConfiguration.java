@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.Holdfast;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -19,8 +20,8 @@ import org.springframework.context.annotation.Bean;
 public final class HoldfastHealthAutoConfiguration
         extends CompositeHealthContributorConfiguration<HoldfastHealthIndicator, Holdfast> {
 
-    HoldfastHealthAutoConfiguration() {
-        super(HoldfastHealthIndicator::new);
+    HoldfastHealthAutoConfiguration(ObjectProvider<QueueListeners> listeners) {
+        super(client -> new HoldfastHealthIndicator(client, listeners));
     }
 
     @Bean

@@ -18,7 +18,8 @@ import org.springframework.util.Assert;
  * auto-configured implementation is thread-safe.
  *
  * <p>A {@code String} is sent as plain text, a {@code byte[]} as binary data, and a {@link Content} or {@link Message}
- * unchanged. Any other object is sent as JSON.
+ * unchanged. Spring's {@code Message} is sent as its payload, with its headers as attributes. Any other object is sent as
+ * JSON.
  */
 public interface HoldfastTemplate {
 
@@ -43,7 +44,8 @@ public interface HoldfastTemplate {
      * Sends a message after the current transaction has committed, or immediately if there is none. A rollback discards
      * the message. It is lost if the process dies after the commit or the send then fails, which is only logged.
      *
-     * @throws IllegalArgumentException if the body is null or cannot be written as JSON
+     * @throws IllegalArgumentException if the body is null or cannot be written as JSON, or the message exceeds a limit
+     * @throws IllegalStateException if the caller has joined a transaction that has already completed
      */
     default void sendAfterCommit(String queue, Object body) {
         if (Transactions.isActive()) {
@@ -59,7 +61,9 @@ public interface HoldfastTemplate {
             Assert.hasText(queue, "the queue name must not be empty");
             DeferredSends.add(
                     new DeferredSends.Target(this, queue, false),
-                    bodies.stream().map(this::message).toList());
+                    bodies.stream().map(this::message).toList(),
+                    messages -> sendAll(queue, messages),
+                    null);
         } else {
             sendAll(queue, bodies);
         }
@@ -85,7 +89,9 @@ public interface HoldfastTemplate {
             Assert.hasText(topic, "the topic name must not be empty");
             DeferredSends.add(
                     new DeferredSends.Target(this, topic, true),
-                    List.of(message(body).subject(subject)));
+                    List.of(message(body).subject(subject)),
+                    messages -> topic(topic).publishAll(messages),
+                    null);
         } else {
             publish(topic, subject, body);
         }

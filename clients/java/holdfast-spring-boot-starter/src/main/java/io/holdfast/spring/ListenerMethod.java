@@ -58,7 +58,7 @@ final class ListenerMethod {
                 .filter(argument -> argument instanceof PayloadArgument payload && !payload.isMessage())
                 .count();
         Assert.isTrue(bodies <= 1, "it must have at most one body parameter; annotate headers with @Header");
-        replies = ReplySender.of(declared, beanType.toClass(), beans, queues, mapper);
+        replies = new ReplySender(declared, beanType.toClass(), isBatch, beans, queues, mapper);
     }
 
     private ListenerArgument argument(
@@ -92,12 +92,12 @@ final class ListenerMethod {
     }
 
     /**
-     * Invokes the method, sends its result, and propagates any exception that it throws.
+     * Invokes the method, returns its result, and propagates any exception that it throws.
      *
      * @param messages exactly one message, unless this is a batch listener
      * @throws UnprocessableMessageException if a body cannot be converted to the parameter type, or is invalid
      */
-    void call(List<ReceivedMessage> messages) throws Exception {
+    Object call(List<ReceivedMessage> messages) throws Exception {
         var values = new ArrayList<Object>();
         for (var argument : arguments) {
             var each = new ArrayList<Object>();
@@ -107,12 +107,17 @@ final class ListenerMethod {
             values.add(isBatch ? each : each.get(0));
         }
         try {
-            var result = method.invoke(bean, values.toArray());
-            if (result != null && replies != null) {
-                replies.send(messages.get(0), result);
-            }
+            return method.invoke(bean, values.toArray());
         } catch (InvocationTargetException e) {
             ReflectionUtils.rethrowException(e.getTargetException());
+            throw e;
+        }
+    }
+
+    /** Sends the result of an invocation, unless it is null. */
+    void reply(List<ReceivedMessage> messages, Object result) throws InterruptedException {
+        if (result != null) {
+            replies.send(messages.get(0), result);
         }
     }
 

@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanExpressionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.ResolvableType;
 import org.springframework.expression.ExpressionException;
@@ -52,20 +55,20 @@ final class ListenerScanner {
         }
         try {
             return endpoint(beans.getBean(bean), genericType(bean, type), method, listener);
-        } catch (IllegalArgumentException | ExpressionException e) {
+        } catch (IllegalArgumentException | ExpressionException | BeanExpressionException e) {
             throw new IllegalStateException("invalid queue listener " + method + ": " + e.getMessage(), e);
         }
     }
 
     private ListenerEndpoint endpoint(Object bean, ResolvableType type, Method method, QueueListener listener) {
-        var topic = listener.topic().isEmpty() ? "" : Placeholders.resolve(listener.topic(), beans);
+        var topic = listener.topic().isEmpty() ? "" : Placeholders.evaluate(listener.topic(), beans);
         boolean isTemporary = listener.value().isEmpty() && !topic.isEmpty();
-        var queue = isTemporary ? "" : Placeholders.resolve(listener.value(), beans);
+        var queue = isTemporary ? "" : Placeholders.evaluate(listener.value(), beans);
         var patterns = Stream.of(listener.match())
-                .map(pattern -> Placeholders.resolve(pattern, beans))
+                .map(pattern -> Placeholders.evaluate(pattern, beans))
                 .toArray(String[]::new);
         Assert.isTrue(!topic.isEmpty() || patterns.length == 0, "match requires a topic");
-        var id = listener.id().isEmpty() ? (isTemporary ? topic : queue) : Placeholders.resolve(listener.id(), beans);
+        var id = listener.id().isEmpty() ? (isTemporary ? topic : queue) : Placeholders.evaluate(listener.id(), beans);
         var settings = overrides.getOrDefault(id, ListenerOverrides.NONE);
         int concurrency = Objects.requireNonNullElse(settings.concurrency(), listener.concurrency());
         int batch = Objects.requireNonNullElse(settings.batch(), listener.batch());
@@ -75,18 +78,24 @@ final class ListenerScanner {
             throw new IllegalStateException("holdfast.client.listeners." + id
                     + ".batch requires a batch listener; set batch in the annotation of " + method);
         }
+        var timeout = settings.timeout() != null || listener.timeout().isEmpty()
+                ? settings.timeout()
+                : DurationStyle.detectAndParse(Placeholders.evaluate(listener.timeout(), beans));
+        if (Transactions.IS_SUPPORTED) {
+            RollbackCheck.inspect(method, type.toClass(), beans);
+        }
         var invoker = new ListenerMethod(bean, type, method, isBatch, beans, queues, mapper.get());
         if (isTemporary) {
             Runnable onGap = () -> events.publishEvent(new SubscriptionGapEvent(id, topic));
-            Supplier<ListenerSource> sources =
-                    () -> new TemporarySubscription(queues.topic(topic), patterns, concurrency, onGap);
-            return new ListenerEndpoint(id, sources, concurrency, batch, invoker);
+            Function<StartupDeadline, ListenerSource> sources =
+                    deadline -> new TemporarySubscription(queues.topic(topic), patterns, concurrency, onGap, deadline);
+            return new ListenerEndpoint(id, sources, concurrency, batch, timeout, invoker);
         }
         var source = new ListenerSource.Durable(queues.resolve(queue), queues);
         if (!topic.isEmpty()) {
             queues.declareSubscription(queue, topic, patterns);
         }
-        return new ListenerEndpoint(id, () -> source, concurrency, batch, invoker);
+        return new ListenerEndpoint(id, deadline -> source, concurrency, batch, timeout, invoker);
     }
 
     /** The type arguments of a bean such as {@code new Importer<Order>()} are known only from its factory method. */

@@ -1,5 +1,6 @@
 package io.holdfast.spring;
 
+import io.holdfast.client.HoldfastException;
 import io.holdfast.client.MessageQueue;
 import io.holdfast.client.ReceivedMessage;
 import java.time.Duration;
@@ -31,8 +32,13 @@ interface ListenerSource {
         @Override
         public List<ReceivedMessage> acknowledgeAndReceive(List<ReceivedMessage> done, int max, Duration wait)
                 throws InterruptedException {
-            queues.createIfDeclared(queue);
-            return queue.acknowledgeAndReceive(done, max, wait);
+            queues.createIfDeclared(name());
+            try {
+                return queue.acknowledgeAndReceive(done, max, wait);
+            } catch (HoldfastException e) {
+                queues.recreateIfDeleted(List.of(name()), e); // at once, because a missing subscription loses messages
+                throw e;
+            }
         }
 
         @Override

@@ -3,11 +3,15 @@ package io.holdfast.spring;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.client.Content;
 import io.holdfast.client.Message;
+import io.holdfast.client.ReceivedMessage;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
+import org.springframework.messaging.support.MessageBuilder;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
@@ -50,8 +54,26 @@ abstract class MessageMapper {
         }
     }
 
+    /** Converts anything that the application sends or a listener returns. */
     final Message message(Object body) {
+        if (body instanceof org.springframework.messaging.Message<?> spring) {
+            var payload = QueueHeaders.withContentType(spring.getPayload(), spring.getHeaders());
+            return QueueHeaders.copy(spring.getHeaders(), message(payload));
+        }
         return body instanceof Message message ? message : Message.of(write(body));
+    }
+
+    /** Rejects the types that wrap a body, because a consumer cannot restore it from their JSON form. */
+    private static void requirePlainValue(Object body) {
+        Assert.isTrue(!(body instanceof ReceivedMessage), "cannot send a ReceivedMessage; send its body()");
+        Assert.isTrue(!(body instanceof MessageBuilder), "cannot send a MessageBuilder; call build()");
+        if (body instanceof Collection<?> elements) {
+            Assert.isTrue(
+                    elements.stream()
+                            .noneMatch(element -> element instanceof Message
+                                    || element instanceof org.springframework.messaging.Message),
+                    "cannot send a collection of messages as one message; use HoldfastTemplate.sendAll");
+        }
     }
 
     private Content write(Object body) {
@@ -64,6 +86,7 @@ abstract class MessageMapper {
         if (body instanceof byte[] bytes) {
             return new Content("application/octet-stream", bytes);
         }
+        requirePlainValue(body);
         try {
             return new Content("application/json", writeJson(body));
         } catch (IOException e) {

@@ -26,7 +26,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface QueueListener {
 
-    /** The name of the queue, or a placeholder such as {@code ${billing.queue}}. */
+    /** The name of the queue, a placeholder such as {@code ${billing.queue}}, or an expression such as {@code #{names.billing}}. */
     String value() default "";
 
     /**
@@ -43,8 +43,8 @@ public @interface QueueListener {
 
     /**
      * The ID of this listener in the {@link QueueListenerRegistry} and in the properties under {@code
-     * holdfast.client.listeners}, which override {@link #concurrency} and {@link #batch}. Defaults to the queue name,
-     * or else the topic. Listeners with the same ID are configured, started and stopped together.
+     * holdfast.client.listeners}, which override {@link #concurrency}, {@link #batch} and {@link #timeout}. Defaults to the
+     * queue name, or else the topic. Listeners with the same ID are configured, started and stopped together.
      */
     String id() default "";
 
@@ -56,4 +56,10 @@ public @interface QueueListener {
      * When a batch fails, its messages are retried individually, so that one bad message does not fail the others.
      */
     int batch() default 1;
+
+    /**
+     * The maximum time to process a message or batch, such as {@code 5m}, or a placeholder. Afterwards the method is
+     * interrupted and the delivery fails. By default, a delivery is extended for as long as the method runs.
+     */
+    String timeout() default "";
 }

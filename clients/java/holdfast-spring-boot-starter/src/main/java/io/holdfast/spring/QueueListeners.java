@@ -1,16 +1,19 @@
 package io.holdfast.spring;
 
+import io.holdfast.client.Holdfast;
 import io.holdfast.spring.HoldfastClientProperties.ListenerOverrides;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -33,6 +36,12 @@ final class QueueListeners
     /** Includes workers that are still stopping, so that a shutdown waits for them too. */
     private final List<QueueWorker> workers = new CopyOnWriteArrayList<>();
 
+    /** The workers of each listener's latest start. */
+    private final Map<String, List<QueueWorker>> latest = new ConcurrentHashMap<>();
+
+    /** Shared by the declarations and the automatic start of the listeners. */
+    private volatile StartupDeadline startup = new StartupDeadline();
+
     private boolean isDestroyed;
 
     QueueListeners(
@@ -49,7 +58,7 @@ final class QueueListeners
     @Override
     public void afterSingletonsInstantiated() {
         register(scanner.scan());
-        queues.createDeclared();
+        queues.createDeclared(isAutoStartup() ? startup : new StartupDeadline());
     }
 
     private synchronized void register(List<ListenerEndpoint> found) {
@@ -88,24 +97,32 @@ final class QueueListeners
         for (var id : ids()) {
             var overrides = properties.listeners().getOrDefault(id, ListenerOverrides.NONE);
             if (Objects.requireNonNullElse(overrides.autoStartup(), byDefault)) {
-                start(id);
+                start(id, startup);
             }
         }
+        startup = new StartupDeadline();
     }
 
     @Override
-    public synchronized void start(String id) {
+    public void start(String id) {
+        start(id, new StartupDeadline());
+    }
+
+    private synchronized void start(String id, StartupDeadline deadline) {
         Assert.state(!isDestroyed, "cannot start a queue listener after the application context has been closed");
         if (isRunning(id)) {
             return;
         }
         workers.removeIf(worker -> !worker.isAlive());
         var predecessors = workersOf(id);
+        var started = new CopyOnWriteArrayList<QueueWorker>();
+        latest.put(id, started);
         for (var endpoint : endpoints.get(id)) {
-            var source = endpoint.sources().get();
+            var source = endpoint.sources().apply(deadline);
             for (int number = 1; number <= endpoint.concurrency(); number++) {
                 var worker = new QueueWorker(endpoint, source, observations, number, () -> stop(id));
                 workers.add(worker);
+                started.add(worker);
                 worker.startAfter(predecessors);
             }
         }
@@ -152,6 +169,16 @@ final class QueueListeners
     @Override
     public boolean isRunning(String id) {
         return workersOf(id).stream().anyMatch(worker -> !worker.isStopping());
+    }
+
+    /** Returns the faults of the listeners that use the given client, by ID. */
+    Map<String, ListenerFault> faults(Holdfast client) {
+        var faults = new TreeMap<String, ListenerFault>();
+        latest.forEach((id, started) -> started.stream()
+                .flatMap(worker -> worker.fault().stream())
+                .max(Comparator.comparing(ListenerFault::isFatal))
+                .ifPresent(fault -> faults.put(id, fault)));
+        return faults.isEmpty() || queues.uses(client) ? faults : Map.of();
     }
 
     /** Stops listeners that were started during the shutdown, whose threads would keep the JVM alive. */

@@ -1,14 +1,16 @@
 package io.holdfast.spring;
 
-import io.holdfast.client.ClusterUnavailableException;
 import io.holdfast.client.Holdfast;
 import io.holdfast.client.HoldfastException;
 import io.holdfast.client.MessageQueue;
-import io.holdfast.client.OutcomeUnknownException;
 import io.holdfast.client.QueueSettings;
 import io.holdfast.client.Topic;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -17,7 +19,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Resolves the application's queue names, and creates each declared queue before its first use. */
+/** Resolves the application's queue names, and creates each declared queue before its first use or after its deletion. */
 final class QueueResolver {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueResolver.class);
@@ -25,14 +27,17 @@ final class QueueResolver {
     private final Supplier<Holdfast> client;
     private final String prefix;
 
-    /** The declared queues not yet known to exist. Lazy, because a declaring bean may itself inject the template. */
-    private final Supplier<Map<String, QueueSettings>> pending;
+    /** The declared queues. Lazy, because a declaring bean may itself inject the template. */
+    private final Supplier<Map<String, QueueSettings>> declared;
+
+    /** The declared queues that are known to exist. */
+    private final Set<String> existing = ConcurrentHashMap.newKeySet();
 
     QueueResolver(
             Supplier<Holdfast> client, HoldfastClientProperties properties, ObjectProvider<QueueDeclaration> beans) {
         this.client = SingletonSupplier.of(client);
         prefix = properties.queuePrefix();
-        pending = SingletonSupplier.of(() -> byName(
+        declared = SingletonSupplier.of(() -> byName(
                 Stream.concat(properties.queues().stream().map(QueueProperties::toDeclaration), beans.stream())));
     }
 
@@ -50,14 +55,15 @@ final class QueueResolver {
 
     /** Declares a listener's queue as a subscription, keeping its other declared settings. */
     void declareSubscription(String queue, String topic, String[] patterns) {
-        var declared = pending.get().getOrDefault(prefix + queue, QueueSettings.defaults());
+        var previous = declared.get().getOrDefault(prefix + queue, QueueSettings.defaults());
         var settings = patterns.length == 0
-                ? declared.topic(topic)
-                : declared.topic(topic).match(patterns);
+                ? previous.topic(topic)
+                : previous.topic(topic).match(patterns);
         Assert.isTrue(
-                declared.topic().isEmpty() || declared.equals(settings),
+                previous.topic().isEmpty() || previous.equals(settings),
                 "its queue is also declared with another topic or other patterns; remove one declaration");
-        pending.get().put(prefix + queue, settings);
+        declared.get().put(prefix + queue, settings);
+        existing.remove(prefix + queue);
     }
 
     /** Returns the topic for a name without prefix. Sends no request. */
@@ -69,26 +75,30 @@ final class QueueResolver {
     /** Returns the topic for a name without prefix, after creating its declared subscriptions if necessary. */
     Topic openTopic(String name) {
         var topic = topic(name);
-        pending.get().forEach((queue, settings) -> {
-            if (settings.topic().filter(name::equals).isPresent()) {
-                createIfDeclared(client.get().queue(queue));
-            }
-        });
+        subscriptions(name).forEach(this::createIfDeclared);
         return topic;
     }
 
+    private List<String> subscriptions(String topic) {
+        return declared.get().entrySet().stream()
+                .filter(queue -> queue.getValue().topic().filter(topic::equals).isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    boolean uses(Holdfast candidate) {
+        return client.get().equals(candidate);
+    }
+
+    Duration requestLimit() {
+        return client.get().requestLimit();
+    }
+
     /** Creates all declared queues, unless the cluster is unavailable. */
-    void createDeclared() {
-        var names = pending.get().keySet();
-        for (var name : names) {
+    void createDeclared(StartupDeadline deadline) {
+        for (var name : declared.get().keySet()) {
             try {
-                createIfDeclared(client.get().queue(name));
-            } catch (ClusterUnavailableException | OutcomeUnknownException e) {
-                LOG.warn(
-                        "The cluster is unavailable; queues {} will be created on first use: {}",
-                        names,
-                        e.getMessage());
-                return;
+                deadline.attempt(() -> createIfDeclared(name));
             } catch (HoldfastException e) {
                 throw new IllegalStateException("cannot create the declared queue " + name + ": " + e.getMessage(), e);
             }
@@ -101,23 +111,56 @@ final class QueueResolver {
         return client.get().queue(prefix + name);
     }
 
-    /** Returns the queue for a name without prefix, after creating it if necessary. */
-    MessageQueue open(String name) {
+    /** Sends to the queue with the given name without prefix. */
+    <T> T send(String name, Function<MessageQueue, T> request) {
         var queue = resolve(name);
-        createIfDeclared(queue);
-        return queue;
+        return withQueues(List.of(queue.name()), () -> request.apply(queue));
     }
 
-    /** Creates the queue if it is declared and not yet known to exist. Creation is idempotent, so threads may race. */
-    void createIfDeclared(MessageQueue queue) {
-        var settings = pending.get().get(queue.name());
-        if (settings != null) {
+    /** Publishes to the topic with the given name without prefix. */
+    <T> T publish(String name, Function<Topic, T> request) {
+        var topic = topic(name);
+        return withQueues(subscriptions(name), () -> request.apply(topic));
+    }
+
+    private <T> T withQueues(List<String> queues, Supplier<T> request) {
+        queues.forEach(this::createIfDeclared);
+        try {
+            return request.get();
+        } catch (HoldfastException e) {
+            if (!recreateIfDeleted(queues, e)) {
+                throw e;
+            }
+            return request.get();
+        }
+    }
+
+    /** Creates declared queues again if the failure shows that they are missing, and returns whether it did. */
+    boolean recreateIfDeleted(List<String> queues, HoldfastException failure) {
+        boolean isMissing =
+                failure.code().equals("queue-unknown") || failure.code().equals("topic-unknown");
+        if (!isMissing || queues.stream().noneMatch(declared.get()::containsKey)) {
+            return false;
+        }
+        for (var queue : queues) {
+            if (existing.remove(queue)) {
+                LOG.warn("The declared queue {} was deleted with its messages; creating it again", queue);
+            }
+        }
+        queues.forEach(this::createIfDeclared);
+        return true;
+    }
+
+    /** Creates the queue if it is declared and not known to exist. Creation is idempotent, so threads may race. */
+    void createIfDeclared(String queue) {
+        var settings = declared.get().get(queue);
+        if (settings != null && !existing.contains(queue)) {
             settings.topic()
                     .map(this::topic)
                     .ifPresentOrElse(
-                            topic -> topic.subscribe(queue.name(), settings.topic(topic.name())),
-                            () -> queue.createIfMissing(settings));
-            pending.get().remove(queue.name());
+                            topic -> topic.subscribe(queue, settings.topic(topic.name())),
+                            () -> client.get().queue(queue).createIfMissing(settings));
+            existing.add(queue);
         }
     }
 }

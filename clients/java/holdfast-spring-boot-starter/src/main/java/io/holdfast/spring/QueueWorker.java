@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -34,11 +34,16 @@ final class QueueWorker implements Runnable {
     private final ObservationRegistry observations;
     private final Runnable stopListener;
     private final Thread thread;
-    /** The messages of the current batch that were redelivered to another consumer. */
-    private final Set<ReceivedMessage> lost = new HashSet<>();
+    private final Duration timeout;
 
     private List<QueueWorker> predecessors = List.of();
-    private List<ReceivedMessage> current = List.of();
+    private long receivedNanos;
+
+    /** The latest call of the method; null before the first. */
+    private volatile ListenerInvocation invocation;
+
+    /** Why this worker does not receive messages; null if it does. */
+    private volatile ListenerFault fault;
 
     /** The processed messages that the next receive acknowledges. */
     private List<ReceivedMessage> done = List.of();
@@ -54,6 +59,7 @@ final class QueueWorker implements Runnable {
             Runnable stopListener) {
         listenerId = endpoint.id();
         batch = endpoint.batch();
+        timeout = endpoint.timeout();
         method = endpoint.method();
         this.queue = queue;
         this.observations = observations;
@@ -69,6 +75,11 @@ final class QueueWorker implements Runnable {
 
     String listenerId() {
         return listenerId;
+    }
+
+    /** Returns the current fault, if any. A worker that the application has stopped is not expected to receive. */
+    Optional<ListenerFault> fault() {
+        return Optional.ofNullable(fault).filter(found -> found.isFatal() || !isStopping);
     }
 
     boolean isAlive() {
@@ -95,7 +106,10 @@ final class QueueWorker implements Runnable {
     /** Interrupts the listener and releases its messages. */
     void cancel() {
         isCancelled = true;
-        thread.interrupt();
+        var running = invocation;
+        if (running == null || !running.interrupt()) {
+            thread.interrupt();
+        }
     }
 
     /** Waits for the thread to terminate, at most until the given {@link System#nanoTime()}. */
@@ -107,6 +121,10 @@ final class QueueWorker implements Runnable {
     public void run() {
         try {
             work();
+        } catch (RuntimeException | Error e) {
+            fault = new ListenerFault("stopped: " + e, true);
+            stop();
+            throw e;
         } finally {
             queue.leave();
         }
@@ -123,13 +141,19 @@ final class QueueWorker implements Runnable {
         predecessors = List.of();
         while (!isStopping) {
             var messages = receive();
-            synchronized (this) {
-                lost.clear();
-            }
-            messages.forEach(message -> message.keepHidden(() -> abandon(message)));
+            receivedNanos = System.nanoTime();
+            messages.forEach(this::keepHidden);
             process(messages, processed -> done = processed);
         }
         acknowledge(done);
+    }
+
+    private void keepHidden(ReceivedMessage message) {
+        if (timeout == null) {
+            message.keepHidden(() -> abandon(message));
+        } else {
+            message.keepHidden(timeout, () -> abandon(message));
+        }
     }
 
     private List<ReceivedMessage> receive() {
@@ -138,11 +162,13 @@ final class QueueWorker implements Runnable {
         try {
             try {
                 var messages = queue.acknowledgeAndReceive(processed, batch, POLL);
+                fault = null;
                 for (var message : unsettled(processed)) {
                     LOG.warn("{} could not acknowledge {}, which may have been redelivered", method, message);
                 }
                 return messages;
             } catch (RuntimeException e) { // no failure may terminate the worker
+                fault = new ListenerFault("cannot receive: " + e.getMessage(), false);
                 LOG.warn("{} cannot receive messages and will retry: {}", method, e.toString());
                 acknowledge(unsettled(processed));
                 processed = List.of();
@@ -169,14 +195,32 @@ final class QueueWorker implements Runnable {
             messages.forEach(message -> settle(message, message::release));
             return false;
         }
-        begin(messages);
+        var running = ListenerInvocation.begin(messages);
+        invocation = running;
         Throwable problem = null;
-        try {
-            observation(messages).observeChecked(() -> method.call(messages));
+        try (running) {
+            // This check follows the assignment, so that a loss is either seen here or interrupts the method.
+            if (messages.stream().anyMatch(ReceivedMessage::isLost)) {
+                messages.forEach(this::returnLost);
+                return false;
+            }
+            observation(messages).observeChecked(() -> {
+                var result = method.call(messages);
+                running.close(); // a loss must not discard the result of committed work
+                if (isCancelled) {
+                    thread.interrupt();
+                }
+                method.reply(messages, result);
+            });
         } catch (Throwable e) {
             problem = e;
         }
-        var unsettled = end();
+        Thread.interrupted();
+        var lost = running.lost();
+        unsettled(lost).forEach(this::returnLost);
+        var unsettled = unsettled(messages).stream()
+                .filter(message -> !lost.contains(message))
+                .toList();
         if (problem == null) {
             onSuccess.accept(unsettled);
         } else if (unsettled.isEmpty()) {
@@ -191,17 +235,17 @@ final class QueueWorker implements Runnable {
                     method,
                     unsettled.size(),
                     problem);
-            processEach(messages);
+            processEach(messages, unsettled);
         }
         return problem == null && unsettled.size() == messages.size();
     }
 
     /** Retries a batch message by message. After a failure or loss, the later messages of that group are released. */
-    private void processEach(List<ReceivedMessage> messages) {
+    private void processEach(List<ReceivedMessage> messages, List<ReceivedMessage> unsettled) {
         var failed = new HashSet<String>();
         for (var message : messages) {
             boolean isDone = false;
-            if (!isLost(message) && !message.isSettled()) {
+            if (unsettled.contains(message)) {
                 if (failed.contains(message.group())) {
                     settle(message, message::release);
                 } else {
@@ -232,6 +276,7 @@ final class QueueWorker implements Runnable {
         }
         if (problem instanceof UnreadableTypeException) {
             LOG.error("{} stops, because its parameter type cannot hold {}", method, message, problem);
+            fault = new ListenerFault("stopped: " + problem.getMessage(), true);
             stopListener.run();
             return message::release;
         }
@@ -258,31 +303,22 @@ final class QueueWorker implements Runnable {
         return problem;
     }
 
-    private synchronized void begin(List<ReceivedMessage> messages) {
-        current = messages;
-    }
-
-    /** Records that a message was redelivered to another consumer, and interrupts the listener if it is processing it. */
-    private synchronized void abandon(ReceivedMessage message) {
-        LOG.warn("{} lost {}: it was redelivered to another consumer", method, message);
-        lost.add(message);
-        if (current.contains(message)) {
-            thread.interrupt();
+    /** Interrupts the listener if it is processing the message. Logging comes last, because it may block. */
+    private void abandon(ReceivedMessage message) {
+        var running = invocation;
+        if (running != null && running.includes(message)) {
+            running.interrupt();
         }
+        LOG.warn("{} lost {}: its delivery has timed out or could not be extended", method, message);
     }
 
-    private synchronized boolean isLost(ReceivedMessage message) {
-        return lost.contains(message);
-    }
-
-    /** Ends the invocation, after which a loss no longer interrupts. Returns the messages that remain to be settled. */
-    private synchronized List<ReceivedMessage> end() {
-        var unsettled = current.stream()
-                .filter(message -> !lost.contains(message) && !message.isSettled())
-                .toList();
-        current = List.of();
-        Thread.interrupted();
-        return unsettled;
+    /** Returns a lost message to the queue, which may not have redelivered it yet. Only a timeout counts as a failure. */
+    private void returnLost(ReceivedMessage message) {
+        if (timeout != null && System.nanoTime() - receivedNanos >= timeout.toNanos()) {
+            settle(message, () -> message.fail(method + " exceeded its timeout of " + timeout.toMillis() + " ms"));
+        } else {
+            settle(message, message::release);
+        }
     }
 
     private void acknowledge(List<ReceivedMessage> messages) {

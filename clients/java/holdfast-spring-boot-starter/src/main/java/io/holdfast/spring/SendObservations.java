@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /** Observes sends and propagates the trace context in message attributes. */
 final class SendObservations implements SendInterceptor {
 
-    private static final Pattern TEMPORARY = Pattern.compile("[.]tmp-[0-9a-f-]{16,}$");
+    /** Matches the end of the name of a temporary queue. */
+    static final Pattern TEMPORARY = Pattern.compile("[.]tmp-[0-9a-f-]{16,}$");
 
     private final ObservationRegistry observations;
 

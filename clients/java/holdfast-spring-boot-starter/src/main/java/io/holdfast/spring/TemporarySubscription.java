@@ -1,8 +1,6 @@
 package io.holdfast.spring;
 
-import io.holdfast.client.ClusterUnavailableException;
 import io.holdfast.client.HoldfastException;
-import io.holdfast.client.OutcomeUnknownException;
 import io.holdfast.client.ReceivedMessage;
 import io.holdfast.client.TemporaryQueue;
 import io.holdfast.client.Topic;
@@ -24,16 +22,12 @@ final class TemporarySubscription implements ListenerSource {
     private @Nullable TemporaryQueue queue;
 
     /** Subscribes at once if possible, so that the listener gets everything that is published after its start. */
-    TemporarySubscription(Topic topic, String[] patterns, int workers, Runnable onGap) {
+    TemporarySubscription(Topic topic, String[] patterns, int workers, Runnable onGap, StartupDeadline deadline) {
         this.topic = topic;
         this.patterns = patterns;
         this.onGap = onGap;
         this.workers = workers;
-        try {
-            queue = subscribe();
-        } catch (ClusterUnavailableException | OutcomeUnknownException e) {
-            LOG.warn("The cluster is unavailable; subscribing to {} later: {}", topic.name(), e.getMessage());
-        }
+        deadline.attempt(() -> queue = subscribe());
     }
 
     private TemporaryQueue subscribe() {

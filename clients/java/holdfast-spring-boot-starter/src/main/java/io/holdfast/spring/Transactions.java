@@ -9,7 +9,7 @@ import org.springframework.util.ClassUtils;
 /** Provides access to the current thread's transaction. Only {@link #isActive} may be called without spring-tx. */
 final class Transactions {
 
-    private static final boolean IS_SUPPORTED = ClassUtils.isPresent(
+    static final boolean IS_SUPPORTED = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionManager", Transactions.class.getClassLoader());
 
     private Transactions() {}

@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.holdfast.client.FakeNode;
 import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.Holdfast;
+import io.holdfast.client.Waits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,5 +99,35 @@ class HoldfastHealthIndicatorTest {
         application
                 .withBean("holdfastHealthIndicator", HealthIndicator.class, () -> () -> null)
                 .run(context -> assertThat(context).hasSingleBean(HealthContributor.class));
+    }
+
+    record Task(Runnable action) {}
+
+    static class Tasks {
+
+        @QueueListener("tasks")
+        void run(Task task) {}
+    }
+
+    @Test
+    void listenerIsReportedWhileItRetriesAndIsDownOnceAnErrorHasStoppedIt() {
+        node.on("/receive", call -> Answer.problem(404, "queue-unknown"));
+        application
+                .withConfiguration(AutoConfigurations.of(HoldfastQueueAutoConfiguration.class))
+                .withBean(Tasks.class)
+                .run(context -> {
+                    Waits.eventually(() -> reportedHealth(context).getDetails().containsKey("listener.tasks"));
+                    assertThat(reportedHealth(context).getStatus()).isEqualTo(Status.UP);
+
+                    var message = Map.of("receipt", "r", "bodyEncoding", "text", "body", "{\"action\": {}}");
+                    node.on("/receive", call -> Answer.json(200, Map.of("messages", List.of(message))));
+                    var listeners = context.getBean(QueueListenerRegistry.class);
+                    Waits.eventually(() -> !listeners.isRunning("tasks"));
+                    assertThat(reportedHealth(context).getStatus()).isEqualTo(Status.DOWN);
+
+                    node.on("/receive", call -> Answer.problem(404, "queue-unknown"));
+                    listeners.start("tasks");
+                    assertThat(reportedHealth(context).getStatus()).isEqualTo(Status.UP);
+                });
     }
 }

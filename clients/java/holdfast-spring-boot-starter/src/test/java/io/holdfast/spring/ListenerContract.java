@@ -197,4 +197,15 @@ abstract class ListenerContract extends SharedContextContract {
         eventually(() -> count("tasks", "/ready") == 20);
         assertThat(count("tasks", "/counts/failed")).isZero();
     }
+
+    @Test
+    void expressionRepliesToARequesterDespiteTheQueuePrefix() throws Exception {
+        try (var requester = context.getBean(Holdfast.class).requester("callers")) {
+            assertThat(requester
+                            .request(queue("routed"), template.message("hello"), WAIT)
+                            .body()
+                            .text())
+                    .isEqualTo("hello");
+        }
+    }
 }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -130,6 +133,8 @@ class QueueConfigurationTest {
                 "concurency",
                 "orders.concurrency=0",
                 "must be at least 1",
+                "orders.timeout=0s",
+                "must be positive",
                 "orders.batch=5",
                 "requires a batch listener");
         reasons.forEach((property, reason) -> assertStartupFails(
@@ -162,5 +167,46 @@ class QueueConfigurationTest {
         assertStartupFails(withoutJackson.withBean(Orders.class), "requires Jackson 3");
         assertStartupFails(
                 withoutJackson.withPropertyValues("holdfast.client.cache.enabled=true"), "requires Jackson 3");
+    }
+
+    @Test
+    void templateObeysTheContentTypeAndRefusesWrappedBodies() {
+        application.run(context -> {
+            var template = context.getBean(HoldfastTemplate.class);
+            var builder = MessageBuilder.withPayload("<a/>").setHeader("contentType", "text/xml");
+            template.send("orders", builder.build());
+            assertThatThrownBy(() -> template.send("orders", builder)).hasMessageContaining("build()");
+            assertThatThrownBy(() -> template.send("orders", List.of(builder.build())))
+                    .hasMessageContaining("sendAll");
+        });
+        assertThat(node.calls).extracting(call -> call.header("Content-Type")).containsExactly("text/xml");
+    }
+
+    static class Payments {
+
+        @QueueListener("a")
+        @Transactional
+        public void commits() throws IOException {}
+
+        @QueueListener("b")
+        @Transactional(rollbackFor = Exception.class)
+        public void rollsBack() throws IOException {}
+
+        @QueueListener("c")
+        public void hasNoTransaction() throws IOException {}
+    }
+
+    @Test
+    void listenerThatCommitsOnACheckedExceptionIsReported() {
+        try (var log = new CapturedLog(RollbackCheck.class)) {
+            application
+                    .withBean(Payments.class)
+                    .withBean(AnnotationTransactionAttributeSource.class)
+                    .withPropertyValues("holdfast.client.listener.auto-startup=false")
+                    .run(context -> assertThat(log.containing("Payments."))
+                            .singleElement()
+                            .asString()
+                            .contains("Payments.commits", "IOException", "rollbackFor"));
+        }
     }
 }

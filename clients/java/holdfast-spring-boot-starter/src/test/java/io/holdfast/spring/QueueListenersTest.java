@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.messaging.handler.annotation.SendTo;
 
 /** Tests how listeners are invoked and their messages settled. */
 @Timeout(60)
@@ -89,6 +90,7 @@ class QueueListenersTest {
 
     private final Map<String, BlockingQueue<Object>> queues = new ConcurrentHashMap<>();
     private final Listeners listeners = new Listeners();
+    private volatile int visibilityMillis = 600_000;
     private FakeNode node;
     private ApplicationContextRunner application;
 
@@ -142,7 +144,7 @@ class QueueListenersTest {
                 "attributes",
                 Map.of("traceparent", "00-1-2-01"),
                 "visibilityMillis",
-                600);
+                visibilityMillis);
         return Answer.json(200, Map.of("messages", List.of(message)));
     }
 
@@ -250,6 +252,7 @@ class QueueListenersTest {
 
     @Test
     void visibilityIsExtendedDuringProcessing() {
+        visibilityMillis = 15_000;
         application.run(context -> {
             queue("long").add("");
             assertThat(settled("long", "").method()).isEqualTo("PATCH");
@@ -260,6 +263,7 @@ class QueueListenersTest {
 
     @Test
     void listenerIsInterruptedWhenItsMessageIsRedelivered() {
+        visibilityMillis = 15_000;
         application.run(context -> {
             node.on("PATCH /api/v1/queues/long/receipts/long", Answer.problem(410, "stale-receipt"));
             queue("long").add("");
@@ -314,6 +318,56 @@ class QueueListenersTest {
             assertThat(settled("manual", "/fail").text()).contains("not today");
         });
         assertThat(acknowledgements("manual")).isZero();
+    }
+
+    @Test
+    void listenerIsInterruptedWhileItsExtensionsGetNoResponse() {
+        visibilityMillis = 10_000;
+        node.on("PATCH /api/v1/queues/long/receipts/long", call -> Answer.NONE);
+        application.run(context -> {
+            queue("long").add("");
+            settled("long", "/release");
+            assertThat(listeners.seen).containsExactly("begun");
+            assertThat(acknowledgements("long")).isZero();
+        });
+    }
+
+    static class Reports {
+
+        @QueueListener(value = "reports", timeout = "${reports.timeout:5m}")
+        void render(String report) throws InterruptedException {
+            new CountDownLatch(1).await();
+        }
+    }
+
+    @Test
+    void listenerThatExceedsItsTimeoutFailsTheMessage() {
+        application
+                .withBean(Reports.class)
+                .withPropertyValues("reports.timeout=1s")
+                .run(context -> {
+                    queue("reports").add("");
+                    assertThat(settled("reports", "/fail").text()).contains("exceeded its timeout of 1000 ms");
+                });
+    }
+
+    static class Charges {
+
+        @QueueListener("charges")
+        @SendTo("charged")
+        String charge(String order) {
+            return order;
+        }
+    }
+
+    @Test
+    void resultWaitsForItsDestinationWithoutFailingTheMessage() {
+        node.on("/charged/messages", Answer.problem(429, "queue-full"), Answer.problem(409, "queue-paused"));
+        application.withBean(Charges.class).run(context -> {
+            queue("charges").add("order");
+            eventually(() -> acknowledgements("charges") == 1);
+            assertThat(node.distinctKeys("/charged/messages")).isEqualTo(3);
+        });
     }
 
     static class TwoBodies {
