@@ -11,7 +11,7 @@ final class ListenerInvocation implements AutoCloseable {
 
     private final Thread thread = Thread.currentThread();
     private final List<ReceivedMessage> messages;
-    private List<ReceivedMessage> lost = List.of();
+    private boolean wasLost;
     private boolean isInterrupted;
     private boolean isClosed;
 
@@ -48,9 +48,9 @@ final class ListenerInvocation implements AutoCloseable {
         return messages.stream().anyMatch(message -> !message.isSettled() && (isInterrupted || message.isLost()));
     }
 
-    /** Returns the messages that were lost while the method ran, whose work may therefore be incomplete. */
-    synchronized List<ReceivedMessage> lost() {
-        return lost;
+    /** Returns whether a message was lost while the method ran, so that the work on any of them may be incomplete. */
+    synchronized boolean wasLost() {
+        return wasLost;
     }
 
     /** Ends the invocation, and clears the thread's interrupt status. Further calls have no effect. */
@@ -58,7 +58,7 @@ final class ListenerInvocation implements AutoCloseable {
     public synchronized void close() {
         if (!isClosed) {
             isClosed = true;
-            lost = messages.stream().filter(ReceivedMessage::isLost).toList();
+            wasLost = messages.stream().anyMatch(ReceivedMessage::isLost);
             CURRENT.remove();
             Thread.interrupted();
         }

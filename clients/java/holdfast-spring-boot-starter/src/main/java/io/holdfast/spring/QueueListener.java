@@ -26,7 +26,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface QueueListener {
 
-    /** The name of the queue, a placeholder such as {@code ${billing.queue}}, or an expression such as {@code #{names.billing}}. */
+    /** The name of the queue, a placeholder such as {@code ${billing.queue}}, or a SpEL expression. */
     String value() default "";
 
     /**

@@ -216,15 +216,16 @@ final class QueueWorker implements Runnable {
             problem = e;
         }
         Thread.interrupted();
-        var lost = running.lost();
-        unsettled(lost).forEach(this::returnLost);
-        var unsettled = unsettled(messages).stream()
-                .filter(message -> !lost.contains(message))
-                .toList();
+        if (running.wasLost()) {
+            LOG.warn("{} has ended after its delivery; {} will be redelivered", method, unsettled(messages), problem);
+            unsettled(messages).forEach(this::returnLost);
+            return false;
+        }
+        var unsettled = unsettled(messages);
         if (problem == null) {
             onSuccess.accept(unsettled);
         } else if (unsettled.isEmpty()) {
-            LOG.warn("{} threw an exception after {} had been settled or lost", method, messages, problem);
+            LOG.warn("{} threw an exception after {} had been settled", method, messages, problem);
         } else if (messages.size() == 1 || isCancelled) {
             for (var message : unsettled) {
                 settle(message, settlement(message, problem));
@@ -235,17 +236,17 @@ final class QueueWorker implements Runnable {
                     method,
                     unsettled.size(),
                     problem);
-            processEach(messages, unsettled);
+            processEach(messages);
         }
         return problem == null && unsettled.size() == messages.size();
     }
 
     /** Retries a batch message by message. After a failure or loss, the later messages of that group are released. */
-    private void processEach(List<ReceivedMessage> messages, List<ReceivedMessage> unsettled) {
+    private void processEach(List<ReceivedMessage> messages) {
         var failed = new HashSet<String>();
         for (var message : messages) {
             boolean isDone = false;
-            if (unsettled.contains(message)) {
+            if (!message.isSettled()) {
                 if (failed.contains(message.group())) {
                     settle(message, message::release);
                 } else {

@@ -49,6 +49,8 @@ final class TransactionObserver implements BeanPostProcessor {
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             if (failure == null && transaction.isNewTransaction() && Transactions.isActive()) {
                 TransactionSynchronizationManager.registerSynchronization(new Start());
+                FinishedTransaction.observe(transaction);
+                InterruptGuard.register();
             }
         }
 

@@ -9,6 +9,7 @@ import io.holdfast.client.FakeNode.Answer;
 import io.holdfast.client.FakeNode.Call;
 import io.holdfast.client.Holdfast;
 import io.holdfast.client.ReceivedMessage;
+import io.holdfast.client.Waits;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -397,5 +398,24 @@ class QueueListenersTest {
                 .withBean(TwoBodies.class)
                 .run(context ->
                         assertThat(context.getStartupFailure()).hasMessageContaining("at most one body parameter"));
+    }
+
+    static class Scans {
+
+        @QueueListener(value = "scans", timeout = "1s")
+        void scan(ReceivedMessage message) {
+            while (!message.isLost()) {
+                Waits.sleep(1);
+            }
+        }
+    }
+
+    @Test
+    void listenerThatGivesUpWithoutAnExceptionIsNotAcknowledged() {
+        application.withBean(Scans.class).run(context -> {
+            queue("scans").add("");
+            settled("scans", "/fail");
+        });
+        assertThat(acknowledgements("scans")).isZero();
     }
 }
