@@ -33,6 +33,7 @@ calls: dict[str, asyncio.Task[None]] = {}
 tasks: dict[str, asyncio.Future[Json]] = {}
 task_ids = itertools.count()
 main_jobs: queue.SimpleQueue[Callable[[], None] | None] = queue.SimpleQueue()
+main_task_jobs: asyncio.Queue[Callable[[], Coroutine[Any, Any, None]] | None] = asyncio.Queue()
 
 
 def emit(**line: object) -> None:
@@ -48,6 +49,11 @@ async def on_main_thread(job: Callable[[], Any]) -> Any:
     result: Future[Any] = Future()
     main_jobs.put(lambda: result.set_result(job()))
     return await asyncio.wrap_future(result)
+
+
+async def in_main_task(job: Callable[[], Coroutine[Any, Any, None]]) -> None:
+    main_task_jobs.put_nowait(job)
+    await main_task_jobs.join()
 
 
 def callback(work: Callable[..., Coroutine[Any, Any, Any]]) -> Any:
@@ -73,6 +79,8 @@ async def task(event: str, cancelled: threading.Event | None = None, **fields: o
 
 
 def body(c: Json) -> object:
+    if "native" in c:
+        return {"nan": {"a": [float("nan")]}, "opaque": {"a": [{1}]}, "surrogate": "a\ud800"}[c["native"]]
     if "type" in c:
         return hf.Content(c["text"].encode(), c["type"])
     return base64.b64decode(c["base64"]) if "base64" in c else c.get("json", c.get("text"))
@@ -170,12 +178,17 @@ async def perform(c: Json) -> Json:
         case "send":
             await call(client.queue(name).send, body(c), **pick(c, "group", "attributes", "guard"))
         case "sendAll":
-            return {"count": len(await call(client.queue(name).send_all, [c["text"]] * c["count"]))}
+            message = hf.Outgoing(body(c), **pick(c, "group", "attributes"))
+            return {"count": len(await call(client.queue(name).send_all, [message] * c["count"]))}
+        case "burst":
+            each = c | {"call": c["each"]}
+            return {"count": len(await asyncio.gather(*(perform(each) for _ in range(c["count"]))))}
         case "consume":
-            handles[c["id"]] = await call(client.queue(name).worker, callback(handle), **pick(c, "concurrency"))
+            options = pick(c, "concurrency") | {"handler_timeout": c.get("handlerTimeout")}
+            handles[c["id"]] = await call(client.queue(name).worker, callback(handle), **options)
         case "serve":
             consume = functools.partial(client.queue(name).consume, callback(handle))
-            await (on_main_thread(consume) if BLOCKING else consume())
+            await (on_main_thread(consume) if BLOCKING else in_main_task(consume))
         case "drain":
             await call(client.queue(name).worker, id if BLOCKING else lambda _: asyncio.sleep(0), concurrency=100)
         case "memory":
@@ -219,6 +232,8 @@ async def respond(c: Json) -> None:
     codes = {
         hf.BusyError: "busy",
         hf.GrantLostError: "grant-lost",
+        TypeError: "invalid-argument",
+        UnicodeEncodeError: "invalid-argument",
         ValueError: "invalid-argument",
         asyncio.CancelledError: "cancelled",
     }
@@ -228,7 +243,7 @@ async def respond(c: Json) -> None:
         emit(id=c["id"], error=codes.get(type(error), getattr(error, "code", "thrown")), message=repr(error))
 
 
-async def main() -> None:
+async def read_calls() -> None:
     loop.set_default_executor(ThreadPoolExecutor(1000))
     lines = asyncio.StreamReader()
     await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
@@ -237,6 +252,15 @@ async def main() -> None:
         c = json.loads(line)
         calls[c["id"]] = asyncio.create_task(respond(c))
     main_jobs.put(None)
+    main_task_jobs.put_nowait(None)
+
+
+async def main() -> None:
+    reading = asyncio.create_task(read_calls())
+    while job := await main_task_jobs.get():
+        await job()
+        main_task_jobs.task_done()
+    await reading
 
 
 if BLOCKING:

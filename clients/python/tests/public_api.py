@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 from importlib import import_module
 from pathlib import Path
 from types import ModuleType, UnionType
-from typing import Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints, is_typeddict
+from typing import Any, Literal, Protocol, TypeVar, Union, get_args, get_origin, get_type_hints, is_typeddict
 
 PROJECT = Path(__file__).parent.parent
 
@@ -91,7 +91,9 @@ class _Description:
         return f"{'resolves to' if inspect.iscoroutinefunction(function) else 'returns'} {self._format(hint)}"
 
     def _is_public_constructor(self, cls: type, constructor: object) -> bool:
-        """Users cannot call a constructor that needs an internal object."""
+        """Users cannot call a constructor that needs an internal object, or that of a protocol."""
+        if Protocol in cls.__bases__:  # type: ignore[comparison-overlap]
+            return False
         exports = self._exports.values()
         return cls in exports and not any(
             isinstance(hint, TypeVar) or (self._is_own(hint) and hint not in exports)

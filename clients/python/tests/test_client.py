@@ -1,4 +1,4 @@
-"""What needs no cluster. The conformance suite tests the rest."""
+"""What needs no node."""
 
 import asyncio
 import pickle
@@ -12,8 +12,9 @@ from typing import Any
 import pytest
 
 from holdfast_client import BusyError, ClosedError, ConfigurationError, Holdfast
+from holdfast_client._callbacks import ThreadCallback
 from holdfast_client._errors import from_problem
-from holdfast_client._runtime import Opening, Resource, block, on_private_loop, on_thread
+from holdfast_client._runtime import Opening, Resource, block, on_private_loop
 from holdfast_client._values import encode, members
 
 
@@ -58,6 +59,8 @@ def test_closed_client_refuses_calls(client: Holdfast, call: Callable[[Holdfast]
         ({"key": "secret\nline"}, "one line"),
         ({"key": "secret", "key_file": "file"}, "not both"),
         ({"session_ttl": 15_000}, "2 to 3600 seconds"),
+        ({"requests_max": 0}, "positive"),
+        ({"serializer": pickle}, "encode and decode"),
         ({"ttl": 5}, "unknown option ttl"),
     ],
 )
@@ -77,6 +80,14 @@ def test_invalid_option_is_named_without_secrets(options: dict[str, Any], messag
         (lambda client: client.queue("a").send_all("text"), "list of messages"),
         (lambda client: client.queue("a").worker(asyncio.sleep), "AsyncHoldfast"),
         (lambda client: client.queue("a").worker(print, concurrency=0), "positive"),
+        (lambda client: client.queue("a").worker(print, handler_timeout=0), "positive"),
+        (lambda client: client.queue("a").consume(print, shutdown_timeout="1s"), "seconds"),
+        (lambda client: client.queue("a").send([{1: "a", "1": "b"}]), "would be lost"),
+        (lambda client: client.queue("a").send(1, attributes={"a": None}), "attribute a must be a str"),
+        (lambda client: client.queue("a").send(1, attributes={"a": b"x"}), "attribute a must be a str"),
+        (lambda client: client.queue("a").send(1, attributes={"a": "x", "A": "y"}), "case"),
+        (lambda client: client.queue("a").send(1, group=["a", "b"]), "group must be a str"),
+        (lambda client: client.queue("a").purge(states=[]), "at least one"),
         (lambda client: client.cache("a").set("k", 1, tags="tag"), "list"),
     ],
 )
@@ -102,7 +113,7 @@ def test_error_survives_pickling() -> None:
 
 def test_exit_of_a_handler_does_not_stop_the_private_loop() -> None:
     with pytest.raises(RuntimeError, match="SystemExit"):
-        block(on_thread(sys.exit)(1))
+        block(ThreadCallback[int](sys.exit)(1))
 
 
 def test_resource_is_closed_if_its_caller_is_cancelled_as_it_arrives() -> None:

@@ -52,7 +52,7 @@ def test_released_api_is_intact() -> None:
         ("_errors.py", "self.code", "self.reason", "BusyError.code is an attribute"),
         ("_errors.py", "BusyError(HoldfastError)", "BusyError(Exception)", "BusyError extends HoldfastError"),
         ("_grants.py", "token(self) -> int", "token(self) -> str", "Hold.token: int"),
-        ("_queues.py", "priority: int | None", "priority: int", "SendOptions.priority accepts None"),
+        ("_outgoing.py", "priority: int | None", "priority: int", "SendOptions.priority accepts None"),
         ("_queues.py", "NotRequired[int]", "int", "Rate requires (count, per)"),
     ],
 )

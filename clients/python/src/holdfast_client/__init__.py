@@ -18,6 +18,7 @@ from ._cache import AsyncCache, CacheSettings, Entry
 from ._client import AsyncHoldfast
 from ._config import ClientOptions
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore, Leader, Member
+from ._delivery import Message
 from ._errors import (
     BatchError,
     BusyError,
@@ -32,9 +33,10 @@ from ._errors import (
     UnprocessableError,
 )
 from ._grants import AsyncHold, AsyncLeadership
-from ._queues import AsyncQueue, AsyncTopic, Outgoing, QueueSettings
-from ._values import Content, Duration
-from ._worker import AsyncWorker, Message
+from ._outgoing import Outgoing
+from ._queues import AsyncQueue, AsyncTopic, QueueSettings, QueueStats
+from ._values import Content, Duration, Serializer
+from ._worker import AsyncWorker
 
 __all__ = [
     "AsyncCache",
@@ -76,8 +78,10 @@ __all__ = [
     "Outgoing",
     "Queue",
     "QueueSettings",
+    "QueueStats",
     "RetryLaterError",
     "Semaphore",
+    "Serializer",
     "Topic",
     "UnavailableError",
     "UnprocessableError",

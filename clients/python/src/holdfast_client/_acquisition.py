@@ -9,8 +9,8 @@ from ._context import Process
 from ._errors import OUTAGES, BusyError, ConfigurationError, HoldfastError, UnavailableError, closed_error
 from ._runtime import log, spawn, wait_for
 from ._session import LOCK, RETRY_SECONDS, Claim, Primitive
-from ._transport import Request
-from ._values import Duration, Json, members, seconds, segment
+from ._transport import Lane, Request
+from ._values import Duration, Json, members, seconds_or_unlimited, segment
 
 _WAIT_MAX_SECONDS = 600
 _CLAIM_SECONDS = 10
@@ -20,7 +20,7 @@ _REPEATED = ("session-gone", "wait-timeout", "grant-unclaimed", "ticket-unknown"
 
 async def acquire(process: Process, primitive: Primitive, name: str, wait: Duration | None, options: Json) -> Claim:
     segment(name)
-    limit = math.inf if wait is None else seconds("wait", wait)
+    limit = seconds_or_unlimited("wait", wait)
     deadline = monotonic() + limit
     outage = None
     with suppress(TimeoutError):
@@ -49,7 +49,9 @@ class _Attempt:
         body = {**options, "session": claim.session.id, claim.primitive.owner: claim.owner}
         if (wait := min(deadline - monotonic(), _WAIT_MAX_SECONDS)) > 0:
             body |= members(wait=wait, claim=_CLAIM_SECONDS)
-        self._request = Request("POST", f"{claim.path}/{claim.primitive.acquire}", body, query={"poll": "0s"})
+        self._request = Request(
+            "POST", f"{claim.path}/{claim.primitive.acquire}", body, query={"poll": "0s"}, lane=Lane.ACQUISITION
+        )
 
     async def run(self) -> bool:
         """Returns False if the session or the grant was lost before the caller could get it."""
@@ -67,7 +69,7 @@ class _Attempt:
         except BaseException as error:
             claim.forget()
             rejected = isinstance(error, HoldfastError) and not self._ticket and not self._request.uncertain
-            if not rejected and not isinstance(error, GeneratorExit):
+            if self._request.sent and not rejected and not isinstance(error, GeneratorExit):
                 spawn(self._withdraw())
             raise
         # An expired lease is reported to the caller, because another attempt might fare no better.
@@ -76,7 +78,7 @@ class _Attempt:
     async def _read_ticket(self) -> None:
         try:
             async with self._session.ticket_reads:
-                await self._send(Request("GET", self._ticket, query={"wait": "0s"}))
+                await self._send(Request("GET", self._ticket, query={"wait": "0s"}, lane=Lane.FOLLOW_UP))
         except UnavailableError as error:  # the ticket keeps its position
             if isinstance(error, ConfigurationError) or monotonic() >= self._deadline:
                 raise
@@ -87,11 +89,10 @@ class _Attempt:
             raise BusyError(f"{self._claim.name} was still held by others when the wait ended", "wait-timeout", 409)
 
     async def _send(self, request: Request) -> None:
-        sent = monotonic()
         response = await self._session.send(request)
         self._adopt(response)
         if self._claim.token and response.get("leaseMillis"):
-            self._claim.lease_until(sent + response["leaseMillis"] / 1000)
+            self._claim.lease_until(request.sent + response["leaseMillis"] / 1000)
 
     def _adopt(self, response: Json) -> None:
         claim = self._claim

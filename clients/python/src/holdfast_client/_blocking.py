@@ -5,15 +5,19 @@ from collections.abc import AsyncGenerator, Callable, Iterable, Iterator, Sequen
 from typing import Any, Concatenate, Generic, Self, TypeVar, Unpack
 
 from ._cache import AsyncCache, FillLease
+from ._callbacks import ThreadCallback
 from ._client import AsyncHoldfast
 from ._config import ClientOptions
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore
-from ._errors import GrantLostError
-from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState
-from ._queues import AsyncQueue, AsyncTopic, as_outgoing
-from ._runtime import Coro, P, R, T, block, on_thread
-from ._values import Duration
-from ._worker import AsyncWorker, Message, run_until, sigterm_event
+from ._delivery import Message
+from ._errors import GrantLostError, HoldfastError
+from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request
+from ._outgoing import SendOptions, as_items
+from ._queues import AsyncQueue, AsyncTopic
+from ._runtime import Coro, P, R, T, block
+from ._signals import sigterm_event
+from ._values import Duration, seconds_or_unlimited
+from ._worker import AsyncWorker, run_until, shut_down
 
 W = TypeVar("W")
 G = TypeVar("G", bound=AsyncGrant)
@@ -76,8 +80,16 @@ class _Grant(_Closing[G], GrantState):
     release = _blocking(AsyncGrant.release)
 
     def __enter__(self) -> Self:
-        self._inner._require_held()
+        self._inner._enter()
         return self
+
+    def __exit__(self, *exc_info: object) -> None:
+        try:
+            if self._inner._leave():
+                self.release()
+        except HoldfastError:
+            if not any(map(is_stop_request, exc_info)):
+                raise
 
     def on_lost(self, listener: Callable[[GrantLostError], object]) -> None:
         """Calls the listener once, on another thread, if the grant is or gets lost before it is released."""
@@ -128,8 +140,8 @@ class Election(_Wrapper[AsyncElection]):
 
     def participate(self, work: Callable[[Leadership], object], value: str = "") -> Candidacy:
         """Runs `work` on a thread in each term. It must return once the leadership's `cancelled` is set."""
-        run = on_thread(work)
-        return Candidacy(_run(lambda: self._inner.participate(lambda term: run(Leadership(term)), value)))
+        run: ThreadCallback[AsyncLeadership] = ThreadCallback(work, Leadership)
+        return Candidacy(_run(lambda: self._inner.participate(run, value)))
 
 
 class Group(_Wrapper[AsyncGroup]):
@@ -141,24 +153,59 @@ class Group(_Wrapper[AsyncGroup]):
 class Queue(_Wrapper[AsyncQueue]):
     create = _blocking(AsyncQueue.create)
     define = _blocking(AsyncQueue.define)
-    send = _blocking(AsyncQueue.send)
+    stats = _blocking(AsyncQueue.stats)
+    cancel = _blocking(AsyncQueue.cancel)
+    purge = _blocking(AsyncQueue.purge)
+    redrive = _blocking(AsyncQueue.redrive)
+    delete = _blocking(AsyncQueue.delete)
+
+    def send(self, body: object, *, guard: GrantState | None = None, **options: Unpack[SendOptions]) -> str:
+        """Sends `bytes`, a `str`, a `Content` or anything else as JSON, and returns the message's id."""
+        return block(self._inner.send(self._inner._context.encode(body), guard=guard, **options))
 
     def send_all(self, messages: Iterable[object], *, guard: GrantState | None = None) -> list[str]:
         """Sends bodies or `Outgoing` messages in batches. Raises `BatchError` after the first batch with a failure."""
-        return block(self._inner.send_all(as_outgoing(messages), guard=guard))  # a generator runs on this thread
+        items = as_items(messages, self._inner._context.config.serializer)  # a generator runs on this thread
+        return block(self._inner._send_items(items, guard))
 
-    def worker(self, handler: Callable[[Message], object], *, concurrency: int = 1) -> Worker:
+    def worker(
+        self, handler: Callable[[Message], object], *, concurrency: int = 1, handler_timeout: Duration | None = None
+    ) -> Worker:
         """Handles messages on daemon threads. Each is acknowledged if the handler returns, and fails if it raises."""
-        return Worker(_run(lambda: self._inner.worker(on_thread(handler), concurrency=concurrency)))
+        run: ThreadCallback[Message] = ThreadCallback(handler)
+        return Worker(_run(lambda: self._inner.worker(run, concurrency=concurrency, handler_timeout=handler_timeout)))
 
-    def consume(self, handler: Callable[[Message], object], *, concurrency: int = 1) -> None:
+    def consume(
+        self,
+        handler: Callable[[Message], object],
+        *,
+        concurrency: int = 1,
+        handler_timeout: Duration | None = None,
+        shutdown_timeout: Duration | None = None,
+    ) -> None:
         """Runs a worker until SIGTERM, Ctrl-C or the closing of the client, and lets its handlers finish."""
-        with sigterm_event() as stop, self.worker(handler, concurrency=concurrency) as worker:
-            block(run_until(worker._inner, stop))
+        timeout = seconds_or_unlimited("shutdown_timeout", shutdown_timeout)
+        with sigterm_event() as stop:
+            worker = self.worker(handler, concurrency=concurrency, handler_timeout=handler_timeout)._inner
+            try:
+                block(run_until(worker, stop))
+            finally:
+                block(shut_down(worker, timeout))
 
 
 class Topic(_Wrapper[AsyncTopic]):
-    publish = _blocking(AsyncTopic.publish)
+    def publish(
+        self,
+        body: object,
+        *,
+        subject: str | None = None,
+        optional: bool = False,
+        guard: GrantState | None = None,
+        **options: Unpack[SendOptions],
+    ) -> int:
+        """Sends to all matching queues or none, and returns their number. Unless `optional`, needs a subscription."""
+        content = self._inner._context.encode(body)
+        return block(self._inner.publish(content, subject=subject, optional=optional, guard=guard, **options))
 
     def subscribe(
         self,
@@ -166,22 +213,45 @@ class Topic(_Wrapper[AsyncTopic]):
         *,
         match: str | Sequence[str] = "#",
         concurrency: int = 1,
+        handler_timeout: Duration | None = None,
         on_gap: Callable[[], object] | None = None,
     ) -> Worker:
         """Starts a worker on a temporary queue. If the queue is lost, subscribes again and calls `on_gap`."""
-        run = on_thread(handler)
-        return Worker(_run(lambda: self._inner.subscribe(run, match=match, concurrency=concurrency, on_gap=on_gap)))
+        run: ThreadCallback[Message] = ThreadCallback(handler)
+        return Worker(
+            _run(
+                lambda: self._inner.subscribe(
+                    run, match=match, concurrency=concurrency, handler_timeout=handler_timeout, on_gap=on_gap
+                )
+            )
+        )
 
 
 class Cache(_Wrapper[AsyncCache]):
     create = _blocking(AsyncCache.create)
     define = _blocking(AsyncCache.define)
     get = _blocking(AsyncCache.get)
-    set = _blocking(AsyncCache.set)
     delete = _blocking(AsyncCache.delete)
     increment = _blocking(AsyncCache.increment)
     purge = _blocking(AsyncCache.purge)
     watch = _iterating(AsyncCache.watch)
+
+    def set(
+        self,
+        key: str,
+        value: object,
+        *,
+        ttl: Duration | None = None,
+        tags: Sequence[str] = (),
+        if_absent: bool = False,
+        if_version: int | None = None,
+        guard: GrantState | None = None,
+    ) -> bool:
+        """Stores a value. Returns False if `if_absent` or `if_version` prevented that."""
+        content = self._inner._context.encode(value)
+        return block(
+            self._inner.set(key, content, ttl=ttl, tags=tags, if_absent=if_absent, if_version=if_version, guard=guard)
+        )
 
     def get_or_load(
         self, key: str, load: Callable[[], object], *, ttl: Duration | None = None, tags: Sequence[str] = ()
@@ -191,7 +261,14 @@ class Cache(_Wrapper[AsyncCache]):
         if not isinstance(found, FillLease):
             return found and found.value
         with _Closing(found):
-            return block(found.fill(load()))
+            try:
+                value = load()
+            except Exception as error:
+                if stale := block(found.fall_back(error)):
+                    return stale.value
+                raise
+            block(found.fill(content := found.encode(value)))
+            return content and content.value
 
 
 class Holdfast(_Closing[AsyncHoldfast]):

@@ -1,23 +1,24 @@
 import asyncio
 import base64
 import json
+import re
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Literal, TypedDict, Unpack
 
-import httpx
-
 from ._context import FAREWELL_SECONDS, Context
-from ._errors import HoldfastError
+from ._errors import OUTAGES, HoldfastError
 from ._grants import GrantState, fence
-from ._runtime import Resource, log, on_private_loop
+from ._http import Response
+from ._runtime import Resource, log, on_private_loop, spawn
 from ._session import RETRY_SECONDS
-from ._transport import Request
-from ._values import Content, Duration, Json, encode, members, segment
+from ._transport import Lane, Request
+from ._values import Content, Duration, Json, decoded_by, members, segment
 
 _MISSES = ("entry-unknown", "entry-absent")
 _FILL_WAIT_SECONDS = 5
+_ANY_AGE_SECONDS = 365 * 24 * 3600
 
 
 class CacheSettings(TypedDict, total=False):
@@ -46,11 +47,20 @@ class FillLease(Resource):
         self._context, self._write = context, write
         self._header = {"Fill-Lease": lease.partition(";")[0]}
         self._used = False
+        ttl = re.search(r"ttl=(\d+)", lease)
+        self._renewing = spawn(self._renew(max(int(ttl[1]) if ttl else 0, 1)))
 
-    async def fill(self, value: object) -> Any:
-        """Returns the value as other callers will read it, even if it is outdated or cannot be stored."""
+    def encode(self, value: object) -> Content | None:
+        """Returns a loaded value as other callers will read it."""
+        if value is None:
+            return None
+        content = self._context.encode(value)
+        return decoded_by(self._context.config.serializer, Content(content.data, content.content_type))
+
+    async def fill(self, content: Content | None) -> None:
+        """Stores the value, unless it is outdated or cannot be stored."""
         write = self._write
-        content = None if value is None else encode(value)
+        write.lane = Lane.FILL
         write.body, write.accept = content, ("fill-lease-void",)
         write.headers = {**write.headers, **self._header}
         if content is None:
@@ -60,13 +70,39 @@ class FillLease(Resource):
             self._used = True
         except HoldfastError as error:
             log.warning("cannot store the loaded value of %s: %s", write.path, error)
-        return content and content.value
 
+    @on_private_loop
+    async def fall_back(self, failure: Exception) -> Entry | None:
+        """Returns the stale entry that the cache retains for a failed load, if any."""
+        headers = {"Cache-Control": f"max-stale={_ANY_AGE_SECONDS}"}
+        request = Request("GET", self._write.path, headers=headers, timeout=FAREWELL_SECONDS, lane=Lane.FILL)
+        with suppress(HoldfastError):
+            entry = _entry(self._context, await self._context.process.transport.send(request))
+            if entry and entry.stale:
+                log.warning("returning the stale value of %s, because its load failed", request.path, exc_info=failure)
+                return entry
+        return None
+
+    @on_private_loop
     async def close(self) -> None:
+        self._renewing.cancel()
         if not self._used:
-            path = f"{self._write.path}/fill-lease"
             with suppress(HoldfastError):  # it expires
-                await self._context.json(Request("DELETE", path, headers=self._header, timeout=FAREWELL_SECONDS))
+                await self._send("DELETE", FAREWELL_SECONDS)
+
+    async def _renew(self, ttl: float) -> None:
+        while True:
+            await asyncio.sleep(ttl / 3)
+            try:
+                await self._send("POST", ttl / 2)
+            except OUTAGES as error:
+                log.debug("cannot renew the fill lease of %s: %s", self._write.path, error)
+            except HoldfastError:  # the lease is void, or the node is too old to renew it
+                return
+
+    async def _send(self, method: str, timeout: float) -> None:
+        path = f"{self._write.path}/fill-lease"
+        await self._context.json(Request(method, path, headers=self._header, timeout=timeout, lane=Lane.FILL))
 
 
 class AsyncCache:
@@ -83,7 +119,8 @@ class AsyncCache:
 
     @on_private_loop
     async def get(self, key: str) -> Entry | None:
-        return _entry(await self._context.process.transport.send(Request("GET", self._at(key), accept=_MISSES)))
+        request = Request("GET", self._at(key), accept=_MISSES)
+        return _entry(self._context, await self._context.process.transport.send(request))
 
     async def set(
         self,
@@ -98,7 +135,7 @@ class AsyncCache:
     ) -> bool:
         """Stores a value. Returns False if `if_absent` or `if_version` prevented that."""
         request = self._write(key, ttl, tags)
-        request.body = encode(value)
+        request.body = self._context.encode(value)
         if if_absent:
             request.headers = {**request.headers, "If-None-Match": "*"}
         return await self._change(request, if_version, guard)
@@ -124,30 +161,49 @@ class AsyncCache:
         if not isinstance(found, FillLease):
             return found and found.value
         async with found:
-            return await found.fill(await load())
+            try:
+                value = await load()
+            except Exception as error:
+                if stale := await found.fall_back(error):
+                    return stale.value
+                raise
+            await found.fill(content := found.encode(value))
+            return content and content.value
 
     def watch(self, prefix: str = "") -> AsyncGenerator[dict[str, Entry], None]:
         """Yields the entries with a prefix now and after changes, until the client is closed."""
-        return self._context.watch(f"{self._path}/view", "state", _view, prefix=prefix, base64="true")
+        return self._context.watch(f"{self._path}/view", "state", self._view, prefix=prefix, base64="true")
 
     @on_private_loop
     async def _get_or_lease(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Entry | FillLease | None:
         write = self._write(key, ttl, tags)
-        prefer = {"Prefer": f"wait={_FILL_WAIT_SECONDS}"}
+        wait, lane = 0, Lane.CALL  # only callers that must wait for a load queue behind other such callers
         while True:
-            request = Request("GET", write.path, headers=prefer, accept=_MISSES, wait=_FILL_WAIT_SECONDS)
+            prefer = {"Prefer": f"wait={wait}"}
+            request = Request("GET", write.path, headers=prefer, accept=_MISSES, wait=wait, lane=lane)
             response = await self._context.process.transport.send(request)
-            if lease := response.headers.get("Fill-Lease"):
+            if lease := response.headers.get("fill-lease"):
                 return FillLease(self._context, write, lease)
-            if response.is_success or response.json()["code"] == "entry-absent":
-                return _entry(response)
-            await asyncio.sleep(RETRY_SECONDS)
+            if response.status < 300 or response.json()["code"] == "entry-absent":
+                return _entry(self._context, response)
+            if wait:
+                await asyncio.sleep(RETRY_SECONDS)
+            wait, lane = _FILL_WAIT_SECONDS, Lane.FILL_WAIT
+
+    async def _view(self, view: Json) -> dict[str, Entry]:
+        entries = {}
+        for row in view["entries"]:
+            data, content_type = base64.b64decode(row["value"]), row.get("contentType") or ""
+            entry = Entry(data, content_type, int(row["version"]), row["stale"])
+            entries[row["key"]] = decoded_by(self._context.config.serializer, entry)
+        return entries
 
     def _at(self, key: str) -> str:
         return f"{self._path}/entries/{segment(key)}"
 
     def _write(self, key: str, ttl: Duration | None, tags: Sequence[str]) -> Request:
-        if isinstance(tags, str) or not all(tag.isprintable() for tag in tags):
+        tags = tags if isinstance(tags, str) else list(tags)  # the check would exhaust an iterator
+        if isinstance(tags, str) or not all(isinstance(tag, str) and tag.isprintable() for tag in tags):
             raise ValueError(f"tags must be a list of printable strings, not {tags!r}")
         headers = {"Cache-Tag": " ".join(json.dumps(tag, ensure_ascii=False) for tag in tags)} if tags else {}
         return Request("PUT", self._at(key), query=members(ttl=ttl), headers=headers)
@@ -158,19 +214,11 @@ class AsyncCache:
         return "code" not in await self._context.json(request)
 
 
-def _entry(response: httpx.Response) -> Entry | None:
-    if not response.is_success:
+def _entry(context: Context, response: Response) -> Entry | None:
+    if response.status >= 300:
         return None
     headers = response.headers
-    version = int(headers["ETag"].removeprefix("W/").strip('"'))
-    stale = "detail=stale" in headers.get("Cache-Status", "")
-    return Entry(response.content, headers.get("Content-Type", ""), version, stale)
-
-
-async def _view(view: Json) -> dict[str, Entry]:
-    return {
-        row["key"]: Entry(
-            base64.b64decode(row["value"]), row.get("contentType") or "", int(row["version"]), row["stale"]
-        )
-        for row in view["entries"]
-    }
+    version = int(headers["etag"].removeprefix("W/").strip('"'))
+    stale = "detail=stale" in headers.get("cache-status", "")
+    entry = Entry(response.content, headers.get("content-type", ""), version, stale)
+    return decoded_by(context.config.serializer, entry)

@@ -56,7 +56,11 @@ class AsyncHoldfast(Resource):
 
     @on_private_loop
     async def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
-        """Waits up to `timeout` for handlers and holders, and ends the session. If holders remain, lets it expire."""
+        """Waits up to `timeout` for handlers and holders, and ends the session. If holders remain, lets it expire.
+
+        If a handler calls this, it returns at once, and the closing continues in the background.
+        """
         process = self._context.process
         process.closing = process.closing or spawn(process.close(seconds("timeout", timeout)))
-        await asyncio.shield(process.closing)
+        if not any(activity._is_caller() for activity in process.activities):
+            await asyncio.shield(process.closing)

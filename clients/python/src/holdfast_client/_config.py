@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TypedDict
 from urllib.parse import urlsplit
 
-from ._values import Duration, seconds
+from ._values import Duration, Serializer, positive_int, seconds
 
 
 class ClientOptions(TypedDict, total=False):
@@ -24,6 +24,10 @@ class ClientOptions(TypedDict, total=False):
     """How long a lost lock stays unavailable to others."""
     request_timeout: Duration
     """How long a request is retried. The default is 15 seconds."""
+    requests_max: int
+    """How many calls are sent at once, while the others wait for their turn. The default is 32."""
+    serializer: Serializer | None
+    """Replaces JSON for the values of messages and cache entries."""
 
 
 class Config:
@@ -43,6 +47,10 @@ class Config:
         self.session_ttl = seconds("session_ttl", options.get("session_ttl", 15))
         self.lock_delay = seconds("lock_delay", options.get("lock_delay", 0))
         self.timeout = seconds("request_timeout", options.get("request_timeout", 15))
+        self.requests_max = positive_int("requests_max", options.get("requests_max", 32))
+        self.serializer = options.get("serializer")
+        if self.serializer is not None and not all(hasattr(self.serializer, name) for name in ("encode", "decode")):
+            raise TypeError(f"serializer must have the methods encode and decode, but is {self.serializer!r}")
         if not 2 <= self.session_ttl <= 3600:
             raise ValueError(f"session_ttl must be 2 to 3600 seconds, but is {self.session_ttl}")
         if not self.timeout:

@@ -1,26 +1,33 @@
 """The state that the handles of one client share."""
 
 import asyncio
+import math
 import os
 import socket
 from abc import abstractmethod
-from collections.abc import AsyncGenerator, Awaitable, Callable
-from contextlib import suppress
+from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from time import monotonic
-from weakref import WeakValueDictionary
+from typing import Any
+from weakref import WeakValueDictionary, finalize
 
+from ._callbacks import LOOP_CHECK_SECONDS, Callback
 from ._config import Config
 from ._errors import OUTAGES, ClosedError, HoldfastError, closed_error
-from ._runtime import Resource, T, log, on_private_loop, spawn
+from ._runtime import Call, Resource, T, log, on_private_loop, private_loop, spawn, wait_for
 from ._session import Session
-from ._transport import Request, Transport
-from ._values import Duration, Json, members, seconds
+from ._transport import Lane, Request, Transport
+from ._values import Content, Duration, Json, encode, members, seconds
 
 CLOSE_SECONDS = 10
 FAREWELL_SECONDS = 4
 """Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone."""
 
 WATCH_SECONDS = 10
+
+_invocation: ContextVar[object] = ContextVar("holdfast_invocation", default=None)
+"""Identifies the call of a handler, or of a term's work, from which the client is being used."""
 
 
 class Process:
@@ -52,13 +59,13 @@ class Process:
         body = members(
             name=config.session_name, ttl=config.session_ttl, lock_delay=config.lock_delay, metadata=metadata
         )
-        opened = await self.transport.json(Request("POST", "sessions", body))
+        opened = await self.transport.json(Request("POST", "sessions", body, lane=Lane.POLL))
         if not self.refuses_grants:
             self._session = Session(self.transport, opened, sent)
 
     async def close(self, timeout: float) -> None:
         deadline = monotonic() + timeout
-        await asyncio.gather(*(activity.close(timeout) for activity in self.activities))
+        await asyncio.gather(*[activity._begin_stop(timeout) for activity in self.activities])
         self.refuses_grants = True
         if session := self._session:
             for claim in session.claims.values():
@@ -72,20 +79,45 @@ class Process:
                 log.warning("closed while holding %s, which will be released when the session expires", in_use)
             elif was_alive:
                 with suppress(HoldfastError):
-                    await session.send(Request("DELETE", f"sessions/{session.id}", timeout=FAREWELL_SECONDS))
-        await self.transport.close()
+                    await session.send(
+                        Request("DELETE", f"sessions/{session.id}", timeout=FAREWELL_SECONDS, lane=Lane.POLL)
+                    )
+        self.transport.close()
+
+    async def close_unreferenced(self) -> None:
+        """Closes a client that the application has dropped, as soon as its grants are released."""
+        if self._session:
+            log.warning("a client with a session was never closed; create one client per process, and close it")
+            while self._session.claims:
+                await asyncio.sleep(1)
+        await self.close(0)
+
+
+def _on_unreferenced(processes: dict[int, Process]) -> None:
+    if (process := processes.pop(os.getpid(), None)) and not process.closing:
+        Call(private_loop(), process.close_unreferenced())
+    _inherited.extend(processes.values())
+
+
+_inherited: list[Process] = []
+"""Keeps the state of a parent process referenced: finalizing it would disturb the sockets that they share."""
 
 
 class Context:
     def __init__(self, config: Config) -> None:
         self.config = config
         self._processes: dict[int, Process] = {}
+        finalize(self, _on_unreferenced, self._processes).atexit = False  # type: ignore[misc]
 
     @property
     def process(self) -> Process:
         """A forked child starts afresh, and leaves its parent's state untouched."""
         pid = os.getpid()
         return self._processes.get(pid) or self._processes.setdefault(pid, Process(self.config))
+
+    def encode(self, value: object) -> Content:
+        """Runs the application's serializer, so a value must be encoded before it reaches the private loop."""
+        return encode(value, self.config.serializer)
 
     @on_private_loop
     async def json(self, request: Request) -> Json:
@@ -104,7 +136,7 @@ class Context:
         while True:
             poll = {**query, "after": after, "wait": f"{WATCH_SECONDS}s"}
             try:
-                response = await self.json(Request("GET", path, query=poll, wait=WATCH_SECONDS))
+                response = await self.json(Request("GET", path, query=poll, wait=WATCH_SECONDS, lane=Lane.POLL))
                 previous, state, after = state, await parse(response), response[position]
             except ClosedError:
                 return
@@ -119,33 +151,64 @@ class Context:
 
 
 class Activity(Resource):
-    """Background work that ends when it or its client is closed."""
+    """Background work that ends when it, its client or the event loop of its callback is closed."""
 
-    def __init__(self, context: Context) -> None:
+    def __init__(self, context: Context, callback: Callback[Any] | None = None) -> None:
         self._context = context
         self._process = context.process
         self._stopping: asyncio.Task[None] | None = None
         self._stopped = asyncio.Event()
+        self._stop_deadline = math.inf
+        self._invocations: set[object] = set()
         if self._process.closing:
             raise closed_error()
         self._process.activities.add(self)
+        if callback:
+            spawn(self._stop_when_orphaned(callback))
 
     @on_private_loop
     async def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
-        """Stops, and waits up to `timeout` for work in progress."""
+        """Stops, and waits up to `timeout` for work in progress. If that work is the caller, returns at once."""
         if self._process is self._context.process:
-            await asyncio.shield(self._begin_stop(seconds("timeout", timeout)))
+            stopping = self._begin_stop(seconds("timeout", timeout))
+            if not self._is_caller():
+                await asyncio.shield(stopping)
 
     @on_private_loop
     async def wait_closed(self) -> None:
         await self._stopped.wait()
 
+    @contextmanager
+    def _invoking(self) -> Iterator[None]:
+        """Encloses a callback, which has its own context."""
+        _invocation.set(invocation := object())
+        self._invocations.add(invocation)
+        try:
+            yield
+        finally:
+            self._invocations.discard(invocation)
+
+    def _is_caller(self) -> bool:
+        return _invocation.get() in self._invocations
+
+    async def _stop_when_orphaned(self, callback: Callback[Any]) -> None:
+        while not self._stopping:
+            if callback.orphaned:
+                log.warning("stopping an %s, because its event loop is closed; close it first", type(self).__name__)
+                self._begin_stop()
+            await wait_for(self._stopped, LOOP_CHECK_SECONDS)
+
     def _begin_stop(self, timeout: float = CLOSE_SECONDS) -> asyncio.Task[None]:
+        if self._stop_deadline == math.inf:  # a later call can limit an unlimited wait
+            self._stop_deadline = monotonic() + timeout
         if not self._stopping:
-            self._stopping = spawn(self._stop(timeout))
+            self._stopping = spawn(self._stop())
             self._stopping.add_done_callback(lambda _: self._process.activities.discard(self))
             self._stopping.add_done_callback(lambda _: self._stopped.set())
         return self._stopping
 
+    def _time_to_stop(self) -> float:
+        return self._stop_deadline - monotonic()
+
     @abstractmethod
-    async def _stop(self, timeout: float) -> None: ...
+    async def _stop(self) -> None: ...

@@ -5,12 +5,13 @@ from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
 
+from ._callbacks import Callback, InterruptedCallbackError, on_current_loop
 from ._context import Activity, Context
 from ._errors import BusyError, HoldfastError
 from ._grants import AsyncHold, AsyncLeadership
-from ._runtime import Coro, Opening, log, on_current_loop, on_private_loop, private_loop, spawn
+from ._runtime import Coro, Opening, log, on_private_loop, private_loop, spawn
 from ._session import ELECTION, SEMAPHORE, Session
-from ._transport import Request
+from ._transport import Lane, Request
 from ._values import Duration, Json, segment
 
 
@@ -62,7 +63,7 @@ class AsyncElection:
         return Opening(self._participate(on_current_loop(work), value))
 
     @on_private_loop
-    async def _participate(self, work: Callable[[AsyncLeadership], Coro[None]], value: str) -> "AsyncCandidacy":
+    async def _participate(self, work: Callback[AsyncLeadership], value: str) -> "AsyncCandidacy":
         first = None
         with suppress(BusyError):  # any other error is the caller's to see
             first = await self.campaign(value, wait=0)
@@ -85,10 +86,10 @@ class AsyncCandidacy(Activity):
         self,
         context: Context,
         campaign: Callable[[], Coro[AsyncLeadership]],
-        work: Callable[[AsyncLeadership], Coro[None]],
+        work: Callback[AsyncLeadership],
         first: AsyncLeadership | None,
     ) -> None:
-        super().__init__(context)
+        super().__init__(context, work)
         self._campaign, self._work, self._term = campaign, work, first
         self._task = spawn(self._run())
 
@@ -104,19 +105,19 @@ class AsyncCandidacy(Activity):
                 await asyncio.sleep(1)
 
     async def _serve(self, term: AsyncLeadership) -> None:
-        work = spawn(self._work(term))
-        term._claim.loss.add_done_callback(lambda _: private_loop().call_soon_threadsafe(work.cancel))
+        work = spawn(self._work.run(term, self._invoking()))
+        term._claim.loss.when_done(lambda: private_loop().call_soon_threadsafe(work.cancel))
         try:
-            with suppress(asyncio.CancelledError):
+            with suppress(asyncio.CancelledError, InterruptedCallbackError):
                 await work
         finally:
             await term.release()
 
-    async def _stop(self, timeout: float) -> None:
+    async def _stop(self) -> None:
         if self._term:
             self._term.cancelled.set()
         self._task.cancel()
-        await asyncio.wait([self._task], timeout=timeout)
+        await asyncio.wait([self._task], timeout=self._time_to_stop())
 
 
 class AsyncGroup:
@@ -177,7 +178,7 @@ class AsyncMembership(Activity):
 
     async def _put(self, value: str) -> Session:
         self._session = session = await self._process.session()
-        self._unresolved = Request("PUT", self._path, {"session": session.id, "value": value})
+        self._unresolved = Request("PUT", self._path, {"session": session.id, "value": value}, lane=Lane.ACQUISITION)
         await session.send(self._unresolved)
         self._value, self._unresolved = value, None
         return session
@@ -192,10 +193,10 @@ class AsyncMembership(Activity):
                 log.warning("cannot rejoin as %s yet: %s", self._path, error)
                 await asyncio.sleep(1)
 
-    async def _stop(self, timeout: float) -> None:
+    async def _stop(self) -> None:
         if self._rejoining:
             self._rejoining.cancel()
-        await asyncio.wait([spawn(self._leave())], timeout=timeout)
+        await asyncio.wait([spawn(self._leave())], timeout=self._time_to_stop())
 
     async def _leave(self) -> None:
         async with self._turn:

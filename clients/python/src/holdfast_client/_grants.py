@@ -6,10 +6,11 @@ from time import monotonic
 from typing import Self
 
 from ._acquisition import acquire
+from ._callbacks import as_listener
 from ._context import Context
-from ._errors import GrantLostError
-from ._runtime import Resource, as_listener, on_private_loop, spawn
-from ._session import Claim, Primitive
+from ._errors import GrantLostError, HoldfastError
+from ._runtime import Resource, on_private_loop, spawn
+from ._session import LOCK, Claim, Primitive
 from ._values import Duration, Json, members, seconds, segment
 
 
@@ -42,7 +43,23 @@ class GrantState:
 
 
 def fence(guard: GrantState | None) -> dict[str, str]:
-    return {"If-Fence": f"lock={segment(guard.name)};token={guard.token}"} if guard else {}
+    if not guard:
+        return {}
+    if isinstance(guard, GrantState) and guard._claim.primitive is not LOCK:
+        raise TypeError(f"guard must be the hold of a lock, but {guard.name} is a semaphore or an election")
+    return {"If-Fence": f"lock={segment(guard.name)};token={guard.token}"}
+
+
+def is_stop_request(error: object) -> bool:
+    """Returns whether this is an exception such as `KeyboardInterrupt`, which no other error may replace."""
+    return isinstance(error, BaseException) and not isinstance(error, Exception)
+
+
+def _thread_or_task() -> object:
+    try:
+        return asyncio.current_task() or threading.get_ident()
+    except RuntimeError:
+        return threading.get_ident()
 
 
 class AsyncGrant(GrantState, Resource):
@@ -52,6 +69,8 @@ class AsyncGrant(GrantState, Resource):
         self._claim, self._timeout = claim, timeout
         self._body: asyncio.Task[object] | None = None
         self._interrupted = False
+        self._entrants: list[object] = []
+        self._depth = 0
 
     @classmethod
     async def _acquire(
@@ -67,7 +86,7 @@ class AsyncGrant(GrantState, Resource):
     def on_lost(self, listener: Callable[[GrantLostError], object]) -> None:
         """Calls the listener once, on the current loop, if the grant is or gets lost before it is released."""
         notify = as_listener(listener)
-        self._claim.loss.add_done_callback(lambda loss: notify(loss.result()))
+        self._claim.loss.when_done(lambda: notify(self._claim.loss.result()))
 
     @on_private_loop
     async def release(self) -> None:
@@ -99,7 +118,7 @@ class AsyncGrant(GrantState, Resource):
 
     def _require_held(self) -> None:
         if self._claim.released or self._claim.session.inherited:
-            raise RuntimeError(f"{self.name} was released, or belongs to the parent process")
+            raise RuntimeError(f"{self.name} was released, or belongs to the parent process; acquire it again")
         if not self.held:
             raise self._claim.loss.result()
 
@@ -107,20 +126,40 @@ class AsyncGrant(GrantState, Resource):
         if self._body:
             self._interrupted = self._body.cancel()
 
-    async def __aenter__(self) -> Self:
+    def _enter(self) -> None:
         self._require_held()
-        self._body = asyncio.current_task()
-        self.on_lost(self._interrupt)
+        self._entrants.append(entrant := _thread_or_task())  # atomic, so exactly one is first
+        if self._entrants[0] != entrant:
+            self._entrants.remove(entrant)
+            raise RuntimeError(
+                f"another thread or task has entered this grant of {self.name}; a grant is one acquisition, "
+                "so acquire it in each of them: `with holdfast.lock(name):`"
+            )
+        self._depth += 1
+
+    def _leave(self) -> bool:
+        """Returns whether the outermost block has ended."""
+        self._depth -= 1
+        return self._depth <= 0
+
+    async def __aenter__(self) -> Self:
+        self._enter()
+        if not self._body:
+            self._body = asyncio.current_task()
+            self.on_lost(self._interrupt)
         return self
 
     async def __aexit__(self, *exc_info: object) -> None:
+        if not self._leave():
+            return
         body, self._body = self._body, None
-        if body and self._interrupted:
-            body.uncancel()
+        stopping = any(map(is_stop_request, exc_info))
+        if body and self._interrupted and not body.uncancel() and asyncio.CancelledError in exc_info:
+            stopping = False  # only the loss has cancelled the body
         try:
             await self.release()
-        except GrantLostError:
-            if not (body and body.cancelling() and exc_info[0] is asyncio.CancelledError):
+        except HoldfastError:
+            if not stopping:
                 raise
 
 

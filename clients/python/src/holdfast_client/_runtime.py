@@ -4,14 +4,13 @@ import asyncio
 import functools
 import logging
 import os
-import queue
-import threading
+import socket
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable, Coroutine, Generator
-from concurrent.futures import Future, ThreadPoolExecutor
+from collections.abc import Callable, Coroutine, Generator
 from contextlib import suppress
-from inspect import isawaitable, iscoroutinefunction
 from typing import Any, Generic, ParamSpec, Self, TypeAlias, TypeVar
+
+from ._threads import Promise, callback_pool, start_native_thread, unpatched
 
 T = TypeVar("T")
 P = ParamSpec("P")
@@ -20,33 +19,10 @@ Coro: TypeAlias = Coroutine[Any, Any, T]
 log = logging.getLogger("holdfast_client")
 
 
-class _DaemonPool(ThreadPoolExecutor):
-    """Unlike its base class, has no size limit, works after the main thread has ended, and never delays the exit."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._jobs: queue.SimpleQueue[tuple[Future[Any], Callable[[], Any]]] = queue.SimpleQueue()
-        self._idle = threading.Semaphore(0)
-
-    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
-        future: Future[T] = Future()
-        future.set_running_or_notify_cancel()
-        if not self._idle.acquire(blocking=False):
-            threading.Thread(target=self._work, name="holdfast-worker", daemon=True).start()
-        self._jobs.put((future, functools.partial(fn, *args, **kwargs)))
-        return future
-
-    def _work(self) -> None:
-        while True:
-            _complete(*self._jobs.get())
-            self._idle.release()
-
-
-def _complete(future: Future[T], result: Callable[[], T]) -> None:
-    try:
-        future.set_result(result())
-    except BaseException as error:
-        future.set_exception(error)
+class _PrivateLoop(asyncio.SelectorEventLoop):
+    async def getaddrinfo(self, *args: Any, **kwargs: Any) -> Any:
+        """Avoids the default executor, which stops with the main thread and does not work under gevent."""
+        return await in_pool(lambda: socket.getaddrinfo(*args, **kwargs))
 
 
 # A forked child keeps its parent's loop referenced: finalizing it would disturb the sockets that they share.
@@ -57,10 +33,9 @@ _tasks: set[asyncio.Task[Any]] = set()
 def private_loop() -> asyncio.AbstractEventLoop:
     pid = os.getpid()
     if pid not in _loops:
-        loop = asyncio.SelectorEventLoop()
-        loop.set_default_executor(_DaemonPool())
+        loop = _PrivateLoop(unpatched("selectors", "DefaultSelector")())
         if _loops.setdefault(pid, loop) is loop:
-            threading.Thread(target=loop.run_forever, name="holdfast", daemon=True).start()
+            start_native_thread("holdfast", loop.run_forever)
         else:
             loop.close()
     return _loops[pid]
@@ -100,6 +75,7 @@ class Opening(Coroutine[Any, Any, R]):
 
     def __init__(self, work: Coro[R]) -> None:
         self._work = work
+        self._entered = False
 
     def send(self, value: Any) -> Any:
         return self._work.send(value)
@@ -114,6 +90,9 @@ class Opening(Coroutine[Any, Any, R]):
         return self._work.__await__()
 
     async def __aenter__(self) -> R:
+        if self._entered:
+            raise RuntimeError("this object can be entered once; repeat the call: `async with holdfast.lock(name):`")
+        self._entered = True
         self._resource = await self._work
         return await self._resource.__aenter__()
 
@@ -122,34 +101,63 @@ class Opening(Coroutine[Any, Any, R]):
 
 
 class Call(Generic[T]):
-    """A task on another thread's loop. It always starts, and `future` completes only when it has ended."""
+    """A task on another thread's loop. Unless that loop closes, it starts, and `promise` completes when it ends."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop, work: Coro[T]) -> None:
-        self.future: Future[T] = Future()
-        self.future.set_running_or_notify_cancel()
+        self.promise: Promise[T] = Promise()
         self._loop = loop
-        loop.call_soon_threadsafe(self._start, work)
+        if not _schedule(loop, lambda: self._start(work)):
+            work.close()
 
     def _start(self, work: Coro[T]) -> None:
         self._task = spawn(work)
-        self._task.add_done_callback(lambda task: _complete(self.future, task.result))
+        self._task.add_done_callback(lambda task: self.promise.complete(task.result))
+
+    @property
+    def interrupted(self) -> bool:
+        """Whether the task has ended because of a request to cancel it."""
+        return self._task.cancelled() and self._task.cancelling() > 0
 
     def cancel(self) -> None:
-        self._loop.call_soon_threadsafe(lambda: self._loop.call_soon(self._task.cancel))
+        _schedule(self._loop, lambda: self._loop.call_soon(self._task.cancel))
 
     def abandon(self) -> None:
         self.cancel()
-        self.future.add_done_callback(self._close_result)
+        self.promise.when_done(self._close_result)
 
-    def _close_result(self, future: Future[T]) -> None:
-        if not future.exception() and isinstance(result := future.result(), Resource):
+    def _close_result(self) -> None:
+        if not self.promise.failed() and isinstance(result := self.promise.result(), Resource):
             Call(self._loop, result.close())
 
 
+def _schedule(loop: asyncio.AbstractEventLoop, callback: Callable[[], object]) -> bool:
+    """Returns False if the loop is closed."""
+    try:
+        loop.call_soon_threadsafe(callback)
+    except RuntimeError:
+        return False
+    return True
+
+
+def completion(promise: Promise[T]) -> asyncio.Future[None]:
+    """Returns a future of the running loop that completes with the promise, whatever its outcome."""
+    loop = asyncio.get_running_loop()
+    future: asyncio.Future[None] = loop.create_future()
+    promise.when_done(lambda: _schedule(loop, lambda: None if future.done() else future.set_result(None)))
+    return future
+
+
+async def in_pool(work: Callable[[], T]) -> T:
+    promise = callback_pool().submit(work)
+    await completion(promise)
+    return promise.result()
+
+
 def block(work: Coro[T]) -> T:
+    callback_pool().adopt_hub()
     call = Call(private_loop(), work)
     try:
-        return call.future.result()
+        return call.promise.wait()
     except BaseException:
         call.abandon()
         raise
@@ -160,72 +168,13 @@ def on_private_loop(function: Callable[P, Coro[T]]) -> Callable[P, Coro[T]]:
     async def wrapper(*args: P.args, **kwargs: P.kwargs) -> T:
         if asyncio.get_running_loop() is private_loop():
             return await function(*args, **kwargs)
+        callback_pool().adopt_hub()
         call = Call(private_loop(), function(*args, **kwargs))
         try:
-            return await asyncio.wrap_future(call.future)
+            await completion(call.promise)
         except asyncio.CancelledError:
             call.abandon()
             raise
+        return call.promise.result()
 
     return wrapper
-
-
-async def _await_end(future: asyncio.Future[Any], cancel: Callable[[], object]) -> None:
-    """Passes a cancellation on to user code, but returns only when that code has ended."""
-    while not future.done():
-        try:
-            await asyncio.wait([future])
-        except asyncio.CancelledError:
-            cancel()
-    future.result()
-
-
-def on_current_loop(callback: Callable[[T], Awaitable[object]]) -> Callable[[T], Coro[None]]:
-    """Adapts a user's coroutine function for calls from the private loop."""
-    if not callable(callback):
-        raise TypeError(f"expected an async function, not {callback!r}")
-    loop = asyncio.get_running_loop()
-
-    async def invoke(argument: T) -> None:
-        await callback(argument)
-
-    async def wrapper(argument: T) -> None:
-        call = Call(loop, invoke(argument))
-        await _await_end(asyncio.wrap_future(call.future), call.cancel)
-
-    return invoke if loop is private_loop() else wrapper
-
-
-def on_thread(callback: Callable[[T], object]) -> Callable[[T], Coro[None]]:
-    """Adapts a user's blocking function for calls from the private loop."""
-    if not callable(callback) or iscoroutinefunction(callback):
-        raise TypeError(f"expected a blocking function, not {callback!r}; async functions need AsyncHoldfast")
-
-    def invoke(argument: T) -> None:
-        try:
-            result = callback(argument)
-        except (SystemExit, KeyboardInterrupt, StopIteration) as error:  # these would stop or hang the loop
-            raise RuntimeError(f"{callback!r} raised {error!r}") from error
-        if isawaitable(result):
-            raise TypeError(f"{callback!r} returned an awaitable; async functions need AsyncHoldfast")
-
-    async def wrapper(argument: T) -> None:
-        await _await_end(private_loop().run_in_executor(None, invoke, argument), lambda: None)
-
-    return wrapper
-
-
-def as_listener(callback: Callable[P, object]) -> Callable[P, object]:
-    """Returns a function that schedules the callback on the user's current loop, or else on a thread."""
-    loop = asyncio.get_running_loop()
-
-    def schedule(*args: P.args, **kwargs: P.kwargs) -> None:
-        call = functools.partial(callback, *args, **kwargs)
-        if loop is private_loop():
-            loop.call_soon_threadsafe(loop.run_in_executor, None, call)
-        else:
-            loop.call_soon_threadsafe(call)
-
-    if not callable(callback) or iscoroutinefunction(callback):
-        raise TypeError(f"a listener must be a plain function, not {callback!r}")
-    return schedule

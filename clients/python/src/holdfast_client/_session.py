@@ -5,14 +5,13 @@ import math
 import os
 import threading
 import uuid
-from concurrent.futures import Future, InvalidStateError
-from contextlib import suppress
 from dataclasses import dataclass
 from time import monotonic
 
 from ._errors import OUTAGES, GrantLostError, HoldfastError, NotAllowedError
 from ._runtime import log, private_loop, spawn, wait_for
-from ._transport import Request, Transport
+from ._threads import Promise, Wakeup, start_native_thread
+from ._transport import HeartbeatChannel, Lane, Request, Transport
 from ._values import Json, segment
 
 RETRY_SECONDS = 0.25
@@ -32,11 +31,14 @@ class Session:
         self.transport = transport
         self.claims: dict[str, Claim] = {}
         self.ended = asyncio.Event()
-        self.ticket_reads = asyncio.Semaphore(4)  # many waiters must not crowd out a keepalive
+        self.ticket_reads = asyncio.Semaphore(4)  # many waiters must not crowd out a release
         self._pid = os.getpid()
         self._ttl: float = opened["ttlMillis"] / 1000
         self._confirmed = sent
-        self._tasks = [spawn(self._keep_alive()), spawn(self._follow_feed())]
+        self._expired = False
+        self._wakeup = Wakeup()
+        self._tasks = [spawn(self._watch_deadline()), spawn(self._follow_feed())]
+        start_native_thread("holdfast-keepalive", self._keep_alive)
 
     @property
     def inherited(self) -> bool:
@@ -44,13 +46,16 @@ class Session:
 
     @property
     def alive(self) -> bool:
-        return not self.ended.is_set() and not self.inherited and self._remaining() > 0
+        if self._remaining() <= 0:
+            self._expired = True  # final, even if the keepalive thread is about to record a confirmation
+        return not self._expired and not self.ended.is_set() and not self.inherited
 
     def _remaining(self) -> float:
         return self._confirmed + self._ttl * 0.8 - monotonic()
 
     def end(self, reason: str) -> None:
         self.ended.set()
+        self._wakeup.notify()
         for claim in list(self.claims.values()):
             claim.lose(reason)
         for task in self._tasks:
@@ -66,6 +71,7 @@ class Session:
 
     async def deliver(self, request: Request) -> Json:
         """Retries a request for as long as the session is alive."""
+        request.lane = Lane.FOLLOW_UP
         while True:
             try:
                 return await self.send(request)
@@ -74,19 +80,34 @@ class Session:
                     raise
             await asyncio.sleep(RETRY_SECONDS)
 
-    async def _keep_alive(self) -> None:
-        while self.alive:
-            due = self._confirmed + min(self._ttl / 3, 60) - monotonic()
-            await asyncio.sleep(min(max(due, RETRY_SECONDS), self._remaining()))
-            if not self.alive:
-                break
+    def _keep_alive(self) -> None:
+        channel, reason = HeartbeatChannel(self.transport), "no node confirmed the session in time"
+        while self._await_keepalive():
             sent = monotonic()
             try:
-                await self.send(Request("POST", f"sessions/{self.id}/keepalive", timeout=self._remaining()))
+                channel.send(Request("POST", f"sessions/{self.id}/keepalive"), self._ttl / 6)
                 if self.alive:
                     self._confirmed = sent
             except Exception as error:
+                if isinstance(error, HoldfastError) and error.code == "session-gone":
+                    reason = "the session has ended"
+                    break
                 log.warning("a keepalive failed: %s", error)
+        if not self.ended.is_set():
+            for claim in self.claims.copy().values():  # at once, because the private loop may be far behind
+                claim.lose(reason)
+            private_loop().call_soon_threadsafe(self.end, reason)
+        channel.close()
+
+    def _await_keepalive(self) -> bool:
+        due = self._confirmed + min(self._ttl / 3, 60) - monotonic()
+        self._wakeup.wait(min(max(due, min(RETRY_SECONDS, self._ttl / 40)), self._remaining()))
+        return self.alive
+
+    async def _watch_deadline(self) -> None:
+        """Reports the loss even while the keepalive thread waits for a node."""
+        while self.alive:
+            await asyncio.sleep(self._remaining())
         self.end("no node confirmed the session in time")
 
     async def _follow_feed(self) -> None:
@@ -95,7 +116,8 @@ class Session:
             wait = 0 if since == "oldest" else _FEED_SECONDS
             query = {"types": _EVENTS, "waited": True, "since": since, "wait": f"{wait}s"}
             try:
-                page = await self.send(Request("GET", f"sessions/{self.id}/events", query=query, wait=wait))
+                request = Request("GET", f"sessions/{self.id}/events", query=query, wait=wait, lane=Lane.POLL)
+                page = await self.send(request)
                 for event in page["events"]:
                     if claim := self.claims.get(event.get("owner") or event.get("candidate")):
                         claim.changed.set()
@@ -147,7 +169,8 @@ class Claim:
         self.released = False
         self.changed = asyncio.Event()
         self.cancelled = threading.Event()
-        self.loss: Future[GrantLostError] = Future()
+        self.loss: Promise[GrantLostError] = Promise()
+        self.loss.when_done(self.cancelled.set)
         self._timer: asyncio.TimerHandle | None = None
         session.claims[self.owner] = self
 
@@ -162,11 +185,9 @@ class Claim:
         return not self.released and not self.loss.done()
 
     def lose(self, reason: str) -> None:
-        if not self.released:
-            with suppress(InvalidStateError):
-                self.loss.set_result(GrantLostError(f"{self.name} was lost: {reason}", "grant-lost"))
-                self.cancelled.set()
-                private_loop().call_soon_threadsafe(self.forget)
+        if not self.released and not self.loss.done():
+            self.loss.complete(lambda: GrantLostError(f"{self.name} was lost: {reason}", "grant-lost"))
+            private_loop().call_soon_threadsafe(self.forget)
 
     def lease_until(self, end: float) -> None:
         if self._timer:
@@ -184,7 +205,7 @@ class Claim:
         body |= {"session": self.session.id, self.primitive.token: self.token}
         if self.primitive is not ELECTION:
             body["owner"] = self.owner
-        return Request("POST", f"{self.path}/{action}", body)
+        return Request("POST", f"{self.path}/{action}", body, lane=Lane.FOLLOW_UP)
 
     async def read_holders(self) -> dict[str, str]:
         """Returns the tokens by owner."""

@@ -8,10 +8,10 @@ import uuid
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import KW_ONLY, dataclass, field
+from enum import Enum, auto
 from time import monotonic
 from typing import NamedTuple
-
-import httpx
+from urllib.parse import quote
 
 from ._config import Config
 from ._errors import (
@@ -22,11 +22,26 @@ from ._errors import (
     closed_error,
     from_problem,
 )
-from ._values import Json, encode
+from ._http import BlockingConnection, Connection, Endpoint, Response, WireRequest
+from ._runtime import in_pool
+from ._threads import callback_pool
+from ._values import Content, Json, as_json, as_text
 
 TRANSIENT = (408, 500, 502, 503, 504)
-_IDLE_CONNECTIONS_MAX = 32
 _AVOID_SECONDS = 60
+
+
+class Lane(Enum):
+    """Each lane admits `requests_max` requests at once, so that a burst in one does not delay the others."""
+
+    CALL = auto()
+    ACQUISITION = auto()
+    FOLLOW_UP = auto()
+    """Keeps or ends something that the client already has, such as a grant or a delivery."""
+    FILL = auto()
+    FILL_WAIT = auto()
+    POLL = auto()
+    """Unlimited, because the number of sessions, handlers and watches bounds it."""
 
 
 @dataclass
@@ -51,22 +66,45 @@ class Request:
     """How long the node may block."""
     timeout: float = math.inf
     route: Route = field(default_factory=Route)
+    lane: Lane = Lane.CALL
+    outlives_client: bool = False
     key: str = field(default_factory=lambda: uuid.uuid4().hex)
+    sent: float = 0
+    """When it was first admitted, or 0."""
     uncertain: bool = False
     """Whether a failed attempt may have taken effect."""
+
+    @property
+    def target(self) -> str:
+        pairs = (self.query or {}).items()
+        query = "&".join(f"{quote(name, safe='')}={quote(as_text(name, value), safe='')}" for name, value in pairs)
+        return f"/api/v1/{self.path}{query and '?'}{query}"
+
+
+@dataclass
+class _Admission:
+    slots: asyncio.Semaphore
+    served_at: float = -math.inf
 
 
 @dataclass(eq=False)
 class _Node:
     url: str
+    endpoint: Endpoint
     name: str | None = None
     failed_at: float = -math.inf
-    # Each has one connection. A shared pool takes quadratic time, and can leak the slots of cancelled requests.
-    idle: list[httpx.AsyncHTTPTransport] = field(default_factory=list)
+    idle: list[Connection] = field(default_factory=list)
 
-    async def disconnect(self) -> None:
+    async def connect(self) -> Connection:
         while self.idle:
-            await self.idle.pop().aclose()
+            if (connection := self.idle.pop()).reusable:
+                return connection
+            connection.close()
+        return await Connection.open(self.endpoint)
+
+    def disconnect(self) -> None:
+        while self.idle:
+            self.idle.pop().close()
 
 
 class _Failure(NamedTuple):
@@ -75,36 +113,60 @@ class _Failure(NamedTuple):
     retry_after: float = 0
 
 
+class _ConnectError(Exception):
+    """An attempt failed before anything was sent."""
+
+
 class Transport:
     def __init__(self, config: Config) -> None:
         self.closed = False
         self._config = config
-        self._nodes = [_Node(url) for url in random.sample(config.urls, len(config.urls))]
+        self._nodes = [_Node(url, Endpoint(url, config.tls)) for url in random.sample(config.urls, len(config.urls))]
         self._attempts: set[asyncio.Timeout] = set()
+        self._lanes = {lane: _Admission(asyncio.Semaphore(config.requests_max)) for lane in Lane}
+        self._latest_key = "" if callable(config.key) else config.key
 
     async def json(self, request: Request) -> Json:
-        response = await self.send(request)
-        return response.json() if response.content else {}
+        result: Json = (await self.send(request)).json()
+        return result
 
-    async def send(self, request: Request) -> httpx.Response:
-        if request.body is not None:
-            request.body = encode(request.body)
+    async def send(self, request: Request) -> Response:
+        called = monotonic()
+        if request.lane is Lane.POLL:
+            return await self._retry(request, called)
+        # A repetition must arrive while the server remembers its idempotency key.
+        admission = self._lanes[Lane.FOLLOW_UP if request.sent else request.lane]
+        async with admission.slots:
+            try:
+                # Waiting counts towards the timeout only while nothing is served, so an outage fails all calls in time.
+                response = await self._retry(request, max(called, admission.served_at))
+            except HoldfastError as error:
+                if error.status:
+                    admission.served_at = monotonic()
+                raise
+            admission.served_at = monotonic()
+            return response
+
+    async def _retry(self, request: Request, start: float) -> Response:
         timeout = min(request.timeout, self._config.timeout)
-        deadline = monotonic() + timeout + request.wait
+        deadline = start + timeout + request.wait
+        if deadline - monotonic() < timeout / 10:
+            raise _give_up(request, "no node served the requests ahead of it", misconfigured=False)
+        request.sent = request.sent or monotonic()
         backoff = 0.05
         while True:
             misconfigured = True
             for node in self._order(request.route):
                 # A frozen node accepts connections, so an attempt must leave time for the others.
                 outcome = await self._attempt(node, request, min(timeout / 3, deadline - monotonic()) + request.wait)
-                if isinstance(outcome, httpx.Response):
+                if isinstance(outcome, Response):
                     return outcome
                 failure = outcome
                 misconfigured &= failure.misconfigured
                 if failure.retry_after:
                     break
                 node.failed_at = monotonic()
-                await node.disconnect()
+                node.disconnect()
                 if deadline - monotonic() < timeout / 10:
                     misconfigured = False
                     break
@@ -122,8 +184,8 @@ class Transport:
             nodes.sort(key=lambda node: (max(node.failed_at, limit), node.name != route.leader, bool(node.name)))
         return nodes
 
-    async def _attempt(self, node: _Node, request: Request, timeout: float) -> httpx.Response | _Failure:
-        if self.closed:
+    async def _attempt(self, node: _Node, request: Request, timeout: float) -> Response | _Failure:
+        if self.closed and not request.outlives_client:
             raise closed_error()
         limit = asyncio.timeout(timeout)
         self._attempts.add(limit)
@@ -131,76 +193,121 @@ class Transport:
             async with limit:
                 key = await self._key()
                 response = await self._exchange(node, request, key)
-                if response.status_code == 401 and (rotated := await self._key()) != key:
+                if response.status == 401 and (rotated := await self._key()) != key:
                     response = await self._exchange(node, request, rotated)
-        except httpx.LocalProtocolError as error:
-            raise ValueError(f"the request is invalid: {error}") from None
-        except httpx.ConnectError as error:
-            cause = _root_cause(error)
+        except _ConnectError as error:
             never_connected = not any(each.name for each in self._nodes)
-            untrusted = isinstance(cause, ssl.SSLCertVerificationError)
-            return _Failure(f"cannot be reached ({cause!r})", never_connected or untrusted)
-        except (httpx.RequestError, OSError) as error:
-            request.uncertain = True
+            untrusted = isinstance(error.__cause__, ssl.SSLCertVerificationError)
+            return _Failure(f"{error} ({error.__cause__!r})", never_connected or untrusted)
+        except OSError as error:
             return _Failure(f"did not respond ({error!r})")
         finally:
             self._attempts.discard(limit)
         return _classify(node, request, response)
 
     async def _key(self) -> str:
-        source = self._config.key
-        try:
-            return await asyncio.to_thread(source) if callable(source) else source
-        except Exception as error:
-            raise httpx.ConnectError("the source of the key failed") from error
+        if callable(source := self._config.key):
+            try:
+                self._latest_key = await in_pool(source)
+            except Exception as error:
+                raise _ConnectError("was not called, because the source of the key failed") from error
+        return self._latest_key
 
-    async def _exchange(self, node: _Node, request: Request, key: str) -> httpx.Response:
-        headers = {"Holdfast-Routing": "forward", **request.headers}
-        if request.uncertain:
-            headers.update(request.retry_headers)
-        if request.method != "GET":
-            headers["Idempotency-Key"] = request.key
-        if key:
-            headers["Authorization"] = f"Bearer {key}"
-        data = None
-        if request.body is not None:
-            content = encode(request.body)
-            data, headers["Content-Type"] = content.data, content.content_type
-        url = f"{node.url}/api/v1/{request.path}"
-        encoded = httpx.Headers(headers, encoding="utf-8")
-        outgoing = httpx.Request(request.method, url, params=request.query or None, headers=encoded, content=data)
-        connection = node.idle.pop() if node.idle else httpx.AsyncHTTPTransport(verify=self._config.tls)
-        reusable = False
+    async def _exchange(self, node: _Node, request: Request, key: str) -> Response:
+        outgoing = _prepare(node, request, key)
         try:
-            response = await connection.handle_async_request(outgoing)
-            await response.aread()
-            reusable = len(node.idle) < _IDLE_CONNECTIONS_MAX and not self.closed
-            return response
+            connection = await node.connect()
+        except OSError as error:
+            raise _ConnectError("cannot be reached") from error
+        try:
+            return await connection.exchange(outgoing)
+        except BaseException:
+            request.uncertain = True
+            raise
         finally:
-            if reusable:
+            if connection.reusable and not self.closed:
                 node.idle.append(connection)
             else:
-                await connection.aclose()
+                connection.close()
 
-    async def close(self) -> None:
+    def close(self) -> None:
         self.closed = True
         for attempt in self._attempts:
             if not attempt.expired():
                 attempt.reschedule(0)
         for node in self._nodes:
-            await node.disconnect()
+            node.disconnect()
 
 
-def _classify(node: _Node, request: Request, response: httpx.Response) -> httpx.Response | _Failure:
+class HeartbeatChannel:
+    """Sends the keepalives or extensions of one dedicated thread over a blocking connection.
+
+    After each system call, a thread queues for the GIL behind all busy handlers. A heartbeat needs about five system
+    calls here. On the private loop, it would also wait for those of every other request.
+    """
+
+    def __init__(self, transport: Transport) -> None:
+        self._transport = transport
+        self._connection: BlockingConnection | None = None
+
+    def send(self, request: Request, timeout: float) -> Json:
+        """Makes one attempt. After a failure, the next one goes to another node."""
+        transport = self._transport
+        node, timeout = transport._order(request.route)[0], min(timeout, transport._config.timeout / 3)
+        try:
+            response = self._exchange(node, request, timeout)
+            if response.status == 401 and callable(source := transport._config.key):
+                transport._latest_key = callback_pool().submit(source).wait(timeout)
+                response = self._exchange(node, request, timeout)
+            outcome = _classify(node, request, response)
+        except OSError as error:
+            outcome = _Failure(f"did not respond ({error!r})")
+        if isinstance(outcome, _Failure):
+            node.failed_at = monotonic()
+            raise UnavailableError(f"{node.url} {outcome.detail}", "unavailable")
+        result: Json = outcome.json()
+        return result
+
+    def _exchange(self, node: _Node, request: Request, timeout: float) -> Response:
+        outgoing = _prepare(node, request, self._transport._latest_key)
+        if self._connection and self._connection.endpoint is node.endpoint and self._connection.reusable:
+            with suppress(ConnectionError, ssl.SSLError):  # the node may have closed it while it was idle
+                return self._connection.exchange(outgoing, timeout)
+        self.close()
+        self._connection = BlockingConnection(node.endpoint, timeout)
+        return self._connection.exchange(outgoing, timeout)
+
+    def close(self) -> None:
+        if self._connection:
+            self._connection.close()
+            self._connection = None
+
+
+def _prepare(node: _Node, request: Request, key: str) -> WireRequest:
+    headers = {"Holdfast-Routing": "forward", **request.headers}
+    if request.uncertain:
+        headers.update(request.retry_headers)
+    if request.method != "GET":
+        headers["Idempotency-Key"] = request.key
+    if key:
+        headers["Authorization"] = f"Bearer {key}"
+    data = b""
+    if request.body is not None:
+        content = request.body = request.body if isinstance(request.body, Content) else as_json(request.body)
+        data, headers["Content-Type"] = content.data, content.content_type
+    return node.endpoint.request(request.method, request.target, headers, data)
+
+
+def _classify(node: _Node, request: Request, response: Response) -> Response | _Failure:
     """Returns a result or a failure to retry, and raises a final rejection."""
-    status, headers = response.status_code, response.headers
-    from_node = "Holdfast-Node" in headers
+    status, headers = response.status, response.headers
+    from_node = "holdfast-node" in headers
     problem = {"detail": f"status {status} is not from a Holdfast node"}
     if 300 <= status < 400:
-        return _Failure(f"redirects to {headers.get('Location')}, but redirects are not followed", misconfigured=True)
+        return _Failure(f"redirects to {headers.get('location')}, but redirects are not followed", misconfigured=True)
     if from_node:
-        node.name = headers["Holdfast-Node"]
-        request.route.leader = headers.get("Holdfast-Queue-Leader")
+        node.name = headers["holdfast-node"]
+        request.route.leader = headers.get("holdfast-queue-leader")
         if status < 300:
             return response
         with suppress(ValueError):
@@ -209,8 +316,8 @@ def _classify(node: _Node, request: Request, response: httpx.Response) -> httpx.
     if error.code in request.accept:
         return response
     detail = f"responded: {error}"
-    if status == 429 and headers.get("Retry-After", "").isdecimal() and "Idempotency-Replayed" not in headers:
-        return _Failure(detail, retry_after=int(headers["Retry-After"]))
+    if status == 429 and headers.get("retry-after", "").isdecimal() and "idempotency-replayed" not in headers:
+        return _Failure(detail, retry_after=int(headers["retry-after"]))
     if status in TRANSIENT or (status >= 500 and not from_node):
         request.uncertain |= status >= 500 and not (status == 503 and from_node)
         return _Failure(detail)
@@ -228,9 +335,3 @@ def _give_up(request: Request, detail: str, misconfigured: bool) -> HoldfastErro
     if misconfigured:
         return ConfigurationError(f"{message}; check the addresses and certificates", "unavailable")
     return UnavailableError(f"{message}; check that a majority of the nodes is running", "unavailable")
-
-
-def _root_cause(error: BaseException) -> BaseException:
-    while not isinstance(error, ssl.SSLError) and (cause := error.__cause__ or error.__context__):
-        error = cause
-    return error

@@ -1,22 +1,27 @@
 """Converts names, durations, options and bodies to and from their form in the HTTP API."""
 
+import functools
 import json
 import math
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import Any, TypeAlias
+from typing import Any, Protocol, TypeAlias, TypeVar
 from urllib.parse import quote
+
+from ._runtime import log
 
 Duration: TypeAlias = float | timedelta
 """A number is in seconds."""
 
 Json: TypeAlias = dict[str, Any]
 
+_RAW_TYPES = ("", "text/plain", "application/octet-stream")
+
 _DURATIONS = re.compile(
     "backoff(_max)?|claim|deduplication|(lock_)?delay|keep_dead|lease|min_hold|per|stale_.+|(negative_)?ttl"
-    "|visibility|wait"
+    "|older_than|visibility|wait"
 )
 
 
@@ -35,22 +40,99 @@ class Content:
 
     @property
     def value(self) -> Any:
-        """Parsed JSON, a `str` or `bytes`, according to the media type."""
-        media_type = self.content_type.partition(";")[0].strip().lower()
+        """Parsed JSON, a `str`, `bytes` or the result of the client's serializer, according to the media type."""
+        media_type = _media_type(self)
+        serializer = vars(self).get("_serializer")
+        if serializer is not None and media_type not in _RAW_TYPES:
+            return serializer.decode(Content(self.data, self.content_type))
         if media_type.endswith(("/json", "+json")):
             return self.json()
         return self.text() if media_type.startswith("text/") else self.data
 
 
-def encode(value: object) -> Content:
+class Serializer(Protocol):
+    """Replaces JSON for messages and cache entries. Bytes and strings bypass it."""
+
+    def encode(self, value: Any, /) -> Content:
+        """Returns content with any media type except `text/plain` and `application/octet-stream`."""
+
+    def decode(self, content: Content, /) -> Any:
+        """Returns the value of content with any such media type. `content.value` is the default decoding."""
+
+
+C = TypeVar("C", bound=Content)
+
+
+def decoded_by(serializer: Serializer | None, content: C) -> C:
+    """Attaches the serializer to new content. It is not a field, because it is no part of the data."""
+    if serializer is not None:
+        vars(content)["_serializer"] = serializer
+    return content
+
+
+def encode(value: object, serializer: Serializer | None = None) -> Content:
     if isinstance(value, Content):
         return value
     if isinstance(value, bytes | bytearray | memoryview):
         return Content(bytes(value), "application/octet-stream")
     if isinstance(value, str):
         return Content(value.encode(), "text/plain;charset=utf-8")
+    if serializer is None:
+        content = as_json(value)
+        _check_keys(value)
+        return content
+    content = serializer.encode(value)
+    if not isinstance(content, Content) or _media_type(content) in _RAW_TYPES:
+        raise TypeError("a serializer must return a Content with its own media type, such as application/json")
+    return content
+
+
+def as_json(value: object) -> Content:
     text = json.dumps(value, separators=(",", ":"), ensure_ascii=False, allow_nan=False)
     return Content(text.encode(), "application/json")
+
+
+def _media_type(content: Content) -> str:
+    return content.content_type.partition(";")[0].strip().lower()
+
+
+def _check_keys(value: object) -> None:
+    """JSON converts keys to strings. That is merely risky, unless two keys become equal."""
+    if isinstance(value, dict):
+        if converted := [key for key in value if not isinstance(key, str)]:
+            if any(json.dumps(key) in value for key in converted):
+                raise ValueError("two keys of a dict are equal in JSON, so a value would be lost; use only str keys")
+            _warn_of_keys(type(converted[0]).__name__)
+        value = list(value.values())
+    if isinstance(value, list | tuple):
+        for item in value:
+            _check_keys(item)
+
+
+@functools.cache
+def _warn_of_keys(type_name: str) -> None:
+    log.warning("dict keys of type %s are read back as str; use str keys, or pass a serializer", type_name)
+
+
+def as_text(name: str, value: object) -> str:
+    """Accepts strings, and values that have a textual form, such as numbers and UUIDs."""
+    if isinstance(value, str):
+        return value.encode().decode()  # yields the value of an enum member, and rejects lone surrogates
+    if isinstance(value, bool):
+        return json.dumps(value)
+    if isinstance(value, int | float) or type(value).__str__ not in (object.__str__, bytes.__str__, bytearray.__str__):
+        return str(value)
+    raise TypeError(f"{name} must be a str, not {type(value).__name__}; convert or omit it")
+
+
+def positive_int(name: str, value: int) -> int:
+    if not isinstance(value, int) or value < 1:
+        raise ValueError(f"{name} must be a positive integer, but is {value!r}")
+    return value
+
+
+def seconds_or_unlimited(name: str, duration: Duration | None) -> float:
+    return math.inf if duration is None else seconds(name, duration)
 
 
 def seconds(name: str, duration: Duration) -> float:

@@ -1,0 +1,59 @@
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+from support import LONG_TIMEOUTS, Launcher
+
+from holdfast_client import Holdfast, Queue
+from holdfast_client.testing import DisposableNode
+
+pytest_plugins = ["holdfast_client.pytest_plugin"]
+
+TESTS = Path(__file__).parent
+os.environ.setdefault("HOLDFAST_JAR", str(TESTS.parents[2] / "target/holdfast.jar"))
+
+
+@pytest.fixture
+def url(holdfast_node: DisposableNode) -> str:
+    return holdfast_node.url
+
+
+@pytest.fixture
+def client(url: str) -> Iterator[Holdfast]:
+    with Holdfast(url, **LONG_TIMEOUTS) as client:
+        yield client
+
+
+@pytest.fixture
+def name() -> str:
+    return uuid4().hex
+
+
+@pytest.fixture
+def queue(client: Holdfast, name: str) -> Queue:
+    queue = client.queue(name)
+    queue.create(visibility=600, failures_max=1)
+    return queue
+
+
+@pytest.fixture
+def launch(url: str, name: str) -> Iterator[Launcher]:
+    """Starts a script of `programs` with the test's name as its first argument."""
+    environment = os.environ | {"HOLDFAST_URL": url, "PYTHONPATH": str(TESTS.parent / "src")}
+    with ExitStack() as stack:
+
+        def start(script: str, *arguments: str) -> subprocess.Popen[str]:
+            command = [sys.executable, "-u", str(TESTS / "programs" / script), name, *arguments]
+            process = subprocess.Popen(
+                command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+            )
+            stack.enter_context(process)
+            stack.callback(process.kill)
+            return process
+
+        yield start
