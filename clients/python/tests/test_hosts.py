@@ -78,6 +78,13 @@ def test_loss_replaces_only_ordinary_exceptions(
         asyncio.run(asynchronous())
 
 
+def test_close_does_not_wait_for_the_lock_of_its_caller(client: Holdfast, name: str) -> None:
+    with client.lock(name) as hold:
+        client.close(TIMEOUT)
+        assert hold.held
+    eventually(lambda: not hold._claim.session.alive)
+
+
 def test_heartbeats_do_not_need_the_private_loop(url: str, name: str) -> None:
     resume = threading.Event()
     started: SimpleQueue[Message] = SimpleQueue()

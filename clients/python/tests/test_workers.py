@@ -11,7 +11,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from support import LONG_TIMEOUTS, TIMEOUT, counts, eventually
 
-from holdfast_client import AsyncWorker, Holdfast, Message, Queue
+from holdfast_client import AsyncWorker, Holdfast, Message, Queue, _delivery
 
 
 def test_generator_is_refused_or_fails_its_message(queue: Queue) -> None:
@@ -78,6 +78,17 @@ def test_timed_out_handler_fails_its_message(queue: Queue, caplog: pytest.LogCap
     queue.worker(lambda message: message.cancelled.wait(), handler_timeout=0.1)
     eventually(lambda: counts(queue) == {"dead": 1})
     assert "exceeded handler_timeout" in caplog.text
+
+
+def test_slow_handler_is_reported_and_learns_of_a_purge(
+    queue: Queue, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_delivery, "_SLOW_HANDLER_VISIBILITIES", 0)
+    queue.define(visibility=20)
+    queue.send("job")
+    queue.worker(lambda message: (queue.purge(states=["in-flight"]), message.cancelled.wait()))
+    eventually(lambda: "its delivery has ended" in caplog.text)
+    assert caplog.text.count("set handler_timeout") == 1
 
 
 def test_context_variable_does_not_reach_the_next_message(queue: Queue) -> None:

@@ -8,10 +8,11 @@ from ._cache import AsyncCache, FillLease
 from ._callbacks import ThreadCallback
 from ._client import AsyncHoldfast
 from ._config import ClientOptions
+from ._context import CLOSE_SECONDS
 from ._coordination import AsyncCandidacy, AsyncElection, AsyncGroup, AsyncMembership, AsyncSemaphore
 from ._delivery import Message
 from ._errors import GrantLostError, HoldfastError
-from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request
+from ._grants import AsyncGrant, AsyncHold, AsyncLeadership, GrantState, is_stop_request, thread_or_task
 from ._outgoing import SendOptions, as_items
 from ._queues import AsyncQueue, AsyncTopic
 from ._runtime import Coro, P, R, T, block
@@ -278,7 +279,13 @@ class Holdfast(_Closing[AsyncHoldfast]):
         super().__init__(AsyncHoldfast(url, **options))
 
     lock = _wrapping(AsyncHoldfast.lock, Hold)
-    close = _blocking(AsyncHoldfast.close)
+
+    def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
+        """Waits up to `timeout` for handlers and holders other than the caller, and ends the session."""
+        block(self._inner._close(timeout, thread_or_task()))
+
+    def __exit__(self, *exc_info: object) -> None:
+        self.close()
 
     def semaphore(self, name: str) -> Semaphore:
         return Semaphore(self._inner.semaphore(name))

@@ -1,4 +1,3 @@
-import asyncio
 from collections.abc import Sequence
 from typing import Unpack
 
@@ -6,9 +5,9 @@ from ._cache import AsyncCache
 from ._config import ClientOptions, Config
 from ._context import CLOSE_SECONDS, Context
 from ._coordination import AsyncElection, AsyncGroup, AsyncSemaphore
-from ._grants import AsyncHold
+from ._grants import AsyncHold, thread_or_task
 from ._queues import AsyncQueue, AsyncTopic
-from ._runtime import Opening, Resource, on_private_loop, spawn
+from ._runtime import Opening, Resource, on_private_loop
 from ._session import LOCK
 from ._values import Duration, seconds
 
@@ -54,13 +53,13 @@ class AsyncHoldfast(Resource):
     def cache(self, name: str) -> AsyncCache:
         return AsyncCache(self._context, name)
 
-    @on_private_loop
     async def close(self, timeout: Duration = CLOSE_SECONDS) -> None:
         """Waits up to `timeout` for handlers and holders, and ends the session. If holders remain, lets it expire.
 
-        If a handler calls this, it returns at once, and the closing continues in the background.
+        It does not wait for the handler or the `with` block that calls it, and then completes in the background.
         """
-        process = self._context.process
-        process.closing = process.closing or spawn(process.close(seconds("timeout", timeout)))
-        if not any(activity._is_caller() for activity in process.activities):
-            await asyncio.shield(process.closing)
+        await self._close(timeout, thread_or_task())
+
+    @on_private_loop
+    async def _close(self, timeout: Duration, caller: object) -> None:
+        await self._context.process.close(seconds("timeout", timeout), caller)

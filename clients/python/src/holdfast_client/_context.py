@@ -63,7 +63,18 @@ class Process:
         if not self.refuses_grants:
             self._session = Session(self.transport, opened, sent)
 
-    async def close(self, timeout: float) -> None:
+    async def close(self, timeout: float, caller: object) -> None:
+        self.closing = self.closing or spawn(self._close(timeout))
+        if any(activity._is_caller() for activity in self.activities):
+            return
+        while not self.closing.done():
+            claims = self._session.claims.values() if self._session else ()
+            if claims and self.refuses_grants and all(caller in each.entrants and not each.released for each in claims):
+                return
+            await asyncio.wait([self.closing], timeout=0.01)
+        self.closing.result()
+
+    async def _close(self, timeout: float) -> None:
         deadline = monotonic() + timeout
         await asyncio.gather(*[activity._begin_stop(timeout) for activity in self.activities])
         self.refuses_grants = True
@@ -90,7 +101,7 @@ class Process:
             log.warning("a client with a session was never closed; create one client per process, and close it")
             while self._session.claims:
                 await asyncio.sleep(1)
-        await self.close(0)
+        await self._close(0)
 
 
 def _on_unreferenced(processes: dict[int, Process]) -> None:

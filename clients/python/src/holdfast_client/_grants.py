@@ -55,7 +55,7 @@ def is_stop_request(error: object) -> bool:
     return isinstance(error, BaseException) and not isinstance(error, Exception)
 
 
-def _thread_or_task() -> object:
+def thread_or_task() -> object:
     try:
         return asyncio.current_task() or threading.get_ident()
     except RuntimeError:
@@ -69,7 +69,6 @@ class AsyncGrant(GrantState, Resource):
         self._claim, self._timeout = claim, timeout
         self._body: asyncio.Task[object] | None = None
         self._interrupted = False
-        self._entrants: list[object] = []
         self._depth = 0
 
     @classmethod
@@ -128,9 +127,9 @@ class AsyncGrant(GrantState, Resource):
 
     def _enter(self) -> None:
         self._require_held()
-        self._entrants.append(entrant := _thread_or_task())  # atomic, so exactly one is first
-        if self._entrants[0] != entrant:
-            self._entrants.remove(entrant)
+        self._claim.entrants.append(entrant := thread_or_task())  # atomic, so exactly one is first
+        if self._claim.entrants[0] != entrant:
+            self._claim.entrants.remove(entrant)
             raise RuntimeError(
                 f"another thread or task has entered this grant of {self.name}; a grant is one acquisition, "
                 "so acquire it in each of them: `with holdfast.lock(name):`"

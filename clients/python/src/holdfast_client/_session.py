@@ -167,6 +167,7 @@ class Claim:
         self.token = ""
         self.lease_end = math.inf
         self.released = False
+        self.entrants: list[object] = []  # the thread or task in its `with` block comes first
         self.changed = asyncio.Event()
         self.cancelled = threading.Event()
         self.loss: Promise[GrantLostError] = Promise()
