@@ -7,6 +7,7 @@ import subprocess
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from queue import SimpleQueue
 
 import pytest
@@ -154,3 +155,13 @@ def test_second_sigterm_ends_the_process(queue: Queue, launch: Launcher) -> None
     process = terminate_during_job(queue, launch, "blocking")
     process.terminate()
     assert process.wait(TIMEOUT) == -signal.SIGTERM
+
+
+@pytest.mark.parametrize("mode", ["plain", "late-patch"])
+def test_heartbeats_use_tls_and_verify_the_host(launch: Launcher, tmp_path: Path, mode: str) -> None:
+    command = "openssl req -x509 -newkey ed25519 -nodes -keyout - -subj /CN=node -addext subjectAltName=IP:127.0.0.1"
+    pem = tmp_path / "node.pem"
+    pem.write_bytes(subprocess.check_output(command.split()))
+    trusted, foreign = launch("tls_heartbeat.py", str(pem), mode).communicate(timeout=TIMEOUT)[0].splitlines()
+    assert trusted == "127.0.0.1 responded"
+    assert "Hostname mismatch" in foreign

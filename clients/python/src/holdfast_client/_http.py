@@ -4,17 +4,25 @@ import asyncio
 import json
 import socket
 import ssl
+from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from time import monotonic
 from typing import Any, NamedTuple, Self, cast
 from urllib.parse import quote, urlsplit
 
 import h11
 
+from ._runtime import T
+
 _IDLE_SECONDS = 5
 """Shorter than the idle timeouts of nodes and proxies, which could otherwise close a connection as it is reused."""
 
+_READ_BYTES = 64 * 1024
 _OVERSIZE_BYTES = 3 * 512 * 1024
+"""More than the largest valid request of this client, a message of 1 MiB in base64."""
+
 _REJECTION_SECONDS = 2
 
 
@@ -168,13 +176,41 @@ class Connection(asyncio.Protocol):
             self._outcome.set_result(exc or ConnectionError("the connection was closed"))
 
 
+class _TlsStream:
+    """TLS over a blocking socket. `wrap_socket` fails if the context is older than gevent's patches."""
+
+    def __init__(self, plain: socket.socket, context: ssl.SSLContext, host: str) -> None:
+        self._plain = plain
+        self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
+        self._tls = context.wrap_bio(self._incoming, self._outgoing, server_hostname=host)
+
+    def sendall(self, data: bytes) -> None:
+        if not self._tls.version():
+            self._perform(self._tls.do_handshake)
+        while data:
+            data = data[self._perform(partial(self._tls.write, data)) :]
+        self._plain.sendall(self._outgoing.read())
+
+    def recv(self, size: int) -> bytes:
+        return self._perform(partial(self._tls.read, size))
+
+    def _perform(self, operation: Callable[[], T]) -> T:
+        while True:
+            with suppress(ssl.SSLWantReadError):
+                return operation()
+            if self._outgoing.pending:
+                self._plain.sendall(self._outgoing.read())
+            if not (data := self._plain.recv(_READ_BYTES)):
+                raise ConnectionError("the connection was closed")
+            self._incoming.write(data)
+
+
 class BlockingConnection:
     def __init__(self, endpoint: Endpoint, timeout: float) -> None:
         self.endpoint = endpoint
         self._codec = _Codec()
         self._socket = socket.create_connection((endpoint.host, endpoint.port), timeout)
-        if endpoint.tls:
-            self._socket = endpoint.tls.wrap_socket(self._socket, server_hostname=endpoint.host)
+        self._stream = _TlsStream(self._socket, endpoint.tls, endpoint.host) if endpoint.tls else self._socket
 
     @property
     def reusable(self) -> bool:
@@ -184,9 +220,9 @@ class BlockingConnection:
         """The timeout applies to each read and write, so it excludes the time that this thread waits for the GIL."""
         if self._socket.gettimeout() != timeout:
             self._socket.settimeout(timeout)
-        self._socket.sendall(self._codec.encode_head(request) + self._codec.encode_body(request))
+        self._stream.sendall(self._codec.encode_head(request) + self._codec.encode_body(request))
         while True:
-            if response := self._codec.decode(self._socket.recv(65536)):
+            if response := self._codec.decode(self._stream.recv(_READ_BYTES)):
                 return response
 
     def close(self) -> None:
