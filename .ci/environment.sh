@@ -14,6 +14,7 @@ done
 [ -n "$home" ] || { echo ".ci/run: no JDK 25 found; install one or set JAVA_HOME to it" >&2; exit 2; }
 export JAVA_HOME=$home
 export PATH=$PWD/target/tools/bin:$PWD/target/tools/conda/bin:$PATH
+export HOLDFAST_DISPOSABLE_CACHE=$PWD/target/disposable-cache
 
 # Maven and the tests run too briefly for the second tier of the JIT, which would take processor time from the nodes.
 TEST_JVM="-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m"
