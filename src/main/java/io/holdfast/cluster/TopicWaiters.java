@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Event;
 import io.holdfast.core.Topic;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.holdfast.raft;
 
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.RaftRole;
-import io.holdfast.cluster.Saturation;
+import io.holdfast.concurrent.Saturation;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.IsolatedCheck;

@@ -1,7 +1,7 @@
 package io.holdfast.raft;
 
 import java.util.stream.Stream;
-import io.holdfast.cluster.CarrierWatchdog;
+import io.holdfast.concurrent.CarrierWatchdog;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
@@ -12,7 +12,7 @@ import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.core.FeatureBound;

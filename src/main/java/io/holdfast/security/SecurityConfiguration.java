@@ -5,7 +5,7 @@ import io.holdfast.cluster.NodeDirectory;
 import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.SettingErrors;
 import io.holdfast.web.AccessProperties;
 import io.holdfast.web.Api;

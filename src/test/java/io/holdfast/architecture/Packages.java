@@ -1,5 +1,6 @@
 package io.holdfast.architecture;
 
+import java.util.stream.Collectors;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.List;
@@ -71,7 +72,8 @@ final class Packages {
             Map.entry("replica", Set.of("core", SESSION)),
             Map.entry("wire", Set.of("core", SESSION, "replica")),
             Map.entry("store", Set.of("core")),
-            Map.entry("cluster", Set.of("core")),
+            Map.entry("concurrent", Set.of()),
+Map.entry("cluster", Set.of("core", "concurrent")),
             Map.entry("placement", Set.of()),
             Map.entry("tls", Set.of()),
             Map.entry("redis", Set.of()),
@@ -157,6 +159,11 @@ final class Packages {
     /** The other packages that this package may import; null if it is not in the table. */
     @Nullable
     Set<String> mayImport(String folder) {
+var declared = declaredImports(folder);
+return declared == null || !declared.contains("cluster") ? declared : Stream.concat(declared.stream(), Stream.of("concurrent")).collect(Collectors.toSet());
+}
+
+private @Nullable Set<String> declaredImports(String folder) {
         var listed = MAY_IMPORT.get(folder);
         if (listed != null) {
             return listed;

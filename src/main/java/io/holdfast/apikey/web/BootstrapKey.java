@@ -12,7 +12,7 @@ import io.holdfast.apikey.ApiKeyView;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NodeDirectory;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.core.Access;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;

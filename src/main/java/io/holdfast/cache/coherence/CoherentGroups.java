@@ -12,7 +12,7 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeMessenger;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.ProposalGates;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;

@@ -1,5 +1,6 @@
 package io.holdfast.cache.coherence;
 
+import io.holdfast.lock.LockMove.Pass;
 import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
@@ -17,7 +18,7 @@ import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Payload;

@@ -6,7 +6,7 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Request;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.CachedCopy;
 import io.holdfast.cache.protocol.CopyState;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;

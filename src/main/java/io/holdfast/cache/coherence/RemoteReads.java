@@ -6,7 +6,7 @@ import io.holdfast.cache.protocol.CacheAgent;
 import io.holdfast.cache.protocol.MessageToHome;
 import io.holdfast.cache.protocol.MessageToNode;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

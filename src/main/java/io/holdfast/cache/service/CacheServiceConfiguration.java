@@ -14,7 +14,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LifecycleStep;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.ShutdownPhases;
 import io.holdfast.cluster.StateMemory;
 import io.holdfast.web.ParallelCalls;

@@ -6,7 +6,7 @@ import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.NodeRuntime;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

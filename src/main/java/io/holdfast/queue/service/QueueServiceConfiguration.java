@@ -1,7 +1,7 @@
 package io.holdfast.queue.service;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
 import io.holdfast.queue.catalog.QueueCatalogPrimitive;
 import io.holdfast.web.StateMeters;

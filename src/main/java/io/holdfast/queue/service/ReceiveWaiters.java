@@ -2,7 +2,7 @@ package io.holdfast.queue.service;
 
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Limit;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;

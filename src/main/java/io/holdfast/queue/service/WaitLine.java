@@ -1,6 +1,6 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.holdfast.raft.group;
 
 import io.holdfast.cluster.NoRoomException;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.core.Limit;
 import io.holdfast.core.Request;
 import io.holdfast.core.UsageReport;

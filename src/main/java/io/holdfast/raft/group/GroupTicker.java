@@ -1,6 +1,6 @@
 package io.holdfast.raft.group;
 
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.raft.log.LeaderClock;
 import java.time.Duration;
 import java.util.List;

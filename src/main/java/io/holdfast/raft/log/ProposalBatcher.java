@@ -6,7 +6,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
 import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.ProposalGate;
-import io.holdfast.cluster.Saturation;
+import io.holdfast.concurrent.Saturation;
 import io.holdfast.core.Request;
 import io.holdfast.replica.RequestOutcome;
 import io.holdfast.wire.Codec;

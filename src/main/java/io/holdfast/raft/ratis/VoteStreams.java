@@ -1,7 +1,7 @@
 package io.holdfast.raft.ratis;
 
 import java.util.function.Function;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
 import java.io.IOException;

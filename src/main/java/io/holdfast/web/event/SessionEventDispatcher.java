@@ -2,7 +2,7 @@ package io.holdfast.web.event;
 
 import io.holdfast.cluster.EventFeed;
 import io.holdfast.cluster.EventFeed.EventId;
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import io.holdfast.core.Event;
 import io.holdfast.web.event.EventReader.Choice;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.holdfast.cluster.MembershipState;
 import io.holdfast.cluster.NodeChannels;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.PeerState;
-import io.holdfast.cluster.PeriodicTask;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;

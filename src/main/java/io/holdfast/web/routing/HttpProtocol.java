@@ -1,6 +1,6 @@
 package io.holdfast.web.routing;
 
-import io.holdfast.cluster.Saturation;
+import io.holdfast.concurrent.Saturation;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;

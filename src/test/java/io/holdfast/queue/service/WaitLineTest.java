@@ -2,7 +2,7 @@ package io.holdfast.queue.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.Timeouts;
+import io.holdfast.concurrent.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package io.holdfast.cluster;
+package io.holdfast.concurrent;
 
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;

@@ -1,4 +1,4 @@
-package io.holdfast.cluster;
+package io.holdfast.concurrent;
 
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -99,11 +99,11 @@ public final class PeriodicTask implements SmartLifecycle {
     private Duration attempt() {
         try {
             return round.get();
-        } catch (ClusterException e) {
-            LOG.debug("periodic task {} was aborted and will be retried: {}", name, e.getMessage());
         } catch (RuntimeException e) {
-            if (isRunning()) {
-                LOG.warn("periodic task {} failed and will be retried", name, e);
+if (e instanceof TransientFailure) {
+LOG.debug("periodic task {} was aborted and will be retried: {}", name, e.getMessage());
+} else if (isRunning()) {
+LOG.warn("periodic task {} failed and will be retried", name, e);
             }
         }
         return pauseAfterFailure;

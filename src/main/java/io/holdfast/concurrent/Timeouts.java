@@ -1,4 +1,4 @@
-package io.holdfast.cluster;
+package io.holdfast.concurrent;
 
 import java.time.Duration;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.holdfast.cluster;
+package io.holdfast.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
