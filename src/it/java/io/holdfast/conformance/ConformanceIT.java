@@ -106,7 +106,11 @@ class ConformanceIT {
         add(checks, scenarios.get(false));
         add(checks, scenarios.get(true));
         checks.awaitAll();
-        add(checks, Scenario.all().stream().filter(it -> it.isSelected() && it.isHeavy()).toList());
+        add(
+                checks,
+                Scenario.all().stream()
+                        .filter(it -> it.isSelected() && it.isHeavy())
+                        .toList());
         return checks.tests();
     }
 

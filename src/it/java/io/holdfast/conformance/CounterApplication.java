@@ -25,7 +25,8 @@ final class CounterApplication implements AutoCloseable {
     final List<Integer> values = new CopyOnWriteArrayList<>();
 
     private final int port = Ports.free();
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Path log;
     private final Process process;
 
@@ -56,7 +57,9 @@ final class CounterApplication implements AutoCloseable {
 
     void increment(String key) throws IOException, InterruptedException {
         var response = http.send(request("increment/" + key), BodyHandlers.ofString());
-        assertThat(response.statusCode()).as("the status of %s; see %s", name, log).isEqualTo(200);
+        assertThat(response.statusCode())
+                .as("the status of %s; see %s", name, log)
+                .isEqualTo(200);
         values.add(Integer.valueOf(response.body()));
     }
 

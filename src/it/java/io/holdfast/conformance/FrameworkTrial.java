@@ -22,10 +22,14 @@ class FrameworkTrial {
 
     private static final String GUNICORN = "python/bin/gunicorn django_app:app --workers 2 ";
     private static final Map<String, String> COMMANDS = Map.of(
-            "gunicorn-threads", GUNICORN + "--preload --threads 4 --bind 127.0.0.1:",
-            "gunicorn-gevent", GUNICORN + "--worker-class gevent --bind 127.0.0.1:",
-            "uvicorn", "python/bin/uvicorn fastapi_app:app --host 127.0.0.1 --port ",
-            "next", "next/node_modules/.bin/next start next --hostname 127.0.0.1 --port ");
+            "gunicorn-threads",
+            GUNICORN + "--preload --threads 4 --bind 127.0.0.1:",
+            "gunicorn-gevent",
+            GUNICORN + "--worker-class gevent --bind 127.0.0.1:",
+            "uvicorn",
+            "python/bin/uvicorn fastapi_app:app --host 127.0.0.1 --port ",
+            "next",
+            "next/node_modules/.bin/next start next --hostname 127.0.0.1 --port ");
 
     private static final String KEY = "visits";
     private static final int CALLERS = 4;
@@ -37,7 +41,9 @@ class FrameworkTrial {
 
     @Test
     void counterStaysExactWhileLeadersAreKilled(@TempDir Path directory) throws Exception {
-        assertThat(CounterApplication.DIRECTORY).as("run ./holdfast prove frameworks").isDirectory();
+        assertThat(CounterApplication.DIRECTORY)
+                .as("run ./holdfast prove frameworks")
+                .isDirectory();
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         var cluster = new ConformanceCluster(directory);
         try {
@@ -61,7 +67,8 @@ class FrameworkTrial {
             for (var caller : callers) {
                 caller.get();
             }
-            assertExact(cluster.require("GET", "caches/counters/entries/" + KEY, Map.of()).asInt());
+            assertExact(cluster.require("GET", "caches/counters/entries/" + KEY, Map.of())
+                    .asInt());
         } finally {
             threads.shutdownNow();
             applications.forEach(CounterApplication::close);

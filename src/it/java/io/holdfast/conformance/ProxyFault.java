@@ -9,7 +9,8 @@ import tools.jackson.databind.JsonNode;
 /** A fault that a scenario has installed in its proxies. */
 final class ProxyFault {
 
-    private static final Set<String> BEFORE_FORWARDING = Set.of("respond", "replay", "observe", "hold-request", "freeze");
+    private static final Set<String> BEFORE_FORWARDING =
+            Set.of("respond", "replay", "observe", "hold-request", "freeze");
     private static final Set<String> AFTER_FORWARDING = Set.of("drop-response", "hold-response", "rewrite");
 
     final JsonNode step;

@@ -17,9 +17,9 @@ final class ActionGenerator {
     static final int NODES_MAX = 5;
 
     /** The actions that end with a stable cluster without faults. */
-private static final Set<Kind> SETTLING = Set.of(Kind.HEAL, Kind.ADD, Kind.REMOVE, Kind.MOVE, Kind.RESTORE);
+    private static final Set<Kind> SETTLING = Set.of(Kind.HEAL, Kind.ADD, Kind.REMOVE, Kind.MOVE, Kind.RESTORE);
 
-private final SplittableRandom random;
+    private final SplittableRandom random;
     private final ClusterModel model = new ClusterModel();
     private final List<Action> actions = new ArrayList<>();
 
@@ -52,9 +52,9 @@ private final SplittableRandom random;
 
     private Action next() {
         if (SETTLING.contains(actions.getLast().kind()) && model.storageNodes().size() >= 3) {
-return Kind.USE_TOLERANCE.of(random.nextInt(1_000));
-}
-candidates.clear();
+            return Kind.USE_TOLERANCE.of(random.nextInt(1_000));
+        }
+        candidates.clear();
         var impaired =
                 model.storageNodes().stream().filter(model.faults::containsKey).toList();
         boolean noneIsStarting = Set.of(Kind.KILL, Kind.PAUSE).containsAll(model.faults.values());
@@ -86,25 +86,29 @@ candidates.clear();
         }
         if (model.released.isEmpty() && noneIsStarting) {
             offerMembershipChanges();
-offer(2 + 2 * impaired.size(), isRedundant, Kind.KEEP_ONLY.of(majority().toArray()));
-}
+            offer(
+                    2 + 2 * impaired.size(),
+                    isRedundant,
+                    Kind.KEEP_ONLY.of(majority().toArray()));
+        }
         candidates.removeIf(actions.getLast()::equals);
         return pick(candidates);
     }
 
     private List<String> majority() {
-var nodes = new ArrayList<>(model.storageNodes());
-Collections.shuffle(nodes, random);
-return nodes.subList(0, nodes.size() / 2 + 1);
-}
+        var nodes = new ArrayList<>(model.storageNodes());
+        Collections.shuffle(nodes, random);
+        return nodes.subList(0, nodes.size() / 2 + 1);
+    }
 
-private void offerDamage() { var nodes = model.storageNodes();
-offerFor(2, nodes, Kind.MISS_LOG::of);
-offerFor(2, nodes, Kind.REUSE_ADDRESS::of);
-if (model.faults.isEmpty()) {
-offerFor(2, nodes, Kind.MOVE::of);
-offer(2, true, Kind.BLOCK_HTTP.of());
-}
+    private void offerDamage() {
+        var nodes = model.storageNodes();
+        offerFor(2, nodes, Kind.MISS_LOG::of);
+        offerFor(2, nodes, Kind.REUSE_ADDRESS::of);
+        if (model.faults.isEmpty()) {
+            offerFor(2, nodes, Kind.MOVE::of);
+            offer(2, true, Kind.BLOCK_HTTP.of());
+        }
         offerFor(2, nodes, Kind.REPLACE_DISK::of);
         offerFor(4, model.nodes(model.copiedDisks::contains), Kind.ROLL_BACK::of);
         offerFor(2, nodes, node -> Kind.ALTER_LOG.of(node, random.nextInt(3)));

@@ -1,23 +1,24 @@
 package io.holdfast.life;
 
-import io.holdfast.process.Reply.Answered;
-import io.holdfast.process.BlockedHttpPort;
-import java.util.Collections;
-import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.nimbusds.jose.JOSEException;
-import io.holdfast.testing.SpeedBound;
 import io.holdfast.life.Action.Kind;
 import io.holdfast.process.Await;
+import io.holdfast.process.BlockedHttpPort;
+import io.holdfast.process.Reply.Answered;
 import io.holdfast.process.WallClocks;
+import io.holdfast.testing.SpeedBound;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -33,7 +34,7 @@ final class ClusterLife implements AutoCloseable {
 
     private static final Duration GAP_MAX = Duration.ofSeconds(10);
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
-private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LEADERSHIP_WAIT = Duration.ofSeconds(20);
     private static final ClusterReport NO_REPORT = new ClusterReport(MissingNode.getInstance());
     private static final Pattern REFUSAL = Pattern.compile("verdict=(DIVERGED|DISPUTED)|waits for .* before it votes");
@@ -97,7 +98,8 @@ private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
             }
             // Nodes cannot forward requests across a skew of hours.
             boolean isContinuous = wasBusy
-                    && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK, Kind.USE_TOLERANCE).contains(action.kind());
+                    && !Set.of(Kind.FOUND, Kind.RESTORE, Kind.SKEW_CLOCK, Kind.USE_TOLERANCE)
+                            .contains(action.kind());
             checkService(action, isContinuous ? begun : System.nanoTime());
         }
     }
@@ -143,21 +145,24 @@ private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
             }
             case SKEW_CLOCK -> skewClock(node);
             case MISS_LOG -> {
-deployment.kill(node);
-Deployment.DATA_GROUPS.stream().filter(group -> report.members(group).contains(node)).findFirst().ifPresent(deployment::purgeLog);
-}
-case MOVE -> {
-impaired.add(node);
-deployment.kill(node);
-deployment.processes.changePeerPort(node);
-deployment.start(node);
-awaitStability();
-}
-case REUSE_ADDRESS -> deployment.reuseAddress(node);
-case BLOCK_HTTP -> blockLeader();
-case KEEP_ONLY -> keepOnly(action.arguments());
-case USE_TOLERANCE -> useTolerance(action.number());
-case ROTATE_KEY -> {
+                deployment.kill(node);
+                Deployment.DATA_GROUPS.stream()
+                        .filter(group -> report.members(group).contains(node))
+                        .findFirst()
+                        .ifPresent(deployment::purgeLog);
+            }
+            case MOVE -> {
+                impaired.add(node);
+                deployment.kill(node);
+                deployment.processes.changePeerPort(node);
+                deployment.start(node);
+                awaitStability();
+            }
+            case REUSE_ADDRESS -> deployment.reuseAddress(node);
+            case BLOCK_HTTP -> blockLeader();
+            case KEEP_ONLY -> keepOnly(action.arguments());
+            case USE_TOLERANCE -> useTolerance(action.number());
+            case ROTATE_KEY -> {
                 var previous = apiKey.path("key").asString();
                 createKey();
                 deployment.delete("/keys/" + previous);
@@ -271,43 +276,51 @@ case ROTATE_KEY -> {
     }
 
     private void blockLeader() {
-var leader = await("a leader", () -> refresh().leader(), Predicate.not(String::isEmpty));
-var witness = model.nodes(node -> !node.equals(leader)).getFirst();
-// The detection takes longer than the bound on gaps allows.
-impaired.addAll(model.nodes());
-try (var _ = new BlockedHttpPort(deployment.processes.url(leader), Deployment.CONNECTIONS_MAX)) {
-Await.until(Deployment.TIMEOUT, "another leader", () -> deployment.get(witness, "/cluster"), reply -> reply instanceof Answered answer && !Set.of("", leader).contains(new ClusterReport(answer.body()).leader()));
-}
-// Otherwise the node would decline leadership for a while.
-restart(leader);
-awaitStability();
-}
+        var leader = await("a leader", () -> refresh().leader(), Predicate.not(String::isEmpty));
+        var witness = model.nodes(node -> !node.equals(leader)).getFirst();
+        // The detection takes longer than the bound on gaps allows.
+        impaired.addAll(model.nodes());
+        try (var _ = new BlockedHttpPort(deployment.processes.url(leader), Deployment.CONNECTIONS_MAX)) {
+            Await.until(
+                    Deployment.TIMEOUT,
+                    "another leader",
+                    () -> deployment.get(witness, "/cluster"),
+                    reply -> reply instanceof Answered answer
+                            && !Set.of("", leader).contains(new ClusterReport(answer.body()).leader()));
+        }
+        // Otherwise the node would decline leadership for a while.
+        restart(leader);
+        awaitStability();
+    }
 
-private void keepOnly(List<String> majority) {
-impaired.addAll(model.nodes());
-model.nodes().forEach(deployment::kill);
-majority.stream().sorted().forEach(deployment::start);
-awaitIntactNodes("listen", deployment::isListening);
-long started = System.nanoTime();
-var groups = report.groupsSurviving(model.faults.keySet());
-groups.forEach(group -> await(group + " to serve", () -> canaries.areServedBy(deployment, majority.getFirst(), List.of(group)), Boolean::booleanValue));
-new SpeedBound("recovery of " + majority, RECOVERY_MAX).check(Duration.ofNanos(System.nanoTime() - started));
-}
+    private void keepOnly(List<String> majority) {
+        impaired.addAll(model.nodes());
+        model.nodes().forEach(deployment::kill);
+        majority.stream().sorted().forEach(deployment::start);
+        awaitIntactNodes("listen", deployment::isListening);
+        long started = System.nanoTime();
+        var groups = report.groupsSurviving(model.faults.keySet());
+        groups.forEach(group -> await(
+                group + " to serve",
+                () -> canaries.areServedBy(deployment, majority.getFirst(), List.of(group)),
+                Boolean::booleanValue));
+        new SpeedBound("recovery of " + majority, RECOVERY_MAX).check(Duration.ofNanos(System.nanoTime() - started));
+    }
 
-/** Kills as many random nodes as the cluster claims to tolerate, checks the service, and starts them again. */
-private void useTolerance(long seed) throws IOException, JOSEException {
-var victims = new ArrayList<>(model.storageNodes());
-Collections.shuffle(victims, new SplittableRandom(seed));
-for (var victim : victims.subList(0, refresh().toleratedNodes())) {
-apply(Kind.KILL.of(victim));
-}
-assertThat(report.groupsSurviving(model.faults.keySet())).isEqualTo(Deployment.GROUPS);
-for (var victim : List.copyOf(model.faults.keySet())) {
-apply(Kind.REPAIR.of(victim));
-}
-}
+    /** Kills as many random nodes as the cluster claims to tolerate, checks the service, and starts them again. */
+    private void useTolerance(long seed) throws IOException, JOSEException {
+        var victims = new ArrayList<>(model.storageNodes());
+        Collections.shuffle(victims, new SplittableRandom(seed));
+        for (var victim : victims.subList(0, refresh().toleratedNodes())) {
+            apply(Kind.KILL.of(victim));
+        }
+        assertThat(report.groupsSurviving(model.faults.keySet())).isEqualTo(Deployment.GROUPS);
+        for (var victim : List.copyOf(model.faults.keySet())) {
+            apply(Kind.REPAIR.of(victim));
+        }
+    }
 
-private void backUp() throws IOException {
+    private void backUp() throws IOException {
         Files.deleteIfExists(Path.of(archive()));
         deployment.command("backup", "save", archive()).assertSuccess();
         deployment.command("backup", "verify", archive()).assertSuccess();

@@ -50,11 +50,11 @@ final class ClusterModel {
             case RESTART, KILL, PAUSE, REPLACE_DISK, ROLL_BACK, ALTER_LOG -> faults.put(target, action.kind());
             case LOSE_ZONE -> inZone(target).forEach(node -> faults.put(node, Kind.KILL));
             case MISS_LOG, REUSE_ADDRESS -> faults.put(target, Kind.KILL);
-case KEEP_ONLY -> {
-nodes().forEach(node -> faults.put(node, Kind.KILL));
-action.arguments().forEach(faults::remove);
-}
-case COPY_DISK -> copiedDisks.add(target);
+            case KEEP_ONLY -> {
+                nodes().forEach(node -> faults.put(node, Kind.KILL));
+                action.arguments().forEach(faults::remove);
+            }
+            case COPY_DISK -> copiedDisks.add(target);
             case STOP_ISSUER -> issuerStopped = true;
             case STOP_REDIS -> redisStopped = true;
             case REPAIR -> faults.remove(target);
@@ -64,7 +64,16 @@ case COPY_DISK -> copiedDisks.add(target);
                 redisStopped = false;
             }
             case IDLE, BUSY -> idle = action.kind() == Kind.IDLE;
-            case SKEW_CLOCK, MOVE, BLOCK_HTTP, USE_TOLERANCE, ROTATE_KEY, ROTATE_TOKEN, ROTATE_CERTIFICATES, BACK_UP, AWAIT_REFUSAL, WAIT -> {}
+            case SKEW_CLOCK,
+                    MOVE,
+                    BLOCK_HTTP,
+                    USE_TOLERANCE,
+                    ROTATE_KEY,
+                    ROTATE_TOKEN,
+                    ROTATE_CERTIFICATES,
+                    BACK_UP,
+                    AWAIT_REFUSAL,
+                    WAIT -> {}
         }
     }
 

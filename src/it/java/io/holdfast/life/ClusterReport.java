@@ -17,11 +17,15 @@ record ClusterReport(JsonNode json) {
         return group(group).path("nodes").valueStream().map(JsonNode::asString).toList();
     }
 
-    String leader() { return group(Deployment.COORDINATION).path("leader").asString(""); }
+    String leader() {
+        return group(Deployment.COORDINATION).path("leader").asString("");
+    }
 
-int toleratedNodes() { return json.at("/survives/nodes").asInt(0); }
+    int toleratedNodes() {
+        return json.at("/survives/nodes").asInt(0);
+    }
 
-boolean leadsDataGroup(String node) {
+    boolean leadsDataGroup(String node) {
         return Deployment.DATA_GROUPS.stream()
                 .anyMatch(group -> group(group).path("leader").asString("").equals(node));
     }
@@ -69,9 +73,9 @@ boolean leadsDataGroup(String node) {
             deviations.add("unfinished: " + json.path("rebalancing") + json.path("quarantined"));
         }
         if (model.faults.isEmpty() && json.at("/survives/warnings").toString().contains("does not count")) {
-deviations.add(json.path("survives").toString());
-}
-for (var count : List.of("/survives/nodes", "/survives/zones")) {
+            deviations.add(json.path("survives").toString());
+        }
+        for (var count : List.of("/survives/nodes", "/survives/zones")) {
             if (model.faults.isEmpty()
                     && json.at(count).asInt(-1) < baseline.json.at(count).asInt(0)) {
                 deviations.add("%s was %s: %s".formatted(count, baseline.json.at(count), json.path("survives")));

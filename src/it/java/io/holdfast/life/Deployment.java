@@ -1,6 +1,5 @@
 package io.holdfast.life;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.life.ClusterModel.Member;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,7 +44,7 @@ final class Deployment implements AutoCloseable {
 
     static final int CONNECTIONS_MAX = 500;
 
-private static final String API = "/api/v1";
+    private static final String API = "/api/v1";
     private static final String ADMIN_KEY = "hf_00000000000000aa_" + "A".repeat(43);
     private static final Path RELEASE = Path.of("target", "release", "holdfast.jar");
     private static final Path CONTROL_RELEASE = Path.of("target", "release-a0a4df2", "holdfast.jar");
@@ -64,9 +64,9 @@ private static final String API = "/api/v1";
     private final ClientAccess admin;
     private final HttpApi http;
     /** Other clusters, by the stopped node whose peer address they use. */
-private final Map<String, ProcessCluster> strangers = new TreeMap<>();
+    private final Map<String, ProcessCluster> strangers = new TreeMap<>();
 
-private final Set<String> supervised = new TreeSet<>();
+    private final Set<String> supervised = new TreeSet<>();
     private final Set<String> withSigningKeys = new TreeSet<>();
 
     /** @param isControl whether released nodes run 0.1.0-M3 instead of the latest release */
@@ -77,7 +77,9 @@ private final Set<String> supervised = new TreeSet<>();
         admin = new ClientAccess(ExternalSystems.PLAIN ? null : external.authority.trusted(), ADMIN_KEY);
         processes = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("life", model.members.size()))
                 .watchedBy(admin)
-                .withShortLog().with("server.tomcat.max-connections", CONNECTIONS_MAX).with("server.tomcat.connection-timeout", "1m")
+                .withShortLog()
+                .with("server.tomcat.max-connections", CONNECTIONS_MAX)
+                .with("server.tomcat.connection-timeout", "1m")
                 .with("holdfast.data-groups", DATA_GROUPS.size())
                 .with("holdfast.verify.interval", "2m")
                 .with("holdfast.raft.election-timeout-min", ELECTION_MILLIS + "ms")
@@ -107,7 +109,7 @@ private final Set<String> supervised = new TreeSet<>();
 
     void start(String node, Map<String, String> overrides, Map<String, String> environment) {
         Optional.ofNullable(strangers.remove(node)).ifPresent(ProcessCluster::close);
-var member = model.members.get(node);
+        var member = model.members.get(node);
         boolean isReleased = model.released.contains(node);
         var properties = new TreeMap<>(overrides);
         model.settings.forEach((name, value) -> properties.put("holdfast." + name, value));
@@ -158,26 +160,42 @@ var member = model.members.get(node);
     }
 
     /** Kills the node, and starts a namesake of another cluster at its peer address. */
-void reuseAddress(String node) {
-kill(node);
-var stranger = ProcessCluster.withoutRelays(external.configure(ClusterPlan.of("stranger", 0)).watchedBy(admin));
-strangers.put(node, stranger);
-stranger.prepareJoin(node);
-stranger.start(node, Map.of("holdfast.cluster.name", "other", "holdfast.cluster.join", "", "holdfast.mirror.queues", "false",
-"holdfast.cluster.members", node + "/" + processes.peerAddress(node) + "/" + stranger.url(node), "holdfast.node.peer-port", Integer.toString(processes.peerPort(node))));
-Await.until(TIMEOUT, "the other cluster to be reported", () -> get("/cluster?figures=true").toString(), report -> report.contains("belongs to another cluster"));
-}
+    void reuseAddress(String node) {
+        kill(node);
+        var stranger = ProcessCluster.withoutRelays(
+                external.configure(ClusterPlan.of("stranger", 0)).watchedBy(admin));
+        strangers.put(node, stranger);
+        stranger.prepareJoin(node);
+        stranger.start(
+                node,
+                Map.of(
+                        "holdfast.cluster.name",
+                        "other",
+                        "holdfast.cluster.join",
+                        "",
+                        "holdfast.mirror.queues",
+                        "false",
+                        "holdfast.cluster.members",
+                        node + "/" + processes.peerAddress(node) + "/" + stranger.url(node),
+                        "holdfast.node.peer-port",
+                        Integer.toString(processes.peerPort(node))));
+        Await.until(
+                TIMEOUT,
+                "the other cluster to be reported",
+                () -> get("/cluster?figures=true").toString(),
+                report -> report.contains("belongs to another cluster"));
+    }
 
-/** Writes enough to the group for two snapshots, after which its members purge their logs. */
-void purgeLog(String group) {
-var queue = "/queues/" + queueIn(group, "filler");
-put(queue, Map.of("shards", 1, "ttl", "10s"));
-for (int i = 0; i < 2_300; i++) {
-post(queue + "/messages", Map.of("value", "x".repeat(500)));
-}
-}
+    /** Writes enough to the group for two snapshots, after which its members purge their logs. */
+    void purgeLog(String group) {
+        var queue = "/queues/" + queueIn(group, "filler");
+        put(queue, Map.of("shards", 1, "ttl", "10s"));
+        for (int i = 0; i < 2_300; i++) {
+            post(queue + "/messages", Map.of("value", "x".repeat(500)));
+        }
+    }
 
-void revive(String node) {
+    void revive(String node) {
         if (processes.isPaused(node)) {
             processes.resume(node);
         } else if (!supervised.contains(node)) {
@@ -205,9 +223,11 @@ void revive(String node) {
 
     // Probes
 
-    boolean isListening(String node) { return http.get(node, "/livez") instanceof Answered; }
+    boolean isListening(String node) {
+        return http.get(node, "/livez") instanceof Answered;
+    }
 
-boolean isReady(String node) {
+    boolean isReady(String node) {
         return isSuccess(http.get(node, "/readyz"));
     }
 
@@ -309,7 +329,7 @@ boolean isReady(String node) {
     @Override
     public void close() {
         http.close();
-strangers.values().forEach(ProcessCluster::close);
+        strangers.values().forEach(ProcessCluster::close);
         processes.close();
     }
 }

@@ -51,7 +51,8 @@ class BackupUploadIT {
         helm.isNeeded();
         new Tool("rclone").isNeeded();
         var values = "backup.enabled=true,backup.upload.destination=" + DESTINATION;
-        for (var object : Yaml.parse(helm.run("template", "k8s/chart", "-s", "templates/backup.yaml", "--set", values))) {
+        for (var object :
+                Yaml.parse(helm.run("template", "k8s/chart", "-s", "templates/backup.yaml", "--set", values))) {
             var kind = object.at("kind").text();
             if (kind.equals("CronJob")) {
                 pod = object.at("spec.jobTemplate.spec.template.spec");
@@ -69,7 +70,13 @@ class BackupUploadIT {
         var address = "127.0.0.1:" + Ports.free();
         var log = work.resolve("s3.log").toFile();
         storage = new ProcessBuilder(
-                        "rclone", "serve", "s3", "--addr", address, "--auth-key=my-key-id,my-secret", buckets.toString())
+                        "rclone",
+                        "serve",
+                        "s3",
+                        "--addr",
+                        address,
+                        "--auth-key=my-key-id,my-secret",
+                        buckets.toString())
                 .redirectError(log)
                 .start();
         Await.until(TIMEOUT, "the S3 server", () -> contentOf(log), text -> text.contains("http://" + address));
@@ -102,7 +109,8 @@ class BackupUploadIT {
 
         try (var cluster = ProcessCluster.open(plan("downloaded").with("holdfast.restore", archive));
                 var http = new HttpApi(cluster::url, TIMEOUT)) {
-            assertThat(successful(() -> http.get("n1", ENTRY)).path("city").asString()).isEqualTo("Oslo");
+            assertThat(successful(() -> http.get("n1", ENTRY)).path("city").asString())
+                    .isEqualTo("Oslo");
         }
     }
 

@@ -33,7 +33,8 @@ class BlockedHttpIT {
 
             try (var _ = new BlockedHttpPort(cluster.url(leader), CONNECTIONS)) {
                 awaitLog(cluster, leader, "http=BLOCKED");
-                Await.until(TIMEOUT, other + " to lead", () -> cluster.view(other).leader(), other::equals);
+                Await.until(
+                        TIMEOUT, other + " to lead", () -> cluster.view(other).leader(), other::equals);
 
                 api.post(other, "/sessions/" + session + "/keepalive", Map.of());
                 assertThat(api.get(other, "/locks/ledger").path("holders")).hasSize(1);

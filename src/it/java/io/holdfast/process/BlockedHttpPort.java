@@ -1,10 +1,10 @@
 package io.holdfast.process;
 
-import java.net.URI;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +26,8 @@ public final class BlockedHttpPort implements AutoCloseable {
                 var connection = new Socket(InetAddress.getLoopbackAddress(), node.getPort());
                 connections.add(connection);
                 if (node.getScheme().equals("http")) {
-connection.getOutputStream().write(REQUEST.getBytes(StandardCharsets.US_ASCII));
-}
+                    connection.getOutputStream().write(REQUEST.getBytes(StandardCharsets.US_ASCII));
+                }
             }
         } catch (IOException e) {
             close();

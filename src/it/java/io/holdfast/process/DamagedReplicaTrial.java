@@ -3,8 +3,8 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.testing.SpeedBound;
 import io.holdfast.process.Reply.Answered;
+import io.holdfast.testing.SpeedBound;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

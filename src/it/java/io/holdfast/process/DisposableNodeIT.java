@@ -37,7 +37,9 @@ class DisposableNodeIT {
 
     private final List<ProcessHandle> started = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>(Map.of(
-            CACHE, System.getenv().getOrDefault(CACHE, JAR.resolveSibling("disposable-cache").toString())));
+            CACHE,
+            System.getenv()
+                    .getOrDefault(CACHE, JAR.resolveSibling("disposable-cache").toString())));
 
     @AfterEach
     void endProcesses() {
@@ -86,7 +88,8 @@ class DisposableNodeIT {
     void damagedCacheEntryIsReplacedAndUnusedOnesAreDeleted(@TempDir Path cache) throws Exception {
         environment.put(CACHE, cache.toString());
         terminate(startUntilTheNodeRuns());
-        var jar = cache.toFile().listFiles(file -> file.isDirectory())[0].toPath().resolve("holdfast.jar");
+        var jar =
+                cache.toFile().listFiles(file -> file.isDirectory())[0].toPath().resolve("holdfast.jar");
         Files.delete(jar);
         var unused = cache.resolve("disposable-00000000-0000-0000-0000-000000000000");
         var foreign = cache.resolve("disposable-notes");
@@ -140,7 +143,9 @@ class DisposableNodeIT {
         Await.until(
                 TIMEOUT,
                 "the end of all processes",
-                () -> started.stream().flatMap(process -> process.info().command().stream()).toList(),
+                () -> started.stream()
+                        .flatMap(process -> process.info().command().stream())
+                        .toList(),
                 List::isEmpty);
         assertThat(temporary).isEmptyDirectory();
     }

@@ -1,8 +1,8 @@
 package io.holdfast.process;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.testing.SpeedBound;
 import io.holdfast.testing.Speed;
+import io.holdfast.testing.SpeedBound;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,8 +3,8 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.testing.SpeedBound;
 import io.holdfast.process.Reply.Answered;
+import io.holdfast.testing.SpeedBound;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -45,12 +45,12 @@ final class Node {
     }
 
     /** Takes effect at the next start. */
-void changePeerPort() { peerPort = Ports.free(); }
+    void changePeerPort() {
+        peerPort = Ports.free();
+    }
 
-/** The actual peer port; peers connect to it through the node's relay. */
-    
-
-int peerPort() {
+    /** The actual peer port; peers connect to it through the node's relay. */
+    int peerPort() {
         return peerPort;
     }
 

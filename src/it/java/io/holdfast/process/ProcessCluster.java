@@ -123,9 +123,11 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Gives a stopped node of a cluster without relays another peer address. */
-public void changePeerPort(String node) { node(node).changePeerPort(); }
+    public void changePeerPort(String node) {
+        node(node).changePeerPort();
+    }
 
-public int peerPort(String node) {
+    public int peerPort(String node) {
         return node(node).peerPort();
     }
 

@@ -3,8 +3,8 @@ package io.holdfast.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.fixture.Lane;
-import io.holdfast.testing.SpeedBound;
 import io.holdfast.testing.Speed;
+import io.holdfast.testing.SpeedBound;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import io.holdfast.concurrent.TransientFailure;
+
 /**
  * Thrown when the cluster cannot carry out a request now, as opposed to a rejection, which is a result. Sealed, so that
  * the HTTP layer maps every case.

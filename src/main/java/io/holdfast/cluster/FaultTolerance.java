@@ -46,12 +46,14 @@ public record FaultTolerance(
                 }
             }
             for (var node : nodes(view, status -> status.leaderless().contains(group))) {
-if (members.contains(node) && !lost.contains(node)) {
-lost.add(node);
-warnings.add("no leader of %s reaches %s, so it does not count; check the log and the peer address of that node".formatted(group, node));
-}
-}
-groups.add(new Quorum(group, members, lost, view.layout()));
+                if (members.contains(node) && !lost.contains(node)) {
+                    lost.add(node);
+                    warnings.add(
+                            "no leader of %s reaches %s, so it does not count; check the log and the peer address of that node"
+                                    .formatted(group, node));
+                }
+            }
+            groups.add(new Quorum(group, members, lost, view.layout()));
         });
         warnings.addAll(warnings(groups, view.layout()));
         misplacedVote(groups.getFirst(), view).ifPresent(warnings::add);

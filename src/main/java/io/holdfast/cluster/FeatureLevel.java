@@ -8,8 +8,10 @@ public interface FeatureLevel {
     /** The highest feature level that all nodes are known to support; never decreases while this node runs. */
     int agreed();
 
-/** Whether this node has just started, so that {@link #agreed} may be lower than the level of the cluster. */
-default boolean isPending() { return false; }
+    /** Whether this node has just started, so that {@link #agreed} may be lower than the level of the cluster. */
+    default boolean isPending() {
+        return false;
+    }
 
     /** Whether commands may use the rules of {@link FeatureBound#REVISED_RULES}. */
     default boolean hasRevisedRules() {

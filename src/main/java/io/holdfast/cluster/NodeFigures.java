@@ -33,12 +33,13 @@ public record NodeFigures(
     public record Settings(boolean authenticationRequired, List<String> errors) {
 
         /** Returns these settings with further errors. */
-public Settings with(Stream<String> more) {
-return new Settings(authenticationRequired, Stream.concat(errors.stream(), more).toList());
-}
-}
+        public Settings with(Stream<String> more) {
+            return new Settings(
+                    authenticationRequired, Stream.concat(errors.stream(), more).toList());
+        }
+    }
 
-public static final long UNKNOWN = -1;
+    public static final long UNKNOWN = -1;
 
     public NodeFigures {
         groups = List.copyOf(groups);

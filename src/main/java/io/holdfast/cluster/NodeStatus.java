@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import java.util.List;
+
 /**
  * The state of a node of the cluster as this node sees it.
  *
@@ -11,10 +12,16 @@ import java.util.List;
  * @param leaderless the groups in which no leader reaches it
  */
 public record NodeStatus(
-        ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis, List<String> leaderless) {
+        ClusterNode member,
+        MembershipState standing,
+        PeerState state,
+        long matchIndex,
+        long lastContactMillis,
+        List<String> leaderless) {
 
-/** A node that has reported no lost contact with a leader. */
-public NodeStatus(ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis) {
-this(member, standing, state, matchIndex, lastContactMillis, List.of());
-}
+    /** A node that has reported no lost contact with a leader. */
+    public NodeStatus(
+            ClusterNode member, MembershipState standing, PeerState state, long matchIndex, long lastContactMillis) {
+        this(member, standing, state, matchIndex, lastContactMillis, List.of());
+    }
 }

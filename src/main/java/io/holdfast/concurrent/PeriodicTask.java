@@ -100,10 +100,10 @@ public final class PeriodicTask implements SmartLifecycle {
         try {
             return round.get();
         } catch (RuntimeException e) {
-if (e instanceof TransientFailure) {
-LOG.debug("periodic task {} was aborted and will be retried: {}", name, e.getMessage());
-} else if (isRunning()) {
-LOG.warn("periodic task {} failed and will be retried", name, e);
+            if (e instanceof TransientFailure) {
+                LOG.debug("periodic task {} was aborted and will be retried: {}", name, e.getMessage());
+            } else if (isRunning()) {
+                LOG.warn("periodic task {} failed and will be retried", name, e);
             }
         }
         return pauseAfterFailure;

@@ -1,9 +1,9 @@
 package io.holdfast.raft;
 
-import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.RaftRole;
-import io.holdfast.concurrent.Saturation;
 import io.holdfast.cluster.ShutdownPhases;
+import io.holdfast.concurrent.PeriodicTask;
+import io.holdfast.concurrent.Saturation;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.IsolatedCheck;
 import io.holdfast.raft.group.LocalGroup;

@@ -1,8 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.store.Quarantine;
-import io.holdfast.raft.transport.PeerPort;
-import java.io.IOException;
 import io.holdfast.cluster.RaftGroupView;
 import io.holdfast.nodes.NodeRole;
 import io.holdfast.raft.backup.ClusterRestore;
@@ -18,8 +15,11 @@ import io.holdfast.raft.membership.DataGroupMemberships;
 import io.holdfast.raft.membership.OutdatedDisk;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.transport.PeerPort;
 import io.holdfast.raft.verify.RebuildDecision;
 import io.holdfast.store.Identity;
+import io.holdfast.store.Quarantine;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -37,7 +37,7 @@ final class NodeParticipation {
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LINGER = Duration.ofSeconds(10);
     private static final Duration EVIDENCE_INTERVAL = Duration.ofMillis(500);
-private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     /** The data directory, and the components that may replace its contents at startup. */
     record Disk(DataDirectory data, ClusterRestore restore, OutdatedDisk outdated, RebuildDecision rebuild) {}
@@ -59,11 +59,11 @@ private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
     private volatile @Nullable String refusal;
     private volatile boolean leaving;
 
-/** The groups that must serve without this node before its outdated disk is replaced; empty if it is not outdated. */
-private volatile List<String> outdatedGroups = List.of();
+    /** The groups that must serve without this node before its outdated disk is replaced; empty if it is not outdated. */
+    private volatile List<String> outdatedGroups = List.of();
 
-/** Answers other nodes meanwhile, because they may wait for a response before they vote. */
-private volatile @Nullable PeerPort interimPort;
+    /** Answers other nodes meanwhile, because they may wait for a response before they vote. */
+    private volatile @Nullable PeerPort interimPort;
 
     NodeParticipation(
             NodeSetup setup,
@@ -101,61 +101,64 @@ private volatile @Nullable PeerPort interimPort;
             throw new ConfigurationRefusedException(reason);
         }
         var prepared = groups.prepare(known);
-clusterMembership.conflicts().restoredFrom(restore.origin(known));
-clusterMembership.greetings().recover(prepared);
-clusterMembership.greetings().checkAtStart(prepared.getFirst().members());
+        clusterMembership.conflicts().restoredFrom(restore.origin(known));
+        clusterMembership.greetings().recover(prepared);
+        clusterMembership.greetings().checkAtStart(prepared.getFirst().members());
         var divergence = data.divergence(LocalGroups.COORDINATION);
-if (divergence != null && rebuild.approvesNode(prepared)) {
-quarantine(divergence.cause());
-return List.of();
-}
-if (outdatedDisk.detect(known, prepared)) {
-outdatedGroups = prepared.stream().filter(one -> one.isOnDisk() || LocalGroups.isCoordination(one.group())).map(one -> one.group().name()).toList();
-groups.forget();
-return List.of();
-}
-RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
-return prepared;
-}
+        if (divergence != null && rebuild.approvesNode(prepared)) {
+            quarantine(divergence.cause());
+            return List.of();
+        }
+        if (outdatedDisk.detect(known, prepared)) {
+            outdatedGroups = prepared.stream()
+                    .filter(one -> one.isOnDisk() || LocalGroups.isCoordination(one.group()))
+                    .map(one -> one.group().name())
+                    .toList();
+            groups.forget();
+            return List.of();
+        }
+        RoleCheck.requireSuitableDisk(setup.node().role(), known, prepared);
+        return prepared;
+    }
 
-/** Sets all data aside, so that the node joins as if its disk were empty. A majority must have the data. */
-private void quarantine(String cause) {
-groups.forget();
-var kept = data.quarantine().moveAll(setup.runtime().clock().instant(), cause);
-identity = data.identity(identity.node(), null);
-LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
-}
+    /** Sets all data aside, so that the node joins as if its disk were empty. A majority must have the data. */
+    private void quarantine(String cause) {
+        groups.forget();
+        var kept = data.quarantine().moveAll(setup.runtime().clock().instant(), cause);
+        identity = data.identity(identity.node(), null);
+        LOG.warn("the data of this node was moved to {}; it joins with an empty disk", kept);
+    }
 
-private void replaceOutdatedDisk() {
-try {
-while (!leaving && !outdatedDisk.isDispensable(outdatedGroups)) {
-Thread.sleep(EVIDENCE_INTERVAL);
-clusterBootstrap.learnMembers(identity);
-}
-synchronized (this) {
-if (!leaving) {
-closeInterimPort();
-quarantine(Quarantine.OUTDATED);
-outdatedGroups = List.of();
-start(List.of());
-}
-}
-} catch (InterruptedException e) {
-Thread.currentThread().interrupt();
-} catch (RuntimeException e) {
-refusal = "the outdated data cannot be replaced (" + e + "); fix the cause and restart this node";
-}
-}
+    private void replaceOutdatedDisk() {
+        try {
+            while (!leaving && !outdatedDisk.isDispensable(outdatedGroups)) {
+                Thread.sleep(EVIDENCE_INTERVAL);
+                clusterBootstrap.learnMembers(identity);
+            }
+            synchronized (this) {
+                if (!leaving) {
+                    closeInterimPort();
+                    quarantine(Quarantine.OUTDATED);
+                    outdatedGroups = List.of();
+                    start(List.of());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            refusal = "the outdated data cannot be replaced (" + e + "); fix the cause and restart this node";
+        }
+    }
 
-private synchronized void closeInterimPort() {
-try (var _ = interimPort) {
-interimPort = null;
-} catch (IOException e) {
-LOG.warn("cannot close the peer port: {}", e.toString());
-}
-}
+    private synchronized void closeInterimPort() {
+        try (var _ = interimPort) {
+            interimPort = null;
+        } catch (IOException e) {
+            LOG.warn("cannot close the peer port: {}", e.toString());
+        }
+    }
 
-/** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
+    /** Starts the Raft server with the recovered groups. Joining the cluster continues in the background. */
     void start(List<Prepared> prepared) {
         var known = identity;
         boolean isIn = !prepared.isEmpty();
@@ -164,21 +167,22 @@ LOG.warn("cannot close the peer port: {}", e.toString());
             return;
         }
         if (!outdatedGroups.isEmpty()) {
-interimPort = engineStart.openPortOnly();
-threads.execute(this::replaceOutdatedDisk);
-return;
-}
-ratisServer = engineStart.start(isIn ? known.peer() : known.node(), prepared);
+            interimPort = engineStart.openPortOnly();
+            threads.execute(this::replaceOutdatedDisk);
+            return;
+        }
+        ratisServer = engineStart.start(isIn ? known.peer() : known.node(), prepared);
         if (!isIn) {
             threads.execute(this::join);
             return;
         }
         var voters = prepared.getFirst().members();
-if (voters.size() == 1) {
-// Two sole voters that start together find each other only now that their ports are open.
-clusterMembership.greetings().checkAtStart(voters);
-}
-LOG.info( "recovered node={} peer={} cluster={} groups={} data={}",
+        if (voters.size() == 1) {
+            // Two sole voters that start together find each other only now that their ports are open.
+            clusterMembership.greetings().checkAtStart(voters);
+        }
+        LOG.info(
+                "recovered node={} peer={} cluster={} groups={} data={}",
                 known.node(),
                 known.peer(),
                 known.clusterId(),
@@ -196,8 +200,7 @@ LOG.info( "recovered node={} peer={} cluster={} groups={} data={}",
     }
 
     private void join() {
-        boolean wasMember =
-                 !data.quarantine().entries().isEmpty();
+        boolean wasMember = !data.quarantine().entries().isEmpty();
         switch (clusterBootstrap.decide(identity, wasMember, () -> leaving)) {
             case ClusterBootstrap.Verdict.Found found -> found(found.identity());
             case ClusterBootstrap.Verdict.Rejoin rejoin -> rejoin(rejoin.identity());
@@ -213,7 +216,7 @@ LOG.info( "recovered node={} peer={} cluster={} groups={} data={}",
             return;
         }
         clusterMembership.conflicts().restoredFrom(restore.origin(founder));
-settle(founder);
+        settle(founder);
         LOG.info(
                 "founding node={} cluster={} founders={} data-groups={}",
                 founder.node(),
@@ -344,7 +347,7 @@ settle(founder);
     }
 
     void close() {
-closeInterimPort();
+        closeInterimPort();
         var running = ratisServer;
         if (running != null) {
             running.close(CLOSE_TIMEOUT);

@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.cluster.BuildCommit;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.NoLeaderException;
@@ -24,6 +23,7 @@ import io.holdfast.raft.group.RaftGroupStatuses;
 import io.holdfast.raft.group.ReplicaExecution;
 import io.holdfast.raft.membership.AcknowledgedPositions;
 import io.holdfast.raft.membership.FounderGuard;
+import io.holdfast.raft.membership.GreetingExchange;
 import io.holdfast.raft.membership.MetadataSource;
 import io.holdfast.raft.membership.PeerLogs;
 import io.holdfast.raft.membership.Registrar;
@@ -54,7 +54,8 @@ final class PeerRequestDispatcher {
             BooleanSupplier leaving,
             NodeRegistry nodeRegistry,
             Registrar registrar,
-            FounderGuard founderGuard, GreetingExchange greetings,
+            FounderGuard founderGuard,
+            GreetingExchange greetings,
             Supplier<List<PeerResponse.Led>> led,
             Supplier<PeerResponse.Capacity> capacity,
             IntSupplier agreedLevel,
@@ -91,7 +92,7 @@ final class PeerRequestDispatcher {
             case PeerRequest.Introduce introduce -> introduce(introduce);
             case PeerRequest.ClusterNotice notice -> self.founderGuard().receive(notice);
             case PeerRequest.Greet greet -> self.greetings().answer(greet.own());
-case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
+            case PeerRequest.AskTime asked -> inGroup(asked.group(), GroupTimePoll::answer);
             case PeerRequest.AskLogEnd asked -> PeerLogs.answer(groups.apply(asked.group()));
             case PeerRequest.TermOf asked -> inGroup(asked.group(), PeerRequestDispatcher::termOf);
             case PeerRequest.ConfirmIndex asked ->

@@ -1,7 +1,5 @@
 package io.holdfast.raft;
 
-import java.util.stream.Stream;
-import io.holdfast.concurrent.CarrierWatchdog;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.LeaderResponder;
@@ -12,9 +10,10 @@ import io.holdfast.cluster.NodeFigures;
 import io.holdfast.cluster.NodeRegions;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.NodeSurvey;
-import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.cluster.ReplicaVerification;
 import io.holdfast.cluster.ShutdownPhases;
+import io.holdfast.concurrent.CarrierWatchdog;
+import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Primitive;
 import io.holdfast.core.UsageSource;
@@ -36,6 +35,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -159,8 +159,11 @@ class RaftBeans {
     NodeSurvey nodeSurvey(RaftNode raftNode, FeatureLevel level, NodeFigures.Settings settings) {
         var membership = raftNode.clusterMembership();
         raftNode.figures()
-                .settings(() ->
-                        level.agreed() >= FeatureBound.REVISED_RULES ? settings.with(Stream.concat(Stream.ofNullable(membership.founderGuard().exposure()), membership.conflicts().errors().stream())) : null);
+                .settings(() -> level.agreed() >= FeatureBound.REVISED_RULES
+                        ? settings.with(Stream.concat(
+                                Stream.ofNullable(membership.founderGuard().exposure()),
+                                membership.conflicts().errors().stream()))
+                        : null);
         return raftNode.survey();
     }
 

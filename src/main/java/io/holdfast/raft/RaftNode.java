@@ -125,7 +125,7 @@ final class RaftNode {
                 clusterMembership.nodeRegistry(),
                 clusterMembership.registrar(),
                 clusterMembership.founderGuard(),
-clusterMembership.greetings(),
+                clusterMembership.greetings(),
                 clusterMembership::led,
                 memory::own,
                 clusterMembership.features()::reported,

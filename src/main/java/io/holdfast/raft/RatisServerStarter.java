@@ -1,8 +1,5 @@
 package io.holdfast.raft;
 
-import java.io.UncheckedIOException;
-import io.holdfast.raft.transport.PeerPort;
-import java.io.IOException;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
@@ -16,7 +13,10 @@ import io.holdfast.raft.storage.LogBudget;
 import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.storage.StorageRefusedException;
 import io.holdfast.raft.transport.PeerAddress;
+import io.holdfast.raft.transport.PeerPort;
 import io.holdfast.store.Identity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +67,8 @@ final class RatisServerStarter {
         var interceptor = new ConsensusRequestInterceptor(peer, groups::isHeldBack);
         var endpoint = new SocketTransport.Endpoint(
                 address(),
-                setup.tls(), setup.members()::addressOf,
+                setup.tls(),
+                setup.members()::addressOf,
                 groups.roundTrips(),
                 service,
                 List.of(interceptor, new DurableReplyInterceptor(groups)));
@@ -97,15 +98,16 @@ final class RatisServerStarter {
     }
 
     /** Opens the peer port without a Raft server, which would open the groups on disk. */
-PeerPort openPortOnly() {
-try {
-return PeerPort.open(address(), List.of(service.definition()), setup.tls().certificates());
-} catch (IOException e) {
-throw new UncheckedIOException(e.getMessage(), e);
-}
-}
+    PeerPort openPortOnly() {
+        try {
+            return PeerPort.open(
+                    address(), List.of(service.definition()), setup.tls().certificates());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
 
-private InetSocketAddress address() {
+    private InetSocketAddress address() {
         var node = setup.node();
         int port = node.peerPort() != 0
                 ? node.peerPort()

@@ -34,14 +34,16 @@ final class DisposableCommand {
     private DisposableCommand(DisposableWorkspace workspace, StartupCache cache, List<String> settings) {
         this.workspace = workspace;
         this.cache = cache;
-        this.settings = settings.stream().filter(ANY_PORT.asMatchPredicate().negate()).toList();
+        this.settings =
+                settings.stream().filter(ANY_PORT.asMatchPredicate().negate()).toList();
     }
 
     /** Returns the exit code when the node has ended. */
     static int run(List<String> settings, PrintStream out, PrintStream err) {
         for (var setting : settings) {
             var name = setting.split("=", 2)[0];
-            if (RESERVED.matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT)).matches()) {
+            if (RESERVED.matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
+                    .matches()) {
                 err.println("holdfast: a disposable node runs alone, on loopback, in a temporary directory and without"
                         + " configuration files; remove " + name + ", or omit \"disposable\"");
                 return JarCommands.USAGE_ERROR;

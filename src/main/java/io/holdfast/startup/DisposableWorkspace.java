@@ -59,7 +59,8 @@ final class DisposableWorkspace implements AutoCloseable {
 
     /** A process counts as alive until it is reaped, but its children get another parent at once. */
     private void closeAfter(ProcessHandle parent) {
-        while (parent.isAlive() && ProcessHandle.current().parent().filter(parent::equals).isPresent()) {
+        while (parent.isAlive()
+                && ProcessHandle.current().parent().filter(parent::equals).isPresent()) {
             LockSupport.parkNanos(PARENT_CHECK_INTERVAL.toNanos());
         }
         close();
@@ -81,7 +82,9 @@ final class DisposableWorkspace implements AutoCloseable {
                 .forEach(command::add);
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().keySet().removeIf(INHERITED_VARIABLES.asMatchPredicate().negate());
+        builder.environment()
+                .keySet()
+                .removeIf(INHERITED_VARIABLES.asMatchPredicate().negate());
         var process = builder.start();
         processes.add(process);
         return process;

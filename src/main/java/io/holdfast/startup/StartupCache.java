@@ -163,7 +163,8 @@ final class StartupCache {
 
     /** Lists what the JVM compares before it accepts an archive: the names, sizes and times of the jars. */
     private static String inventoryOf(Path entry) {
-        var libraries = Stream.ofNullable(entry.resolve("lib").toFile().listFiles()).flatMap(Stream::of);
+        var libraries =
+                Stream.ofNullable(entry.resolve("lib").toFile().listFiles()).flatMap(Stream::of);
         return Stream.concat(Stream.of(entry.resolve(JAR).toFile()), libraries)
                 .map(file -> file.getName() + " " + file.length() + " " + file.lastModified() / 1000)
                 .sorted()

@@ -23,19 +23,21 @@ public final class Quarantine {
     public static final String VERDICT = "diverged-";
 
     /** The cause for a disk that lacks acknowledged entries. */
-public static final String OUTDATED = "outdated";
+    public static final String OUTDATED = "outdated";
 
-/** The file that keeps an outdated disk out of service until its data is moved. */
-public static final String OUTDATED_VERDICT = "outdated-disk";
+    /** The file that keeps an outdated disk out of service until its data is moved. */
+    public static final String OUTDATED_VERDICT = "outdated-disk";
 
-/** One directory of quarantined data. */
+    /** One directory of quarantined data. */
     public record Entry(String name, Instant since, String cause) {
 
-public boolean isOutdated() { return cause.equals(OUTDATED); }
-}
+        public boolean isOutdated() {
+            return cause.equals(OUTDATED);
+        }
+    }
 
     private static final String DIRECTORY = "quarantine";
-private static final List<String> PREFIXES = List.of("raft", "durable-", "absent-", VERDICT, OUTDATED_VERDICT);
+    private static final List<String> PREFIXES = List.of("raft", "durable-", "absent-", VERDICT, OUTDATED_VERDICT);
 
     /** The name prefix of a directory into which the data has yet to be moved. */
     private static final String PENDING = "quarantine-pending-";
@@ -99,7 +101,7 @@ private static final List<String> PREFIXES = List.of("raft", "durable-", "absent
 
     /** Completes an interrupted {@link #moveAll}. One that has moved nothing is cancelled: its approval is out of date. */
     public void complete() throws IOException {
-adoptOutdatedDirectory();
+        adoptOutdatedDirectory();
         for (var pending : list(dataDir, PENDING + "*")) {
             if (list(pending, "*").isEmpty()) {
                 Files.delete(pending);
@@ -110,19 +112,20 @@ adoptOutdatedDirectory();
     }
 
     /** Releases up to 0.1.0-M4 kept outdated data in a directory of its own. */
-private void adoptOutdatedDirectory() throws IOException {
-FileTree.delete(dataDir.resolve("outdated-deleted"));
-var earlier = dataDir.resolve(OUTDATED);
-if (Files.isDirectory(earlier)) {
-if (!Files.exists(earlier.resolve(NodeFiles.IDENTITY))) {
-moveData(earlier);
-}
-var name = name(Files.getLastModifiedTime(earlier).toInstant(), OUTDATED);
-AtomicFile.move(earlier, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
-}
-}
+    private void adoptOutdatedDirectory() throws IOException {
+        FileTree.delete(dataDir.resolve("outdated-deleted"));
+        var earlier = dataDir.resolve(OUTDATED);
+        if (Files.isDirectory(earlier)) {
+            if (!Files.exists(earlier.resolve(NodeFiles.IDENTITY))) {
+                moveData(earlier);
+            }
+            var name = name(Files.getLastModifiedTime(earlier).toInstant(), OUTDATED);
+            AtomicFile.move(
+                    earlier, Files.createDirectories(dataDir.resolve(DIRECTORY)).resolve(name));
+        }
+    }
 
-private void finish(Path pending) throws IOException {
+    private void finish(Path pending) throws IOException {
         moveData(pending);
         var name = pending.getFileName().toString().substring(PENDING.length());
         AtomicFile.move(
@@ -162,13 +165,13 @@ private void finish(Path pending) throws IOException {
     }
 
     /** Deletes the data that was moved aside as outdated. */
-public void deleteOutdated() throws IOException {
-for (var directory : list(dataDir.resolve(DIRECTORY), "*-" + OUTDATED)) {
-FileTree.delete(directory);
-}
-}
+    public void deleteOutdated() throws IOException {
+        for (var directory : list(dataDir.resolve(DIRECTORY), "*-" + OUTDATED)) {
+            FileTree.delete(directory);
+        }
+    }
 
-/** The quarantined data in which the replica of this group had diverged. */
+    /** The quarantined data in which the replica of this group had diverged. */
     public List<Entry> entriesOf(String group) {
         return entries().stream()
                 .filter(entry -> Files.exists(

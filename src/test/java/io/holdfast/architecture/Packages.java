@@ -1,6 +1,5 @@
 package io.holdfast.architecture;
 
-import java.util.stream.Collectors;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ final class Packages {
             Map.entry("wire", Set.of("core", SESSION, "replica")),
             Map.entry("store", Set.of("core")),
             Map.entry("concurrent", Set.of()),
-Map.entry("cluster", Set.of("core", "concurrent")),
+            Map.entry("cluster", Set.of("core", "concurrent")),
             Map.entry("placement", Set.of()),
             Map.entry("tls", Set.of()),
             Map.entry("redis", Set.of()),
@@ -159,11 +159,13 @@ Map.entry("cluster", Set.of("core", "concurrent")),
     /** The other packages that this package may import; null if it is not in the table. */
     @Nullable
     Set<String> mayImport(String folder) {
-var declared = declaredImports(folder);
-return declared == null || !declared.contains("cluster") ? declared : Stream.concat(declared.stream(), Stream.of("concurrent")).collect(Collectors.toSet());
-}
+        var declared = declaredImports(folder);
+        return declared == null || !declared.contains("cluster")
+                ? declared
+                : Stream.concat(declared.stream(), Stream.of("concurrent")).collect(Collectors.toSet());
+    }
 
-private @Nullable Set<String> declaredImports(String folder) {
+    private @Nullable Set<String> declaredImports(String folder) {
         var listed = MAY_IMPORT.get(folder);
         if (listed != null) {
             return listed;

@@ -55,7 +55,6 @@ class ClusterHistoryTest {
     @TempDir
     private Path data;
 
-    
     private LocalCluster cluster;
     private CountedWrites writes;
 
@@ -88,7 +87,7 @@ class ClusterHistoryTest {
     }
 
     private void found(boolean byGrowth) throws IOException {
-        
+
         cluster = LocalCluster.open(data, byGrowth ? 1 : NODES.size(), GROUPS);
         writes = new CountedWrites(cluster.startAll());
         if (byGrowth) {
@@ -147,16 +146,16 @@ class ClusterHistoryTest {
     }
 
     private void write(String node) {
-IntStream.range(LocalCluster.COORDINATION, GROUPS).forEach(group -> writes.write(node, group));
-}
+        IntStream.range(LocalCluster.COORDINATION, GROUPS).forEach(group -> writes.write(node, group));
+    }
 
-private void assertEveryNodeServes() {
-NODES.forEach(cluster::awaitReady);
-cluster.awaitSettledMembers();
-for (var node : NODES) {
-IntStream.range(LocalCluster.COORDINATION, GROUPS).forEach(group -> writes.assertServes(node, group));
-IntStream.range(0, GROUPS).forEach(group -> writes.awaitReplicated(node, group));
-assertThat(cluster.exitCode(node)).as("exit code of %s", node).isNull();
-}
-}
+    private void assertEveryNodeServes() {
+        NODES.forEach(cluster::awaitReady);
+        cluster.awaitSettledMembers();
+        for (var node : NODES) {
+            IntStream.range(LocalCluster.COORDINATION, GROUPS).forEach(group -> writes.assertServes(node, group));
+            IntStream.range(0, GROUPS).forEach(group -> writes.awaitReplicated(node, group));
+            assertThat(cluster.exitCode(node)).as("exit code of %s", node).isNull();
+        }
+    }
 }

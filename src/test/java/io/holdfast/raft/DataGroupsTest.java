@@ -287,8 +287,7 @@ class DataGroupsTest {
                 () -> IntStream.range(0, GROUPS)
                         .allMatch(group -> cluster.running().stream()
                                 .anyMatch(node -> cluster.group(node, group).leads()
-                                        && node.equals(
-                                                best.preferred(group, List.of("n1", "n2", "n3"))))),
+                                        && node.equals(best.preferred(group, List.of("n1", "n2", "n3"))))),
                 () -> "leaders: "
                         + IntStream.range(0, GROUPS)
                                 .mapToObj(group -> cluster.running().stream()

@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import org.apache.ratis.protocol.RaftPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.PeerState;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -125,16 +125,16 @@ class ForeignClusterTest {
 
         assertThat(ask(new PeerRequest.Ping())).isInstanceOf(PeerResponse.Declined.class);
         assertThat(ask(introduce)).isInstanceOf(PeerResponse.Introduction.class);
-        }
+    }
 
-/** It would keep the positions, and later hold them against the nodes of its own cluster that have these names. */
-@Test
-void aNodeWithoutAClusterAcceptsNoReports() {
-cluster = 0;
+    /** It would keep the positions, and later hold them against the nodes of its own cluster that have these names. */
+    @Test
+    void aNodeWithoutAClusterAcceptsNoReports() {
+        cluster = 0;
 
-assertThat(ask(new PeerRequest.ReportPositions("n2", List.of()))).isInstanceOf(PeerResponse.Declined.class);
-assertThat(ask(new PeerRequest.Introduce("test", "n1", ""))).isInstanceOf(PeerResponse.Introduction.class);
-}
+        assertThat(ask(new PeerRequest.ReportPositions("n2", List.of()))).isInstanceOf(PeerResponse.Declined.class);
+        assertThat(ask(new PeerRequest.Introduce("test", "n1", ""))).isInstanceOf(PeerResponse.Introduction.class);
+    }
 
     @Test
     void theAddressIsResolvedAgainIfAnotherNodeAnswers() {

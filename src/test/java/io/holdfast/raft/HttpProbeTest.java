@@ -82,7 +82,9 @@ class HttpProbeTest {
     }
 
     private List<Boolean> results() {
-        return Stream.generate(probe::isWaiting).limit(3L * HttpProbe.CALLS_PER_ATTEMPT).toList();
+        return Stream.generate(probe::isWaiting)
+                .limit(3L * HttpProbe.CALLS_PER_ATTEMPT)
+                .toList();
     }
 
     private TomcatWebServer server(boolean requiresCertificate) {

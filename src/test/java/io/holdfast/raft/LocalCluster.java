@@ -1,8 +1,5 @@
 package io.holdfast.raft;
 
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
-import java.util.Collection;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.NoLeaderException;
@@ -38,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +47,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.springframework.util.unit.DataSize;
 
 /** The nodes of one cluster in this JVM: the real Raft engine on loopback, without the web server. */
@@ -87,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
     private Duration replaceAfter = Duration.ZERO;
     private int replicas = ClusterProperties.VOTERS_DEFAULT;
     private String name = "test";
-private Path archive;
+    private Path archive;
     private List<String> discover = List.of();
     private final Map<String, RaftNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, NodeLifecycle> lives = new LinkedHashMap<>();
@@ -224,8 +224,9 @@ private Path archive;
     void awaitContact() {
         Eventually.until(
                 () -> running().stream()
-                        .allMatch(node ->
-                                others(node).stream().map(other -> raftNode(other).coordination().peer()).allMatch(raftNode(node).clusterMembership()::isAlive)),
+                        .allMatch(node -> others(node).stream()
+                                .map(other -> raftNode(other).coordination().peer())
+                                .allMatch(raftNode(node).clusterMembership()::isAlive)),
                 this::describe);
     }
 
@@ -256,35 +257,46 @@ private Path archive;
     }
 
     /** Starts a founder, or a node that has joined, with its own configuration. */
-void restart(String node) {
-if (joined.containsKey(node)) { join(node); } else { start(node); }
-}
+    void restart(String node) {
+        if (joined.containsKey(node)) {
+            join(node);
+        } else {
+            start(node);
+        }
+    }
 
-/** Starts a node without a list of members, as a cluster of its own at another address. */
-void startAlone(String node) {
-start(node, dataGroups, new ClusterProperties(name, List.of(), List.of(), List.of(), voters, replaceAfter));
-}
+    /** Starts a node without a list of members, as a cluster of its own at another address. */
+    void startAlone(String node) {
+        start(node, dataGroups, new ClusterProperties(name, List.of(), List.of(), List.of(), voters, replaceAfter));
+    }
 
-String address(String node) {
-return Stream.concat(members.stream(), joined.values().stream()).filter(entry -> entry.startsWith(node + "/")).map(LocalCluster::addressIn).findFirst().orElseThrow();
-}
+    String address(String node) {
+        return Stream.concat(members.stream(), joined.values().stream())
+                .filter(entry -> entry.startsWith(node + "/"))
+                .map(LocalCluster::addressIn)
+                .findFirst()
+                .orElseThrow();
+    }
 
-private static String addressIn(String entry) { return entry.split("/", 3)[1]; }
+    private static String addressIn(String entry) {
+        return entry.split("/", 3)[1];
+    }
 
-/** Changes the node's peer address in the configuration of nodes that start after this call. */
-LocalCluster move(String node, String address) {
-UnaryOperator<String> moved = entry -> entry.startsWith(node + "/") ? entry.replace(addressIn(entry), address) : entry;
-members.replaceAll(moved);
-joined.replaceAll((_, entry) -> moved.apply(entry));
-return this;
-}
+    /** Changes the node's peer address in the configuration of nodes that start after this call. */
+    LocalCluster move(String node, String address) {
+        UnaryOperator<String> moved =
+                entry -> entry.startsWith(node + "/") ? entry.replace(addressIn(entry), address) : entry;
+        members.replaceAll(moved);
+        joined.replaceAll((_, entry) -> moved.apply(entry));
+        return this;
+    }
 
-LocalCluster named(String clusterName) {
-name = clusterName;
-return this;
-}
+    LocalCluster named(String clusterName) {
+        name = clusterName;
+        return this;
+    }
 
-/** Adds voters one at a time. */
+    /** Adds voters one at a time. */
     void grow(String... added) {
         for (var node : added) {
             join(node);
@@ -336,7 +348,13 @@ return this;
     private RatisCoordinationGroup start(String node, int configuredGroups, ClusterProperties cluster) {
         var location = locations.getOrDefault(node, NodeCommand.Locate.unset(node));
         var properties = new NodeProperties(
-                node, data(node), "127.0.0.1", cluster.members().isEmpty() ? Ports.free() : 0, location.zone(), location.region(), location.role());
+                node,
+                data(node),
+                "127.0.0.1",
+                cluster.members().isEmpty() ? Ports.free() : 0,
+                location.zone(),
+                location.region(),
+                location.role());
         var dependencies = new NodeSetup(
                 properties,
                 cluster,
@@ -363,11 +381,11 @@ return this;
     }
 
     /** Removes the data of a stopped node in one step, because Ratis may still be storing a last vote. */
-void wipe(String node) throws IOException {
-Files.move(data(node), root.resolve("wiped-" + UUID.randomUUID()));
-}
+    void wipe(String node) throws IOException {
+        Files.move(data(node), root.resolve("wiped-" + UUID.randomUUID()));
+    }
 
-void stop(String node) {
+    void stop(String node) {
         nodes.remove(node);
         var life = lives.remove(node);
         if (life != null) {
@@ -376,12 +394,12 @@ void stop(String node) {
     }
 
     /** Stops the nodes together, without final snapshots, so that they must replay their logs. */
-void crash(Collection<String> victims) {
-victims.forEach(node -> RaftCrash.prepare(raftNode(node)));
-stop(victims);
-}
+    void crash(Collection<String> victims) {
+        victims.forEach(node -> RaftCrash.prepare(raftNode(node)));
+        stop(victims);
+    }
 
-/** Returns the code with which the node's process would have exited, or null if it would still be running. */
+    /** Returns the code with which the node's process would have exited, or null if it would still be running. */
     Integer exitCode(String node) {
         return exits.get(node);
     }
@@ -523,13 +541,18 @@ stop(victims);
     }
 
     @Override
-public void close() { stop(running()); }
+    public void close() {
+        stop(running());
+    }
 
-/** Stops the nodes in parallel: each takes a second, while Ratis' log writer waits for more entries. */
-private void stop(Collection<String> stopped) {
-stopped.forEach(nodes::remove);
-var ending = stopped.stream().map(lives::remove).map(life -> Thread.ofVirtual().start(life::stop)).toList();
-for (var each : ending) {
+    /** Stops the nodes in parallel: each takes a second, while Ratis' log writer waits for more entries. */
+    private void stop(Collection<String> stopped) {
+        stopped.forEach(nodes::remove);
+        var ending = stopped.stream()
+                .map(lives::remove)
+                .map(life -> Thread.ofVirtual().start(life::stop))
+                .toList();
+        for (var each : ending) {
             try {
                 each.join();
             } catch (InterruptedException e) {

@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import io.holdfast.store.Quarantine;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.SessionId;
 import io.holdfast.raft.config.VerifyProperties;
 import io.holdfast.session.SessionCommand.OpenSession;
+import io.holdfast.store.Quarantine;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
@@ -82,7 +82,7 @@ class OutdatedDiskTest {
             assertThat(back.view().coordination().peer()).matches(victim + "\\.[0-9a-f]{8}");
             assertThat(sessionsOn(back)).isEqualTo(sessions);
             var quarantine = new Quarantine(cluster.data(victim));
-Eventually.until(() -> quarantine.entries().isEmpty(), "the outdated data is still kept");
+            Eventually.until(() -> quarantine.entries().isEmpty(), "the outdated data is still kept");
         }
     }
 
@@ -115,13 +115,17 @@ Eventually.until(() -> quarantine.entries().isEmpty(), "the outdated data is sti
                 assertThat(cluster.node(away).leads()).isFalse();
                 Thread.sleep(100);
             }
-            assertThat(cluster.data(victim).resolve("quarantine")).as("data that was moved without a majority").doesNotExist();
-cluster.stop(victim);
-cluster.start(victim);
-assertThat(cluster.raftNode(victim).groups()).as("groups that a restart has opened").isEmpty();
-cluster.start(leader);
-cluster.awaitReady(victim);
-assertThat(sessionsOn(cluster.node(victim))).isEqualTo(sessions);
+            assertThat(cluster.data(victim).resolve("quarantine"))
+                    .as("data that was moved without a majority")
+                    .doesNotExist();
+            cluster.stop(victim);
+            cluster.start(victim);
+            assertThat(cluster.raftNode(victim).groups())
+                    .as("groups that a restart has opened")
+                    .isEmpty();
+            cluster.start(leader);
+            cluster.awaitReady(victim);
+            assertThat(sessionsOn(cluster.node(victim))).isEqualTo(sessions);
         }
     }
 

@@ -42,10 +42,10 @@ class OutdatedFilesTest {
 
         assertThat(after.birth()).isNotEqualTo(before.birth());
         assertThat(outdated).doesNotExist();
-var entry = data.quarantine().entries().getFirst();
-var kept = root.resolve("quarantine").resolve(entry.name());
-assertThat(entry.isOutdated()).isTrue();
-assertThat(kept.resolve("raft").resolve("log")).hasContent("entries");
+        var entry = data.quarantine().entries().getFirst();
+        var kept = root.resolve("quarantine").resolve(entry.name());
+        assertThat(entry.isOutdated()).isTrue();
+        assertThat(kept.resolve("raft").resolve("log")).hasContent("entries");
         assertThat(kept).isDirectoryContaining(file -> file.endsWith("identity.json"));
         assertThat(root.resolve("raft")).isEmptyDirectory();
         assertThat(root.resolve("feature-level")).exists();

@@ -1,59 +1,71 @@
 package io.holdfast.raft;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cluster.FaultTolerance;
+import io.holdfast.testing.Concurrent;
+import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Ports;
 import io.holdfast.testing.Slow;
-import java.util.List;
-import io.holdfast.testing.Eventually;
-import io.holdfast.cluster.FaultTolerance;
 import java.io.IOException;
 import java.nio.file.Path;
-import io.holdfast.testing.Concurrent;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Slow
 @Concurrent
 @Timeout(300)
 class PeerAddressChangeTest {
 
-@TempDir
-private Path root;
+    @TempDir
+    private Path root;
 
-/** The registry and the Raft configurations have only addresses at which no node listens. */
-@Test
-void majorityServesAfterAllAddressesHaveChanged() throws IOException {
-try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-var writes = new CountedWrites(cluster);
-writes.write("n1", 0);
-var nodes = cluster.running();
-Eventually.until(() -> nodes.stream().allMatch(node -> cluster.raftNode(node).clusterMembership().nodeRegistry().rows().size() == 3));
-nodes.forEach(cluster::stop);
+    /** The registry and the Raft configurations have only addresses at which no node listens. */
+    @Test
+    void majorityServesAfterAllAddressesHaveChanged() throws IOException {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            var writes = new CountedWrites(cluster);
+            writes.write("n1", 0);
+            var nodes = cluster.running();
+            Eventually.until(() -> nodes.stream()
+                    .allMatch(node -> cluster.raftNode(node)
+                                    .clusterMembership()
+                                    .nodeRegistry()
+                                    .rows()
+                                    .size()
+                            == 3));
+            nodes.forEach(cluster::stop);
 
-nodes.forEach(node -> cluster.move(node, "127.0.0.1:" + Ports.free()));
-List.of("n1", "n3").forEach(cluster::start);
+            nodes.forEach(node -> cluster.move(node, "127.0.0.1:" + Ports.free()));
+            List.of("n1", "n3").forEach(cluster::start);
 
-writes.assertServes("n1", LocalCluster.COORDINATION);
-writes.assertServes("n3", 0);
-}
-}
+            writes.assertServes("n1", LocalCluster.COORDINATION);
+            writes.assertServes("n3", 0);
+        }
+    }
 
-@Test
-void nodeThatAnswersPingsButReceivesNoEntriesDoesNotCount() throws IOException {
-try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
-var leader = cluster.awaitLeader(0);
-var follower = cluster.others(leader).getFirst();
-var trust = cluster.replica(follower, 0).state().trust();
+    @Test
+    void nodeThatAnswersPingsButReceivesNoEntriesDoesNotCount() throws IOException {
+        try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {
+            var leader = cluster.awaitLeader(0);
+            var follower = cluster.others(leader).getFirst();
+            var trust = cluster.replica(follower, 0).state().trust();
 
-trust.awaitNodes(true);
+            trust.awaitNodes(true);
 
-Eventually.until(() -> tolerance(cluster, leader).warnings().toString().contains("no leader of data-0 reaches " + follower));
-assertThat(tolerance(cluster, leader).nodes()).isZero();
-trust.awaitNodes(false);
-Eventually.until(() -> tolerance(cluster, leader).nodes() == 1);
-}
-}
+            Eventually.until(() -> tolerance(cluster, leader)
+                    .warnings()
+                    .toString()
+                    .contains("no leader of data-0 reaches " + follower));
+            assertThat(tolerance(cluster, leader).nodes()).isZero();
+            trust.awaitNodes(false);
+            Eventually.until(() -> tolerance(cluster, leader).nodes() == 1);
+        }
+    }
 
-private static FaultTolerance tolerance(LocalCluster cluster, String node) { return FaultTolerance.of(cluster.node(node).view(), List.of()); }
+    private static FaultTolerance tolerance(LocalCluster cluster, String node) {
+        return FaultTolerance.of(cluster.node(node).view(), List.of());
+    }
 }

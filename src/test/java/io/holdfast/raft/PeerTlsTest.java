@@ -1,6 +1,5 @@
 package io.holdfast.raft;
 
-import org.apache.ratis.protocol.RaftPeer;
 import static io.holdfast.session.SessionPrimitive.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import javax.net.ssl.X509TrustManager;
+import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,7 +109,8 @@ class PeerTlsTest {
     }
 
     private static java.util.concurrent.CompletableFuture<PeerResponse> ask(LocalCluster cluster, PeerTls by) {
-        var peerClients = new PeerClients(new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS))), by, () -> 0, RaftPeer::getAddress);
+        var peerClients = new PeerClients(
+                new PeerMessages(new Codec(List.of(LockPrimitive.LOCKS))), by, () -> 0, RaftPeer::getAddress);
         var address = cluster.raftNode("n1").self().address();
         return peerClients
                 .ask(address, new PeerRequest.TermOf("coordination"), TIMEOUT.toMillis())

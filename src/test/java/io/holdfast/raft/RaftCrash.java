@@ -14,13 +14,13 @@ public final class RaftCrash {
     /** @param disconnect closes the connections that the node has opened */
     public static void inject(BeanFactory node, Runnable disconnect) {
         prepare(node.getBean(RaftNode.class));
-disconnect.run();
-node.getBean(NodeLifecycle.class).stop();
-}
+        disconnect.run();
+        node.getBean(NodeLifecycle.class).stop();
+    }
 
-/** Closes the node's port, and makes its next stop omit the final snapshots. */
-static void prepare(RaftNode node) {
-for (var group : node.groups()) {
+    /** Closes the node's port, and makes its next stop omit the final snapshots. */
+    static void prepare(RaftNode node) {
+        for (var group : node.groups()) {
             var division = group.division();
             if (division != null) {
                 try {

@@ -1,8 +1,5 @@
 package io.holdfast.cache.access;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import java.time.Duration;
 import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheCommand.Write;
@@ -22,7 +19,10 @@ import io.holdfast.core.Request;
 import io.holdfast.core.Result;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -118,9 +118,7 @@ public final class FillLeases implements LeaderResponder, UsageSource {
     private void expire(ReturnFill returned) {
         given.computeIfPresent(
                 returned.key(),
-                (_, last) -> last.lease().equals(returned.fill())
-                        ? last.returnedAt(nanos.getAsLong())
-                        : last);
+                (_, last) -> last.lease().equals(returned.fill()) ? last.returnedAt(nanos.getAsLong()) : last);
     }
 
     private CacheResult grant(LeaderContext leaderContext, GrantFill command) {

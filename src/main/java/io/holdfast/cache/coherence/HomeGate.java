@@ -1,6 +1,5 @@
 package io.holdfast.cache.coherence;
 
-import io.holdfast.lock.LockMove.Pass;
 import io.holdfast.cache.CacheCommand;
 import io.holdfast.cache.CacheEvent;
 import io.holdfast.cache.CacheKey;
@@ -25,6 +24,7 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
+import io.holdfast.lock.LockMove.Pass;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.holdfast.cache.service;
 
-import io.holdfast.cache.FillLease;
 import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheEvent.EntryTopic;
 import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheResult.FillGranted;
 import io.holdfast.cache.CacheResult.FillPending;
+import io.holdfast.cache.FillLease;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
@@ -196,7 +196,8 @@ public final class EntryReader {
 
     /** Returns the command that renews the caller's fill lease. */
     public GrantFill renewal(CacheKey key, FillLease lease) {
-        return GrantFill.renewal(key, Caller.current().principal(), lease, properties.fillLease().toMillis());
+        return GrantFill.renewal(
+                key, Caller.current().principal(), lease, properties.fillLease().toMillis());
     }
 
     private Result grant(CacheKey key, ReadResult readResult) {

@@ -1,10 +1,9 @@
 package io.holdfast.cache.web;
 
-import org.springframework.web.bind.annotation.PostMapping;
-import io.holdfast.cache.FillLease;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.ReturnFill;
 import io.holdfast.cache.CacheKey;
+import io.holdfast.cache.FillLease;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
@@ -36,6 +35,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;

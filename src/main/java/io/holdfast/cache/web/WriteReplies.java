@@ -1,9 +1,7 @@
 package io.holdfast.cache.web;
 
-import io.holdfast.cache.CacheResult.FillGranted;
-import io.holdfast.cache.CacheCommand.GrantFill;
-import io.holdfast.cache.FillLease;
 import io.holdfast.cache.CacheCommand.Delete;
+import io.holdfast.cache.CacheCommand.GrantFill;
 import io.holdfast.cache.CacheCommand.Increment;
 import io.holdfast.cache.CacheCommand.NewEntry;
 import io.holdfast.cache.CacheCommand.ReturnFill;
@@ -12,9 +10,11 @@ import io.holdfast.cache.CacheKey;
 import io.holdfast.cache.CacheResult;
 import io.holdfast.cache.CacheResult.Counted;
 import io.holdfast.cache.CacheResult.Deleted;
+import io.holdfast.cache.CacheResult.FillGranted;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.CacheResult.Written;
+import io.holdfast.cache.FillLease;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.EntryWriter;
 import io.holdfast.cache.web.CacheResponses.CountView;
@@ -84,7 +84,8 @@ final class WriteReplies {
     ResponseEntity<Object> renewFill(GrantFill command, FillLease lease, DataGroupMutation mutation) {
         mutation.check();
         return switch (writer.change(command.key(), "", command, mutation)) {
-            case FillGranted granted when granted.lease().equals(lease) -> ResponseEntity.noContent().build();
+            case FillGranted granted
+            when granted.lease().equals(lease) -> ResponseEntity.noContent().build();
             case Refused refused when refused.reason() != Reason.FILL_VOID -> refuse(command.key(), refused, mutation);
             default -> mutation.refuse(CacheProblems.notRenewed());
         };

@@ -65,7 +65,8 @@ class ElectionTicketController {
             CoordinationMutation mutation) {
         var election = ElectionController.election(name);
         var command = new Withdraw(RequestInput.ticket(ticket), RequestInput.session(session));
-        electionTickets.requireResource(command.ticket(), found -> found.election().equals(election));
+        electionTickets.requireResource(
+                command.ticket(), found -> found.election().equals(election));
         return switch (mutation.submit(command, ElectionResult.class)) {
             case Withdrawn(boolean resigned) ->
                 ResponseEntity.ok(new WithdrawnView(ticket, resigned ? "RESIGNED" : "WITHDRAWN"));

@@ -1,7 +1,5 @@
 package io.holdfast.raft.backup;
 
-import io.holdfast.store.AtomicFile;
-import java.nio.charset.StandardCharsets;
 import io.holdfast.backup.ArchiveReader;
 import io.holdfast.backup.ArchiveReader.Archive;
 import io.holdfast.backup.DamagedArchiveException;
@@ -16,6 +14,7 @@ import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.RestoreMark;
 import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.store.AtomicFile;
 import io.holdfast.store.Identity;
 import io.holdfast.store.SnapshotCopy;
 import io.holdfast.store.SnapshotFile;
@@ -23,6 +22,7 @@ import io.holdfast.store.SnapshotHeader;
 import io.holdfast.wire.Codec;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -150,15 +150,17 @@ public final class ClusterRestore {
     }
 
     /** The id of the cluster whose backup this node has restored; empty if there is none, or it was not recorded. */
-public String origin(Identity self) {
-try {
-return RestoreMark.isRestored(self.founders().values()) && Files.exists(data.originFile()) ? Files.readString(data.originFile()) : "";
-} catch (IOException e) {
-throw new StorageRefusedException(data.originFile() + " cannot be read (" + e + "); delete it", e);
-}
-}
+    public String origin(Identity self) {
+        try {
+            return RestoreMark.isRestored(self.founders().values()) && Files.exists(data.originFile())
+                    ? Files.readString(data.originFile())
+                    : "";
+        } catch (IOException e) {
+            throw new StorageRefusedException(data.originFile() + " cannot be read (" + e + "); delete it", e);
+        }
+    }
 
-/** Whether this founder restores an archive. */
+    /** Whether this founder restores an archive. */
     public boolean isFor(Identity founder) {
         return file != null && RestoreMark.of(founder.birth()) != null;
     }
@@ -196,8 +198,9 @@ throw new StorageRefusedException(data.originFile() + " cannot be read (" + e + 
                 LOG.info("restored group={} index={} sequence={}", group, position.index(), position.sequence());
             }
             var origin = archive.description().clusterId().getBytes(StandardCharsets.UTF_8);
-AtomicFile.write(data.originFile(), out -> out.write(origin));
-SnapshotCopy.deleteAll(staged); return null;
+            AtomicFile.write(data.originFile(), out -> out.write(origin));
+            SnapshotCopy.deleteAll(staged);
+            return null;
         } catch (IOException | RuntimeException e) {
             LOG.debug("the archive could not be restored", e);
             return file + " could not be restored (" + e + "); fix the cause and restart this node";

@@ -1,7 +1,7 @@
 package io.holdfast.raft.group;
 
-import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.RoundTrips;
 import io.holdfast.raft.ratis.PeerContacts;
 import java.time.Duration;
@@ -35,7 +35,8 @@ final class GroupLinks {
      * The time between the starts of overlapping entries or read rounds; zero if they should not overlap, because
      * this node reaches its leader and a majority without a long link.
      */
-    static Duration pipelineInterval(RaftServer.@Nullable Division here, RoundTrips roundTrips, PeerDirectory peerDirectory) {
+    static Duration pipelineInterval(
+            RaftServer.@Nullable Division here, RoundTrips roundTrips, PeerDirectory peerDirectory) {
         if (here == null || !roundTrips.hasLongLinks()) {
             return Duration.ZERO;
         }
@@ -47,7 +48,7 @@ final class GroupLinks {
                 .toList();
         var responding = new ArrayList<String>();
         for (var member : members) {
-var address = peerDirectory.addressOf(member);
+            var address = peerDirectory.addressOf(member);
             if (member.getId().equals(leader) && roundTrips.isLong(address)) {
                 return roundTrips.to(address).dividedBy(STARTS_PER_ROUND_TRIP);
             }

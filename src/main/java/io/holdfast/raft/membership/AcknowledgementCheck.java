@@ -85,14 +85,11 @@ final class AcknowledgementCheck {
                 atStart.put(prepared.group().name(), prepared);
             }
             for (var member : prepared.members()) {
-                
-                members.put(
-                        PeerDirectory.nodeOf(member.getId().toString()),
-                        peerDirectory.addressOf(member));
+
+                members.put(PeerDirectory.nodeOf(member.getId().toString()), peerDirectory.addressOf(member));
             }
         }
         members.remove(self.node());
-        
     }
 
     /**

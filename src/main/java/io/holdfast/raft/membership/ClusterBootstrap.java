@@ -122,11 +122,14 @@ public final class ClusterBootstrap {
     }
 
     /** Asks the reachable nodes of this node's cluster for its current members. */
-public void learnMembers(Identity self) {
-introductions(self).values().stream().filter(other -> other.clusterId().equals(self.clusterId()) && !other.knownNodes().isEmpty()).forEach(other -> peerDirectory.learn(other.knownNodes()));
-}
+    public void learnMembers(Identity self) {
+        introductions(self).values().stream()
+                .filter(other -> other.clusterId().equals(self.clusterId())
+                        && !other.knownNodes().isEmpty())
+                .forEach(other -> peerDirectory.learn(other.knownNodes()));
+    }
 
-/** The identity responses of all reachable nodes with this cluster name, by address. */
+    /** The identity responses of all reachable nodes with this cluster name, by address. */
     Map<String, Introduction> introductions(Identity self) {
         var request = new PeerRequest.Introduce(clusterName, self.node(), self.birth());
         var answers = new LinkedHashMap<String, CompletableFuture<PeerResponse>>();

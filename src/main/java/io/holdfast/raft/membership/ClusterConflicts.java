@@ -1,27 +1,28 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.store.Identity;
-import io.holdfast.raft.group.NodeSetup;
-import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
-import java.util.List;
-import java.nio.file.Files;
 import io.holdfast.raft.config.ClusterProperties;
-import io.holdfast.store.AtomicFile;
-import java.util.Collection;
-import java.nio.file.Path;
-import io.holdfast.raft.peer.PeerDirectory;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.slf4j.Logger;
-import java.nio.charset.StandardCharsets;
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.Greeting;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.store.AtomicFile;
+import io.holdfast.store.Identity;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Decides which node stops when two clusters meet under one list of members. A restored cluster prevails over the one
  * whose backup it restored. Otherwise a founder that is the only voter stops. A cluster of several voters only reports
@@ -29,108 +30,135 @@ import org.apache.ratis.protocol.RaftPeer;
  */
 public final class ClusterConflicts {
 
-private static final Logger LOG = LoggerFactory.getLogger(ClusterConflicts.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterConflicts.class);
 
-private final ClusterProperties cluster;
-private final PeerDirectory peerDirectory;
-private final Supplier<Identity> identity;
+    private final ClusterProperties cluster;
+    private final PeerDirectory peerDirectory;
+    private final Supplier<Identity> identity;
 
-/** Holds the refusal, so that a restart does not serve the second cluster again. */
-private final Path marker;
+    /** Holds the refusal, so that a restart does not serve the second cluster again. */
+    private final Path marker;
 
-/** A description of each known node that belongs to another cluster. */
-private final Map<String, String> errors = new ConcurrentHashMap<>();
+    /** A description of each known node that belongs to another cluster. */
+    private final Map<String, String> errors = new ConcurrentHashMap<>();
 
-private volatile String restoredFrom = "";
-private volatile @Nullable String refusal;
+    private volatile String restoredFrom = "";
+    private volatile @Nullable String refusal;
 
-ClusterConflicts(NodeSetup setup, Supplier<Identity> identity) {
-this.cluster = setup.cluster();
-this.peerDirectory = setup.members();
-this.identity = identity;
-this.marker = Objects.requireNonNull(setup.node().dataDir()).resolve("second-cluster");
-}
+    ClusterConflicts(NodeSetup setup, Supplier<Identity> identity) {
+        this.cluster = setup.cluster();
+        this.peerDirectory = setup.members();
+        this.identity = identity;
+        this.marker = Objects.requireNonNull(setup.node().dataDir()).resolve("second-cluster");
+    }
 
-/** Throws if this node has yielded to another cluster, in this run or an earlier one. */
-public void requireNoRefusal() {
-try {
-var reason = Files.exists(marker) ? Files.readString(marker) : refusal;
-if (reason != null) {
-throw new ConfigurationRefusedException(reason);
-}
-} catch (IOException e) {
-throw new UncheckedIOException("cannot read " + marker, e);
-}
-}
+    /** Throws if this node has yielded to another cluster, in this run or an earlier one. */
+    public void requireNoRefusal() {
+        try {
+            var reason = Files.exists(marker) ? Files.readString(marker) : refusal;
+            if (reason != null) {
+                throw new ConfigurationRefusedException(reason);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + marker, e);
+        }
+    }
 
-/** Why this node must stop; null unless it has yielded to another cluster. */
-public @Nullable String refusal() { return refusal; }
+    /** Why this node must stop; null unless it has yielded to another cluster. */
+    public @Nullable String refusal() {
+        return refusal;
+    }
 
-/** Sets the id of the cluster whose backup this node has restored; empty if there is none. */
-public void restoredFrom(String clusterId) { restoredFrom = clusterId; }
+    /** Sets the id of the cluster whose backup this node has restored; empty if there is none. */
+    public void restoredFrom(String clusterId) {
+        restoredFrom = clusterId;
+    }
 
-String restoredFrom() { return restoredFrom; }
+    String restoredFrom() {
+        return restoredFrom;
+    }
 
-/** The unresolved conflicts, each with its remedy. */
-public List<String> errors() {
-errors.keySet().removeIf(node -> peerDirectory.node(node) == null);
-return errors.values().stream().sorted().toList();
-}
+    /** The unresolved conflicts, each with its remedy. */
+    public List<String> errors() {
+        errors.keySet().removeIf(node -> peerDirectory.node(node) == null);
+        return errors.values().stream().sorted().toList();
+    }
 
-/** Records whether a known node belongs to another cluster. */
-void observe(Greeting other) {
-var known = peerDirectory.node(other.node());
-if (other.clusterId().equals(identity.get().clusterId())) {
-errors.remove(other.node());
-} else if (known != null && !known.equals(peerDirectory.self()) && known.address().equals(other.address())) {
-var error = ("%1$s at %2$s belongs to another cluster (%3$s, id %4$s). To make it a member of this one, stop it,"
- + " move the contents of its data directory elsewhere, and start it with holdfast.cluster.name=%5$s."
- + " Otherwise delete it from holdfast.cluster.members and, if it ever was a member, run: holdfast node remove %1$s --force")
- .formatted(other.node(), other.address(), other.cluster(), other.clusterId(), cluster.name());
-if (!error.equals(errors.put(other.node(), error))) {
-LOG.error(error);
-}
-}
-}
+    /** Records whether a known node belongs to another cluster. */
+    void observe(Greeting other) {
+        var known = peerDirectory.node(other.node());
+        if (other.clusterId().equals(identity.get().clusterId())) {
+            errors.remove(other.node());
+        } else if (known != null
+                && !known.equals(peerDirectory.self())
+                && known.address().equals(other.address())) {
+            var error =
+                    ("%1$s at %2$s belongs to another cluster (%3$s, id %4$s). To make it a member of this one, stop it,"
+                                    + " move the contents of its data directory elsewhere, and start it with holdfast.cluster.name=%5$s."
+                                    + " Otherwise delete it from holdfast.cluster.members and, if it ever was a member, run: holdfast node remove %1$s --force")
+                            .formatted(
+                                    other.node(), other.address(), other.cluster(), other.clusterId(), cluster.name());
+            if (!error.equals(errors.put(other.node(), error))) {
+                LOG.error(error);
+            }
+        }
+    }
 
-/** Makes this node stop if the other one, which has responded at its own address, prevails. */
-void decide(Greeting other, Collection<RaftPeer> voters) {
-var self = identity.get();
-if (other.clusterId().equals(self.clusterId()) || !other.cluster().equals(cluster.name())) {
-return;
-}
-boolean isVoter = voters.stream().anyMatch(voter -> PeerDirectory.nodeOf(voter.getId().toString()).equals(other.node()) && peerDirectory.addressOf(voter).equals(other.address()));
-if (isVoter && other.restoredFrom().equals(self.clusterId())) {
-refuse("this node's cluster was replaced: " + other.node() + " has restored its backup as cluster " + other.clusterId(), other.address());
-} else if (peerDirectory.isListed(other.node(), other.address())) {
-yieldIfAlone(other.clusterId(), other.address(), voters.stream().map(voter -> voter.getId().toString()).toList());
-}
-}
+    /** Makes this node stop if the other one, which has responded at its own address, prevails. */
+    void decide(Greeting other, Collection<RaftPeer> voters) {
+        var self = identity.get();
+        if (other.clusterId().equals(self.clusterId()) || !other.cluster().equals(cluster.name())) {
+            return;
+        }
+        boolean isVoter = voters.stream()
+                .anyMatch(
+                        voter -> PeerDirectory.nodeOf(voter.getId().toString()).equals(other.node())
+                                && peerDirectory.addressOf(voter).equals(other.address()));
+        if (isVoter && other.restoredFrom().equals(self.clusterId())) {
+            refuse(
+                    "this node's cluster was replaced: " + other.node() + " has restored its backup as cluster "
+                            + other.clusterId(),
+                    other.address());
+        } else if (peerDirectory.isListed(other.node(), other.address())) {
+            yieldIfAlone(
+                    other.clusterId(),
+                    other.address(),
+                    voters.stream().map(voter -> voter.getId().toString()).toList());
+        }
+    }
 
-/** Makes this node stop if it is the only founder and voter, and has not restored the other cluster. */
-void yieldIfAlone(String otherClusterId, String address, List<String> voters) {
-var self = identity.get();
-if (self.founders().size() == 1 && voters.equals(List.of(self.node())) && !otherClusterId.equals(restoredFrom)) {
-refuse("this node has founded a second cluster: the member at " + address + " belongs to cluster " + otherClusterId, address);
-}
-}
+    /** Makes this node stop if it is the only founder and voter, and has not restored the other cluster. */
+    void yieldIfAlone(String otherClusterId, String address, List<String> voters) {
+        var self = identity.get();
+        if (self.founders().size() == 1
+                && voters.equals(List.of(self.node()))
+                && !otherClusterId.equals(restoredFrom)) {
+            refuse(
+                    "this node has founded a second cluster: the member at " + address + " belongs to cluster "
+                            + otherClusterId,
+                    address);
+        }
+    }
 
-private synchronized void refuse(String cause, String address) {
-if (refusal != null) {
-return;
-}
-var reason = cause + ". To join that one, move the contents of " + marker.getParent() + " elsewhere and start this node with " + joinSetting(List.of(address))
- + ". To keep this node's data instead, stop all nodes of that cluster, or set another holdfast.cluster.name here; then delete " + marker;
-try {
-AtomicFile.write(marker, out -> out.write(reason.getBytes(StandardCharsets.UTF_8)));
-} catch (IOException e) {
-LOG.warn("cannot write {}: {}", marker, e.toString());
-}
-refusal = reason;
-}
+    private synchronized void refuse(String cause, String address) {
+        if (refusal != null) {
+            return;
+        }
+        var reason = cause + ". To join that one, move the contents of " + marker.getParent()
+                + " elsewhere and start this node with " + joinSetting(List.of(address))
+                + ". To keep this node's data instead, stop all nodes of that cluster, or set another holdfast.cluster.name here; then delete "
+                + marker;
+        try {
+            AtomicFile.write(marker, out -> out.write(reason.getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            LOG.warn("cannot write {}: {}", marker, e.toString());
+        }
+        refusal = reason;
+    }
 
-/** The property with which this node finds a cluster at these addresses; {@code join} needs a list of one member. */
-String joinSetting(List<String> addresses) {
-return "holdfast.cluster." + (cluster.members().size() == 1 ? "join=" : "discover=") + String.join(",", addresses);
-}
+    /** The property with which this node finds a cluster at these addresses; {@code join} needs a list of one member. */
+    String joinSetting(List<String> addresses) {
+        return "holdfast.cluster." + (cluster.members().size() == 1 ? "join=" : "discover=")
+                + String.join(",", addresses);
+    }
 }

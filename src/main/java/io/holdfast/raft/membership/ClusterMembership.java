@@ -175,11 +175,15 @@ public final class ClusterMembership {
         return founderGuard;
     }
 
-    public ClusterConflicts conflicts() { return conflicts; }
+    public ClusterConflicts conflicts() {
+        return conflicts;
+    }
 
-public GreetingExchange greetings() { return greetings; }
+    public GreetingExchange greetings() {
+        return greetings;
+    }
 
-public Registrar registrar() {
+    public Registrar registrar() {
         return registrar;
     }
 
@@ -284,10 +288,11 @@ public Registrar registrar() {
     public void maintain(long nowMillis) {
         var all = groups.get();
         if (!all.isEmpty()) {
-            boolean areAllAlive = peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive);
-// Before the pings: a node of another cluster declines them, which closes the connection.
-IsolatedCheck.run("greetings", () -> greetings.tick(all, !areAllAlive));
-IsolatedCheck.run("founder", () -> founderGuard.tick(all.getFirst()));
+            boolean areAllAlive =
+                    peerDirectory.others().stream().map(ClusterNode::peer).allMatch(this::isAlive);
+            // Before the pings: a node of another cluster declines them, which closes the connection.
+            IsolatedCheck.run("greetings", () -> greetings.tick(all, !areAllAlive));
+            IsolatedCheck.run("founder", () -> founderGuard.tick(all.getFirst()));
             IsolatedCheck.run("membership decisions", executor::tick);
             IsolatedCheck.run("leader load", () -> leaderLoadMonitor.tick(all, nowMillis));
             if (features.agreed() >= FeatureBound.TOPOLOGY) {

@@ -32,18 +32,23 @@ public final class FounderGuard {
     private final Supplier<Identity> identity;
 
     private final ClusterConflicts conflicts;
-private boolean hasWarned;
+    private boolean hasWarned;
 
-    FounderGuard(NodeSetup setup, PeerClients peerClients, NodeRegistry nodeRegistry, Supplier<Identity> identity, ClusterConflicts conflicts) {
+    FounderGuard(
+            NodeSetup setup,
+            PeerClients peerClients,
+            NodeRegistry nodeRegistry,
+            Supplier<Identity> identity,
+            ClusterConflicts conflicts) {
         this.cluster = setup.cluster();
         this.peerDirectory = setup.members();
         this.peerClients = peerClients;
         this.nodeRegistry = nodeRegistry;
         this.identity = identity;
         this.conflicts = conflicts;
-}
+    }
 
-/** A warning if the configured members could form a second cluster while the other voters continue; else null. */
+    /** A warning if the configured members could form a second cluster while the other voters continue; else null. */
     public @Nullable String exposure() {
         int founders = Math.max(1, cluster.members().size());
         if (peerDirectory.joins()
@@ -51,7 +56,8 @@ private boolean hasWarned;
                 || founders * 2 > nodeRegistry.currentVoters().size()) {
             return null;
         }
-        return "the cluster has outgrown holdfast.cluster.members, so this node could found a second cluster after a disk loss; set " + conflicts.joinSetting(peerDirectory.contactAddresses());
+        return "the cluster has outgrown holdfast.cluster.members, so this node could found a second cluster after a disk loss; set "
+                + conflicts.joinSetting(peerDirectory.contactAddresses());
     }
 
     /** Called about every second. */
@@ -66,24 +72,30 @@ private boolean hasWarned;
             return;
         }
         var founder = self.founders().keySet().iterator().next();
-var address = addressOf(founder);
-if (address != null && !founder.equals(self.node())) {
-var notice = new PeerRequest.ClusterNotice(cluster.name(), self.clusterId(), founder, address, peerDirectory.self().address(), coordination.leads());
-var unused = peerClients.ask(address, notice, TIMEOUT_MILLIS);
-}
-}
+        var address = addressOf(founder);
+        if (address != null && !founder.equals(self.node())) {
+            var notice = new PeerRequest.ClusterNotice(
+                    cluster.name(),
+                    self.clusterId(),
+                    founder,
+                    address,
+                    peerDirectory.self().address(),
+                    coordination.leads());
+            var unused = peerClients.ask(address, notice, TIMEOUT_MILLIS);
+        }
+    }
 
-/** A founder that was removed is notified too, because it rejoins with an empty disk. */
-private @Nullable String addressOf(String founder) {
-var member = peerDirectory.node(founder);
-if (member != null) {
-return member.address();
-}
-var removed = nodeRegistry.row(founder);
-return removed == null ? null : removed.place().address();
-}
+    /** A founder that was removed is notified too, because it rejoins with an empty disk. */
+    private @Nullable String addressOf(String founder) {
+        var member = peerDirectory.node(founder);
+        if (member != null) {
+            return member.address();
+        }
+        var removed = nodeRegistry.row(founder);
+        return removed == null ? null : removed.place().address();
+    }
 
-/** Handles a voter's notice. */
+    /** Handles a voter's notice. */
     public PeerResponse receive(PeerRequest.ClusterNotice notice) {
         var self = identity.get();
         if (!notice.cluster().equals(cluster.name())
@@ -97,8 +109,8 @@ return removed == null ? null : removed.place().address();
                 || (prevails && self.clusterId().isEmpty())) {
             peerDirectory.hint(notice.sender());
         } else if (prevails) {
-conflicts.yieldIfAlone(notice.clusterId(), notice.sender(), nodeRegistry.currentVoters());
-}
-return new PeerResponse.Noted();
-}
+            conflicts.yieldIfAlone(notice.clusterId(), notice.sender(), nodeRegistry.currentVoters());
+        }
+        return new PeerResponse.Noted();
+    }
 }

@@ -1,134 +1,154 @@
 package io.holdfast.raft.membership;
 
-import io.holdfast.raft.group.LocalGroups.Prepared;
-import io.holdfast.store.Identity;
-import io.holdfast.raft.group.NodeSetup;
-import java.util.function.Supplier;
-import io.holdfast.raft.group.RaftGroupStatuses;
-import java.util.List;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.raft.group.LocalGroup;
-import java.util.Collection;
-import io.holdfast.raft.peer.PeerDirectory;
-import io.holdfast.raft.peer.PeerClients;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.Objects;
-import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.raft.peer.PeerRequest;
-import io.holdfast.raft.peer.Greeting;
-import org.apache.ratis.protocol.RaftPeer;
 import io.holdfast.raft.group.LocalGroups;
+import io.holdfast.raft.group.LocalGroups.Prepared;
+import io.holdfast.raft.group.NodeSetup;
+import io.holdfast.raft.group.RaftGroupStatuses;
+import io.holdfast.raft.peer.Greeting;
+import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerDirectory;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
+import io.holdfast.store.Identity;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeer;
+
 /** Exchanges {@link Greeting}s with the other nodes, which works without a leader. See docs/internals/membership.md. */
 public final class GreetingExchange {
 
-private static final long TIMEOUT_MILLIS = 2_000;
+    private static final long TIMEOUT_MILLIS = 2_000;
 
-private final String clusterName;
-private final PeerDirectory peerDirectory;
-private final PeerClients peerClients;
-private final Supplier<Identity> identity;
-private final ClusterConflicts conflicts;
-private final AddressFile addressFile;
-private final List<String> groupNames;
-private final long startMillis = nowMillis();
+    private final String clusterName;
+    private final PeerDirectory peerDirectory;
+    private final PeerClients peerClients;
+    private final Supplier<Identity> identity;
+    private final ClusterConflicts conflicts;
+    private final AddressFile addressFile;
+    private final List<String> groupNames;
+    private final long startMillis = nowMillis();
 
-/** When a leader last reached this node, or else when it began to wait for one, by group. */
-private final Map<String, Long> leaderMillis = new ConcurrentHashMap<>();
+    /** When a leader last reached this node, or else when it began to wait for one, by group. */
+    private final Map<String, Long> leaderMillis = new ConcurrentHashMap<>();
 
-private final Map<String, Greeting> latest = new ConcurrentHashMap<>();
+    private final Map<String, Greeting> latest = new ConcurrentHashMap<>();
 
-GreetingExchange(NodeSetup setup, PeerClients peerClients, Supplier<Identity> identity, ClusterConflicts conflicts) {
-this.clusterName = setup.cluster().name();
-this.peerDirectory = setup.members();
-this.peerClients = peerClients;
-this.identity = identity;
-this.conflicts = conflicts;
-this.addressFile = new AddressFile(Objects.requireNonNull(setup.node().dataDir()), peerDirectory);
-this.groupNames = LocalGroups.names(setup.groups().dataGroups());
-}
+    GreetingExchange(
+            NodeSetup setup, PeerClients peerClients, Supplier<Identity> identity, ClusterConflicts conflicts) {
+        this.clusterName = setup.cluster().name();
+        this.peerDirectory = setup.members();
+        this.peerClients = peerClients;
+        this.identity = identity;
+        this.conflicts = conflicts;
+        this.addressFile = new AddressFile(Objects.requireNonNull(setup.node().dataDir()), peerDirectory);
+        this.groupNames = LocalGroups.names(setup.groups().dataGroups());
+    }
 
-/** Enters the addresses on this node's disk into the directory. */
-public void recover(List<Prepared> groups) {
-addressFile.load();
-groups.stream().flatMap(group -> group.members().stream())
-.filter(member -> !PeerDirectory.nodeOf(member.getId().toString()).equals(peerDirectory.self().node()))
-.forEach(member -> peerDirectory.hint(peerDirectory.addressOf(member)));
-}
+    /** Enters the addresses on this node's disk into the directory. */
+    public void recover(List<Prepared> groups) {
+        addressFile.load();
+        groups.stream()
+                .flatMap(group -> group.members().stream())
+                .filter(member -> !PeerDirectory.nodeOf(member.getId().toString())
+                        .equals(peerDirectory.self().node()))
+                .forEach(member -> peerDirectory.hint(peerDirectory.addressOf(member)));
+    }
 
-/** Greets all known addresses, and throws if a response shows that this node must not serve. */
-public void checkAtStart(Collection<RaftPeer> voters) {
-greet(peerDirectory.allAddresses(), voters).join();
-conflicts.requireNoRefusal();
-}
+    /** Greets all known addresses, and throws if a response shows that this node must not serve. */
+    public void checkAtStart(Collection<RaftPeer> voters) {
+        greet(peerDirectory.allAddresses(), voters).join();
+        conflicts.requireNoRefusal();
+    }
 
-/**
+    /**
      * Called about every second.
      *
      * @param isSearching whether a node does not respond at its current address
      */
-void tick(List<LocalGroup> groups, boolean isSearching) {
-for (var group : groups) {
-var view = RaftGroupStatuses.of(group, peerDirectory);
-if (!leaderMillis.containsKey(group.name()) || (view.leader() != null && !view.isCutOff())) {
-leaderMillis.put(group.name(), nowMillis());
-}
-}
-var here = groups.getFirst().division();
-var addresses = isSearching || (here != null && groups.getFirst().leader() == null)
- ? peerDirectory.allAddresses() : peerDirectory.others().stream().map(ClusterNode::address).toList();
-if (!identity.get().removed()) {
-var unused = greet(addresses, here == null ? List.of() : here.getRaftConf().getCurrentPeers());
-}
-latest.keySet().removeIf(node -> peerDirectory.node(node) == null);
-addressFile.update();
-}
+    void tick(List<LocalGroup> groups, boolean isSearching) {
+        for (var group : groups) {
+            var view = RaftGroupStatuses.of(group, peerDirectory);
+            if (!leaderMillis.containsKey(group.name()) || (view.leader() != null && !view.isCutOff())) {
+                leaderMillis.put(group.name(), nowMillis());
+            }
+        }
+        var here = groups.getFirst().division();
+        var addresses = isSearching || (here != null && groups.getFirst().leader() == null)
+                ? peerDirectory.allAddresses()
+                : peerDirectory.others().stream().map(ClusterNode::address).toList();
+        if (!identity.get().removed()) {
+            var unused = greet(
+                    addresses, here == null ? List.of() : here.getRaftConf().getCurrentPeers());
+        }
+        latest.keySet().removeIf(node -> peerDirectory.node(node) == null);
+        addressFile.update();
+    }
 
-private CompletableFuture<Void> greet(Collection<String> addresses, Collection<RaftPeer> voters) {
-var request = new PeerRequest.Greet(own());
-return CompletableFuture.allOf(addresses.stream()
-.map(address -> peerClients.ask(address, request, TIMEOUT_MILLIS).thenAccept(response -> {
-if (response instanceof PeerResponse.Greeted(var theirs)) {
-receive(theirs);
-// A host name may still resolve to an IP address that another node has taken over.
-if (theirs.address().equals(address)) {
-conflicts.decide(theirs, voters);
-}
-}
-}).exceptionally(_ -> null)).toArray(CompletableFuture<?>[]::new));
-}
+    private CompletableFuture<Void> greet(Collection<String> addresses, Collection<RaftPeer> voters) {
+        var request = new PeerRequest.Greet(own());
+        return CompletableFuture.allOf(addresses.stream()
+                .map(address -> peerClients
+                        .ask(address, request, TIMEOUT_MILLIS)
+                        .thenAccept(response -> {
+                            if (response instanceof PeerResponse.Greeted(var theirs)) {
+                                receive(theirs);
+                                // A host name may still resolve to an IP address that another node has taken over.
+                                if (theirs.address().equals(address)) {
+                                    conflicts.decide(theirs, voters);
+                                }
+                            }
+                        })
+                        .exceptionally(_ -> null))
+                .toArray(CompletableFuture<?>[]::new));
+    }
 
-/** Answers {@link PeerRequest.Greet}; never blocks. */
-public PeerResponse answer(Greeting theirs) {
-var self = identity.get();
-if (self.clusterId().isEmpty() || self.removed()) {
-return new PeerResponse.Declined("this node belongs to no cluster");
-}
-receive(theirs);
-return new PeerResponse.Greeted(own());
-}
+    /** Answers {@link PeerRequest.Greet}; never blocks. */
+    public PeerResponse answer(Greeting theirs) {
+        var self = identity.get();
+        if (self.clusterId().isEmpty() || self.removed()) {
+            return new PeerResponse.Declined("this node belongs to no cluster");
+        }
+        receive(theirs);
+        return new PeerResponse.Greeted(own());
+    }
 
-private void receive(Greeting theirs) {
-conflicts.observe(theirs);
-if (theirs.clusterId().equals(identity.get().clusterId())) {
-peerDirectory.announce(theirs.peer(), theirs.address());
-latest.put(theirs.node(), theirs);
-}
-}
+    private void receive(Greeting theirs) {
+        conflicts.observe(theirs);
+        if (theirs.clusterId().equals(identity.get().clusterId())) {
+            peerDirectory.announce(theirs.peer(), theirs.address());
+            latest.put(theirs.node(), theirs);
+        }
+    }
 
-private Greeting own() {
-var self = identity.get();
-long now = nowMillis();
-var leaderless = groupNames.stream().filter(group -> now - leaderMillis.getOrDefault(group, startMillis) >= FailureDetector.FAILED_MILLIS).toList();
-return new Greeting(clusterName, self.clusterId(), conflicts.restoredFrom(), self.peer(), peerDirectory.self().address(), leaderless);
-}
+    private Greeting own() {
+        var self = identity.get();
+        long now = nowMillis();
+        var leaderless = groupNames.stream()
+                .filter(group -> now - leaderMillis.getOrDefault(group, startMillis) >= FailureDetector.FAILED_MILLIS)
+                .toList();
+        return new Greeting(
+                clusterName,
+                self.clusterId(),
+                conflicts.restoredFrom(),
+                self.peer(),
+                peerDirectory.self().address(),
+                leaderless);
+    }
 
-/** The groups in which no leader reaches the node, according to its last greeting. */
-List<String> leaderless(String node) {
-var greeting = node.equals(peerDirectory.self().node()) ? own() : latest.get(node);
-return greeting == null ? List.of() : greeting.leaderless();
-}
+    /** The groups in which no leader reaches the node, according to its last greeting. */
+    List<String> leaderless(String node) {
+        var greeting = node.equals(peerDirectory.self().node()) ? own() : latest.get(node);
+        return greeting == null ? List.of() : greeting.leaderless();
+    }
 
-private static long nowMillis() { return System.nanoTime() / 1_000_000; }
+    private static long nowMillis() {
+        return System.nanoTime() / 1_000_000;
+    }
 }

@@ -34,7 +34,8 @@ final class LedGroups {
                         != position.configuration().getLogEntryIndex()) {
             return null;
         }
-        var peers = Stream.concat(Stream.of(new PeerContacts.Contact(self, 0, position.commitIndex())), contacts.stream())
+        var peers = Stream.concat(
+                        Stream.of(new PeerContacts.Contact(self, 0, position.commitIndex())), contacts.stream())
                 .map(contact -> new Peer(
                         contact.peer(),
                         contact.millis(),

@@ -124,7 +124,8 @@ final class MembershipExecutor {
             try {
                 long now = operations.view().nowMillis();
                 var peer = Objects.requireNonNull(transfer.peer());
-                boolean hasDeclined = operations.transfer(group.number, transfer) == LeadershipTransfer.Outcome.DECLINED;
+                boolean hasDeclined =
+                        operations.transfer(group.number, transfer) == LeadershipTransfer.Outcome.DECLINED;
                 group.timers.updateAndGet(timers -> timers.afterBalancing(peer, hasDeclined, now));
             } finally {
                 isBalancing.set(false);

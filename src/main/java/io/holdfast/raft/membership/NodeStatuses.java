@@ -24,14 +24,19 @@ final class NodeStatuses {
     private final NodeRegistry nodeRegistry;
     private final FailureDetector failureDetector;
     private final GreetingExchange greetings;
-private final int voters;
+    private final int voters;
 
-    NodeStatuses(PeerDirectory peerDirectory, NodeRegistry nodeRegistry, FailureDetector failureDetector, GreetingExchange greetings, int voters) {
+    NodeStatuses(
+            PeerDirectory peerDirectory,
+            NodeRegistry nodeRegistry,
+            FailureDetector failureDetector,
+            GreetingExchange greetings,
+            int voters) {
         this.peerDirectory = peerDirectory;
         this.nodeRegistry = nodeRegistry;
         this.failureDetector = failureDetector;
         this.greetings = greetings;
-this.voters = voters;
+        this.voters = voters;
     }
 
     /**
@@ -53,7 +58,8 @@ this.voters = voters;
                     membershipState(clusterNode, contact != null, here != null || hasMetadata),
                     isSelf(clusterNode) ? PeerState.ALIVE : failureDetector.state(clusterNode.node()),
                     contact == null ? own : contact.matchIndex(),
-                    isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node()), greetings.leaderless(clusterNode.node())));
+                    isSelf(clusterNode) ? 0 : failureDetector.lastContactMillis(clusterNode.node()),
+                    greetings.leaderless(clusterNode.node())));
         }
         return found;
     }

@@ -1,24 +1,24 @@
 package io.holdfast.raft.membership;
 
-import java.util.Collection;
-import java.util.concurrent.CompletableFuture;
-import io.holdfast.raft.peer.PeerResponse;
-import io.holdfast.raft.storage.StorageRefusedException;
-import java.nio.charset.StandardCharsets;
-import io.holdfast.store.Quarantine;
-import io.holdfast.store.AtomicFile;
-import java.nio.file.Files;
-import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.peer.PeerClients;
+import io.holdfast.raft.peer.PeerRequest;
+import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.raft.storage.DataDirectory;
 import io.holdfast.raft.storage.SharedStorage;
+import io.holdfast.raft.storage.StorageRefusedException;
+import io.holdfast.store.AtomicFile;
 import io.holdfast.store.Identity;
+import io.holdfast.store.Quarantine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class OutdatedDisk {
 
     private static final long POLL_MILLIS = 500;
-private static final long RPC_TIMEOUT_MILLIS = 2_000;
+    private static final long RPC_TIMEOUT_MILLIS = 2_000;
 
     /** A node that is waiting for other nodes repeats its warning after this many polls. */
     private static final int POLLS_PER_WARNING = 60;
@@ -69,41 +69,48 @@ private static final long RPC_TIMEOUT_MILLIS = 2_000;
     }
 
     /** Whether the disk is outdated, so that its groups must stay closed. No group is open yet. */
-public boolean detect(Identity known, List<Prepared> prepared) {
-var verdict = data.outdatedFile();
-var asked = new AcknowledgementCheck(setup, peerClients, known, prepared);
-try {
-var missing = Files.exists(verdict) ? Files.readString(verdict) : asked.missingAtStart();
-if (missing == null) {
-check = asked;
-holdBack(awaitsAllNodes && !asked.unansweredMembers().isEmpty());
-return false;
-}
-// The node that knows of the missing entries forgets them when it restarts.
-AtomicFile.write(verdict, out -> out.write(missing.getBytes(StandardCharsets.UTF_8)));
-LOG.warn("this disk is outdated: {}. node={} joins with an empty disk once a majority serves without it;"
- + " start all other nodes, or see docs/operate/nodes.md#a-machine-was-restored-from-a-snapshot", missing, known.node());
-return true;
-} catch (IOException e) {
-throw new StorageRefusedException("this disk is outdated, and " + verdict + " cannot be used: " + e, e);
-}
-}
+    public boolean detect(Identity known, List<Prepared> prepared) {
+        var verdict = data.outdatedFile();
+        var asked = new AcknowledgementCheck(setup, peerClients, known, prepared);
+        try {
+            var missing = Files.exists(verdict) ? Files.readString(verdict) : asked.missingAtStart();
+            if (missing == null) {
+                check = asked;
+                holdBack(awaitsAllNodes && !asked.unansweredMembers().isEmpty());
+                return false;
+            }
+            // The node that knows of the missing entries forgets them when it restarts.
+            AtomicFile.write(verdict, out -> out.write(missing.getBytes(StandardCharsets.UTF_8)));
+            LOG.warn(
+                    "this disk is outdated: {}. node={} joins with an empty disk once a majority serves without it;"
+                            + " start all other nodes, or see docs/operate/nodes.md#a-machine-was-restored-from-a-snapshot",
+                    missing,
+                    known.node());
+            return true;
+        } catch (IOException e) {
+            throw new StorageRefusedException("this disk is outdated, and " + verdict + " cannot be used: " + e, e);
+        }
+    }
 
-/** Whether a majority of each of these groups confirms its leader. The local replicas must be closed. */
-public boolean isDispensable(Collection<String> groupNames) {
-var addresses = setup.members().allAddresses();
-return groupNames.stream().allMatch(group -> {
-var responses = addresses.stream().map(address -> peerClients.ask(address, new PeerRequest.ConfirmIndex(group), RPC_TIMEOUT_MILLIS)
- .handle((response, _) -> response instanceof PeerResponse.Confirmed)).toList();
-return responses.stream().anyMatch(CompletableFuture::join);
-});
-}
+    /** Whether a majority of each of these groups confirms its leader. The local replicas must be closed. */
+    public boolean isDispensable(Collection<String> groupNames) {
+        var addresses = setup.members().allAddresses();
+        return groupNames.stream().allMatch(group -> {
+            var responses = addresses.stream()
+                    .map(address -> peerClients
+                            .ask(address, new PeerRequest.ConfirmIndex(group), RPC_TIMEOUT_MILLIS)
+                            .handle((response, _) -> response instanceof PeerResponse.Confirmed))
+                    .toList();
+            return responses.stream().anyMatch(CompletableFuture::join);
+        });
+    }
 
-private boolean hasOutdatedData() {
-return Files.exists(data.outdatedFile()) || data.quarantine().entries().stream().anyMatch(Quarantine.Entry::isOutdated);
-}
+    private boolean hasOutdatedData() {
+        return Files.exists(data.outdatedFile())
+                || data.quarantine().entries().stream().anyMatch(Quarantine.Entry::isOutdated);
+    }
 
-private void holdBack(boolean isHeldBack) {
+    private void holdBack(boolean isHeldBack) {
         groups.all().forEach(group -> group.state().trust().awaitNodes(isHeldBack));
     }
 
@@ -114,20 +121,20 @@ private void holdBack(boolean isHeldBack) {
     public void watch(BooleanSupplier isReady) {
         try {
             boolean mustDelete = hasOutdatedData();
-for (int polls = 0; check != null || mustDelete; polls++) {
+            for (int polls = 0; check != null || mustDelete; polls++) {
                 Thread.sleep(POLL_MILLIS);
                 if (check != null && !askAgain(check, isReady, polls % POLLS_PER_WARNING == POLLS_BEFORE_WARNING)) {
                     check = null;
                 }
                 if (sharedStorage.failure() == null && mustDelete && isReady.getAsBoolean()) {
                     data.quarantine().deleteOutdated();
-mustDelete = false;
+                    mustDelete = false;
                     LOG.info("deleted the outdated data from the quarantine");
                 }
             }
         } catch (IOException e) {
-LOG.warn("cannot delete the outdated data from the quarantine: {}", e.toString());
-} catch (InterruptedException e) {
+            LOG.warn("cannot delete the outdated data from the quarantine: {}", e.toString());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -29,13 +29,11 @@ final class PlacementPlan implements ClusterLayout {
         var registry = nodeRegistry.view();
         var candidates = ReplicaAssigner.candidates(registry, voters);
         // A voter that has not registered yet would appear to lose its replicas.
-        if (candidates.isEmpty()
-                || !ReplicaAssigner.knowsAll(registry.rows(), registry.voters(), _ -> true)) {
+        if (candidates.isEmpty() || !ReplicaAssigner.knowsAll(registry.rows(), registry.voters(), _ -> true)) {
             return assigned;
         }
-        var groups = IntStream.range(0, dataGroups)
-                .mapToObj(LocalGroups::dataGroup)
-                .toList();
+        var groups =
+                IntStream.range(0, dataGroups).mapToObj(LocalGroups::dataGroup).toList();
         var before = groups.stream()
                 .map(group -> assigned.getOrDefault(group, members.getOrDefault(group, List.of())))
                 .toList();

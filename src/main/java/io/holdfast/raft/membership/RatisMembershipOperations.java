@@ -76,7 +76,8 @@ record RatisMembershipOperations(
         int replicas = setup.groups().dataReplicas();
         var read = registryReader.read(machine -> RegistryView.of(machine, List.of(), replicas));
         // Ratis provides the voters, and is not called while the state is locked.
-        return new RegistryView(read.rows(), read.assignments(), read.topology(), nodeRegistry.currentVoters(), replicas);
+        return new RegistryView(
+                read.rows(), read.assignments(), read.topology(), nodeRegistry.currentVoters(), replicas);
     }
 
     @Override
@@ -94,7 +95,9 @@ record RatisMembershipOperations(
 
     @Override
     public LeadershipTransfer.Outcome transfer(int group, Transfer transfer) {
-        return leadershipTransfer.start(replica(group), transfer.reason(), transfer::accepts).join();
+        return leadershipTransfer
+                .start(replica(group), transfer.reason(), transfer::accepts)
+                .join();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.holdfast.raft.peer;
 
 import java.util.List;
+
 /**
  * What a node states about itself to the other nodes, about once a second.
  *
@@ -9,7 +10,10 @@ import java.util.List;
  * @param address its configured peer address
  * @param leaderless the groups in which no leader has reached it for several seconds, whether it is a member or not
  */
-public record Greeting(String cluster, String clusterId, String restoredFrom, String peer, String address, List<String> leaderless) {
+public record Greeting(
+        String cluster, String clusterId, String restoredFrom, String peer, String address, List<String> leaderless) {
 
-public String node() { return PeerDirectory.nodeOf(peer); }
+    public String node() {
+        return PeerDirectory.nodeOf(peer);
+    }
 }

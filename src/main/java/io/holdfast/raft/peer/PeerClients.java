@@ -1,7 +1,5 @@
 package io.holdfast.raft.peer;
 
-import java.util.function.Function;
-import org.apache.ratis.protocol.RaftPeer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +44,7 @@ public final class PeerClients implements AutoCloseable {
     private final PeerMessages messages;
     private final PeerTls tls;
     private final LongSupplier cluster;
-private final Function<RaftPeer, String> addresses;
+    private final Function<RaftPeer, String> addresses;
     private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
     private final Thread watch;
@@ -66,7 +66,7 @@ private final Function<RaftPeer, String> addresses;
      * @param addresses see {@link PeerDirectory#addressOf}
      */
     public PeerClients(PeerMessages messages, PeerTls tls, LongSupplier cluster, Function<RaftPeer, String> addresses) {
-this.addresses = addresses;
+        this.addresses = addresses;
         this.messages = messages;
         this.tls = tls;
         this.cluster = cluster;
@@ -133,9 +133,11 @@ this.addresses = addresses;
     }
 
     /** The current address of a group's member. */
-public String addressOf(RaftPeer member) { return addresses.apply(member); }
+    public String addressOf(RaftPeer member) {
+        return addresses.apply(member);
+    }
 
-public RoundTrips roundTrips() {
+    public RoundTrips roundTrips() {
         return roundTrips;
     }
 

@@ -1,6 +1,5 @@
 package io.holdfast.raft.peer;
 
-import java.util.stream.Collectors;
 import io.holdfast.cluster.ClusterNode;
 import io.holdfast.nodes.NodeCommand.Enlist;
 import io.holdfast.nodes.NodeRecord;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +39,11 @@ public final class PeerDirectory {
     private final Set<String> memberHints = ConcurrentHashMap.newKeySet();
     private final Map<String, RaftPeer> announced = new ConcurrentHashMap<>();
 
-/** The configured nodes, overridden by the registry. */
-private volatile Map<String, ClusterNode> registered;
+    /** The configured nodes, overridden by the registry. */
+    private volatile Map<String, ClusterNode> registered;
 
-/** The registered nodes at their announced addresses. */
-private volatile Map<String, ClusterNode> byNode;
+    /** The registered nodes at their announced addresses. */
+    private volatile Map<String, ClusterNode> byNode;
 
     private volatile boolean hasRegisteredPeers;
 
@@ -53,7 +53,7 @@ private volatile Map<String, ClusterNode> byNode;
         this.joinAddresses = cluster.join();
         this.discoverAddresses = cluster.discover();
         this.registered = configured;
-this.byNode = configured;
+        this.byNode = configured;
     }
 
     /** Reads the properties; throws an exception that suggests a valid value if they are invalid. */
@@ -106,7 +106,7 @@ this.byNode = configured;
             }
             if (row.standing() == NodeRecord.Status.REMOVED) {
                 known.remove(row.node());
-announced.values().removeIf(peer -> peer.getId().toString().equals(row.peer()));
+                announced.values().removeIf(peer -> peer.getId().toString().equals(row.peer()));
             } else {
                 var place = row.place();
                 known.put(
@@ -120,56 +120,60 @@ announced.values().removeIf(peer -> peer.getId().toString().equals(row.peer()));
             }
         }
         registered = known;
-applyAnnouncements();
-hasRegisteredPeers = !rows.isEmpty() && known.size() > 1;
-}
+        applyAnnouncements();
+        hasRegisteredPeers = !rows.isEmpty() && known.size() > 1;
+    }
 
-/** Records the address that a peer has stated itself. Unlike a change of the registry, this needs no majority. */
-public synchronized void announce(String peer, String address) {
-if (!nodeOf(peer).equals(self.node()) && !address.equals(announcedAddress(peer, ""))) {
-announced.put(nodeOf(peer), peer(peer, address));
-applyAnnouncements();
-}
-}
+    /** Records the address that a peer has stated itself. Unlike a change of the registry, this needs no majority. */
+    public synchronized void announce(String peer, String address) {
+        if (!nodeOf(peer).equals(self.node()) && !address.equals(announcedAddress(peer, ""))) {
+            announced.put(nodeOf(peer), peer(peer, address));
+            applyAnnouncements();
+        }
+    }
 
-/** The announced addresses, by peer id. */
-public Map<String, String> announcements() {
-return announced.values().stream().collect(Collectors.toMap(peer -> peer.getId().toString(), RaftPeer::getAddress));
-}
+    /** The announced addresses, by peer id. */
+    public Map<String, String> announcements() {
+        return announced.values().stream()
+                .collect(Collectors.toMap(peer -> peer.getId().toString(), RaftPeer::getAddress));
+    }
 
-private void applyAnnouncements() {
-var known = new TreeMap<>(registered);
-known.replaceAll((node, one) -> new ClusterNode(node, one.peer(), announcedAddress(one.peer(), one.address()), one.client(), one.forward()));
-byNode = known;
-}
+    private void applyAnnouncements() {
+        var known = new TreeMap<>(registered);
+        known.replaceAll((node, one) -> new ClusterNode(
+                node, one.peer(), announcedAddress(one.peer(), one.address()), one.client(), one.forward()));
+        byNode = known;
+    }
 
-private String announcedAddress(String peer, String otherwise) {
-var latest = announced.get(nodeOf(peer));
-return latest != null && latest.getId().toString().equals(peer) ? latest.getAddress() : otherwise;
-}
+    private String announcedAddress(String peer, String otherwise) {
+        var latest = announced.get(nodeOf(peer));
+        return latest != null && latest.getId().toString().equals(peer) ? latest.getAddress() : otherwise;
+    }
 
-/** The current address of a group's member. Its Raft configuration has only the one at which it was added. */
-public String addressOf(RaftPeer member) {
-var peer = member.getId().toString();
-var known = byNode.get(nodeOf(peer));
-return known != null && known.peer().equals(peer) ? known.address() : announcedAddress(peer, member.getAddress());
-}
+    /** The current address of a group's member. Its Raft configuration has only the one at which it was added. */
+    public String addressOf(RaftPeer member) {
+        var peer = member.getId().toString();
+        var known = byNode.get(nodeOf(peer));
+        return known != null && known.peer().equals(peer)
+                ? known.address()
+                : announcedAddress(peer, member.getAddress());
+    }
 
-/** The addresses of other nodes from all sources, including those that a more recent source has overridden. */
-public Set<String> allAddresses() {
-var addresses = new LinkedHashSet<>(configuredAddresses());
-addresses.addAll(memberHints);
-addresses.addAll(announcements().values());
-registered.values().forEach(node -> addresses.add(node.address()));
-addresses.remove(self.address());
-return addresses;
-}
+    /** The addresses of other nodes from all sources, including those that a more recent source has overridden. */
+    public Set<String> allAddresses() {
+        var addresses = new LinkedHashSet<>(configuredAddresses());
+        addresses.addAll(memberHints);
+        addresses.addAll(announcements().values());
+        registered.values().forEach(node -> addresses.add(node.address()));
+        addresses.remove(self.address());
+        return addresses;
+    }
 
-/** Whether {@code holdfast.cluster.members} lists this node at this address, and it has not been removed. */
-public boolean isListed(String node, String address) {
-var entry = configured.get(node);
-return entry != null && entry.address().equals(address) && byNode.containsKey(node);
-}
+    /** Whether {@code holdfast.cluster.members} lists this node at this address, and it has not been removed. */
+    public boolean isListed(String node, String address) {
+        var entry = configured.get(node);
+        return entry != null && entry.address().equals(address) && byNode.containsKey(node);
+    }
 
     /** Whether this node is configured to join an existing cluster, so that it never forms one. */
     public boolean joins() {
@@ -270,7 +274,8 @@ return entry != null && entry.address().equals(address) && byNode.containsKey(no
                 ? null
                 : new ClusterNode(
                         clusterNode.node(),
-                        peer.toString(), announcedAddress(peer.toString(), clusterNode.address()),
+                        peer.toString(),
+                        announcedAddress(peer.toString(), clusterNode.address()),
                         clusterNode.client(),
                         clusterNode.forward());
     }

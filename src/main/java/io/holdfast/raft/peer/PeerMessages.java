@@ -70,7 +70,9 @@ public final class PeerMessages {
             PeerRequest.AskTime.class,
             PeerResponse.Time.class,
             PeerRequest.AskLogEnd.class,
-            PeerResponse.LogEnd.class, PeerRequest.Greet.class, PeerResponse.Greeted.class);
+            PeerResponse.LogEnd.class,
+            PeerRequest.Greet.class,
+            PeerResponse.Greeted.class);
 
     private final Codec codec;
 

@@ -194,6 +194,6 @@ public sealed interface PeerRequest {
     /** Asks where the node's log of a group ends. */
     record AskLogEnd(String group) implements PeerRequest {}
 
-/** Exchanges greetings, also with other clusters. Releases up to 0.1.0-M4 do not support this request. */
-record Greet(Greeting own) implements PeerRequest {}
+    /** Exchanges greetings, also with other clusters. Releases up to 0.1.0-M4 do not support this request. */
+    record Greet(Greeting own) implements PeerRequest {}
 }

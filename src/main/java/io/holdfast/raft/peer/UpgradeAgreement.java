@@ -59,8 +59,8 @@ public final class UpgradeAgreement implements FeatureLevel {
     /** Whether this node knows all nodes of its cluster. */
     private volatile boolean complete;
 
-/** Whether all nodes have answered or are down, or another node's result was adopted instead. */
-private volatile boolean hasPolled;
+    /** Whether all nodes have answered or are down, or another node's result was adopted instead. */
+    private volatile boolean hasPolled;
 
     public UpgradeAgreement(
             PeerDirectory peerDirectory, PeerClients peerClients, Path dataDir, Predicate<String> isEdge) {
@@ -94,9 +94,11 @@ private volatile boolean hasPolled;
     }
 
     @Override
-public boolean isPending() { return agreed < FeatureBound.CURRENT && (isUndecided() || !hasPolled); }
+    public boolean isPending() {
+        return agreed < FeatureBound.CURRENT && (isUndecided() || !hasPolled);
+    }
 
-/** The agreed level as this node reports it to others; {@link #UNDECIDED} until it is confirmed. */
+    /** The agreed level as this node reports it to others; {@link #UNDECIDED} until it is confirmed. */
     public int reported() {
         return agreed < FeatureBound.CURRENT && (isUndecided() || !complete) ? UNDECIDED : agreed;
     }
@@ -124,10 +126,13 @@ public boolean isPending() { return agreed < FeatureBound.CURRENT && (isUndecide
                     .min()
                     .orElse(FeatureBound.CURRENT));
         }
-        if (agreed > FeatureBound.FIRST || (isComplete && others.stream().allMatch(other -> heard.containsKey(other.node()) || isDown(other)))) {
-hasPolled = true;
-}
-if (agreed < FeatureBound.CURRENT) { others.forEach(this::ask);
+        if (agreed > FeatureBound.FIRST
+                || (isComplete
+                        && others.stream().allMatch(other -> heard.containsKey(other.node()) || isDown(other)))) {
+            hasPolled = true;
+        }
+        if (agreed < FeatureBound.CURRENT) {
+            others.forEach(this::ask);
         }
     }
 
@@ -142,9 +147,11 @@ if (agreed < FeatureBound.CURRENT) { others.forEach(this::ask);
         return isDown ? recorded : FeatureBound.FIRST;
     }
 
-    private boolean isDown(ClusterNode other) { return unanswered.getOrDefault(other.node(), 0) >= UNANSWERED_MAX; }
+    private boolean isDown(ClusterNode other) {
+        return unanswered.getOrDefault(other.node(), 0) >= UNANSWERED_MAX;
+    }
 
-private void raiseTo(int level) {
+    private void raiseTo(int level) {
         int readable = Math.min(level, FeatureBound.CURRENT);
         if (readable > agreed) {
             agreed = readable;

@@ -21,7 +21,8 @@ public record LeaderSelection(RegistryView registry, int dataGroups) {
         var trusted = staying(group).stream()
                 .filter(peer -> !group.isLeader(peer) && peer.trust().permits(Duty.LEAD))
                 .toList();
-        var preferred = preferred(group.number(), trusted.stream().map(Peer::node).toList());
+        var preferred =
+                preferred(group.number(), trusted.stream().map(Peer::node).toList());
         var readiness = Comparator.<Peer>comparingLong(peer -> Math.min(peer.matchIndex(), group.commitIndex()))
                 .thenComparing(peer -> peer.trust().permits(Duty.COUNT))
                 .thenComparing(peer -> peer.node().equals(preferred))
@@ -37,7 +38,8 @@ public record LeaderSelection(RegistryView registry, int dataGroups) {
     List<Peer> staying(LedGroup group) {
         var assigned = registry.assignedNodes(group.number());
         return group.members().stream()
-                .filter(peer -> !registry.isLeaving(peer.node()) && (assigned == null || assigned.contains(peer.node())))
+                .filter(peer ->
+                        !registry.isLeaving(peer.node()) && (assigned == null || assigned.contains(peer.node())))
                 .toList();
     }
 

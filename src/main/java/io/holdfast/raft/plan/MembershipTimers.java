@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param balanceAtMillis the earliest time for the transfer to the candidate
  */
 public record MembershipTimers(
-        Map<String, Long> failedSince, Map<String, Long> declinedUntil, @Nullable String candidate, long balanceAtMillis) {
+        Map<String, Long> failedSince,
+        Map<String, Long> declinedUntil,
+        @Nullable String candidate,
+        long balanceAtMillis) {
 
     public static final MembershipTimers INITIAL = new MembershipTimers(Map.of(), Map.of(), null, Long.MIN_VALUE);
 

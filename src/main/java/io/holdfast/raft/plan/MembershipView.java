@@ -34,7 +34,8 @@ public record MembershipView(
      * @param local according to this node's replica; null unless this node is a member
      * @param reported according to the group's leader, which may be this node; null if no leader is known
      */
-    public record KnownMembers(@Nullable List<String> local, @Nullable List<String> reported) {
+    public record KnownMembers(
+            @Nullable List<String> local, @Nullable List<String> reported) {
 
         /** Whether a member matches, or the members are unknown. */
         boolean mayInclude(Predicate<String> peer) {

@@ -44,7 +44,9 @@ final class NodeRemoval {
             return null;
         }
         if (group.isLeader(member)) {
-            return view.leaderSelection().successors(group).isEmpty() ? null : new Transfer(TransferReason.REMOVAL, null);
+            return view.leaderSelection().successors(group).isEmpty()
+                    ? null
+                    : new Transfer(TransferReason.REMOVAL, null);
         }
         return group.hasMajorityWithout(member) ? new RemovePeer(member.id(), true) : null;
     }

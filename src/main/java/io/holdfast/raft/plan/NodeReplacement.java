@@ -87,7 +87,8 @@ public final class NodeReplacement {
             return Optional.empty();
         }
         long now = view.nowMillis();
-        ToLongFunction<NodeRecord> failedMillis = row -> now - timers.failedSince().getOrDefault(row.peer(), now);
+        ToLongFunction<NodeRecord> failedMillis =
+                row -> now - timers.failedSince().getOrDefault(row.peer(), now);
         return failedWithoutVote(view).stream()
                 .filter(row -> view.registry().roleOf(row.node()) == role
                         && failedMillis.applyAsLong(row) >= view.settings().replaceAfterMillis())

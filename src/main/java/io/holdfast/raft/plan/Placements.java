@@ -29,7 +29,8 @@ final class Placements {
     }
 
     static List<List<String>> moved(List<List<String>> before, List<String> nodes, int copies, Topology topology) {
-        return resultOf(new Move(List.copyOf(before), List.copyOf(nodes), copies, topology)).nodes();
+        return resultOf(new Move(List.copyOf(before), List.copyOf(nodes), copies, topology))
+                .nodes();
     }
 
     private static Placement resultOf(Supplier<Placement> call) {

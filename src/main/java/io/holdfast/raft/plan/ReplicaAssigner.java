@@ -32,9 +32,11 @@ public final class ReplicaAssigner {
         var after = target(registry, before, nodes);
         for (int number = 0; number < after.size(); number++) {
             if (!after.get(number).equals(registry.assignedNodes(number))) {
-                boolean isComplete =
-                        nodes.size() >= registry.copies() && knowsAll(registry.rows(), registry.voters(), view::isAlive);
-                return isComplete ? Optional.of(new UpdateRegistry(new Allot(number, after.get(number)))) : Optional.empty();
+                boolean isComplete = nodes.size() >= registry.copies()
+                        && knowsAll(registry.rows(), registry.voters(), view::isAlive);
+                return isComplete
+                        ? Optional.of(new UpdateRegistry(new Allot(number, after.get(number))))
+                        : Optional.empty();
             }
         }
         return Optional.empty();
@@ -47,7 +49,9 @@ public final class ReplicaAssigner {
         var nodes = new ArrayList<List<String>>();
         for (int number = 0; number < view.dataGroups().size(); number++) {
             var reported = view.dataGroups().get(number).reported();
-            var members = reported == null ? null : reported.stream().map(PeerDirectory::nodeOf).toList();
+            var members = reported == null
+                    ? null
+                    : reported.stream().map(PeerDirectory::nodeOf).toList();
             var assigned = view.registry().assignedNodes(number);
             // A group without a leader cannot move, and the others need not wait for it.
             boolean isMoving = members != null

@@ -39,7 +39,8 @@ final class ReplicaMigration {
     /** Whether all of these nodes are members, in contact, up to date and undisputed. */
     private static boolean areIntact(LedGroup group, List<String> nodes) {
         return group.members().stream()
-                .filter(peer -> peer.isInContact() && !group.lags(peer) && peer.trust().permits(Duty.COUNT))
+                .filter(peer ->
+                        peer.isInContact() && !group.lags(peer) && peer.trust().permits(Duty.COUNT))
                 .map(Peer::node)
                 .toList()
                 .containsAll(nodes);

@@ -36,8 +36,7 @@ public record VoterCandidates(RegistryView registry, Predicate<String> isAlive) 
 
     /** The running nodes that could become voters. */
     List<String> nodes() {
-        var voters =
-                registry.voters().stream().map(PeerDirectory::nodeOf).toList();
+        var voters = registry.voters().stream().map(PeerDirectory::nodeOf).toList();
         return eligible()
                 .filter(row -> !voters.contains(row.node()) && isAlive.test(row.peer()))
                 .map(NodeRecord::node)
@@ -50,7 +49,6 @@ public record VoterCandidates(RegistryView registry, Predicate<String> isAlive) 
     }
 
     private Stream<NodeRecord> eligible() {
-        return registry.rows().stream()
-                .filter(row -> !row.isLeaving() && registry.roleOf(row.node()) != NodeRole.EDGE);
+        return registry.rows().stream().filter(row -> !row.isLeaving() && registry.roleOf(row.node()) != NodeRole.EDGE);
     }
 }

@@ -1,17 +1,17 @@
 package io.holdfast.raft.ratis;
 
-import java.util.function.Supplier;
-import java.time.Duration;
-import io.holdfast.raft.log.ReplicaTrust;
 import io.holdfast.cluster.TrustLevel;
 import io.holdfast.cluster.TrustLevel.Duty;
 import io.holdfast.raft.log.ReplicaStateMachine;
+import io.holdfast.raft.log.ReplicaTrust;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
@@ -40,14 +40,14 @@ public final class QuietLogAppender extends LogAppenderBase implements AppendStr
     private static final long HEARTBEAT_MILLIS_MAX = 250;
 
     private static final long CONTACT_MILLIS = 1_000;
-private static final Duration FIRST_COMMIT_WAIT = Duration.ofSeconds(5);
+    private static final Duration FIRST_COMMIT_WAIT = Duration.ofSeconds(5);
     private static final Logger LOGGER = LoggerFactory.getLogger(QuietLogAppender.class);
 
     private final Supplier<Channel> channel;
 
     private final @Nullable ReplicaStateMachine machine;
     private final long createdNanos = System.nanoTime();
-private final AppendPace pace = new AppendPace(createdNanos);
+    private final AppendPace pace = new AppendPace(createdNanos);
     private final Semaphore wakeUps = new Semaphore(0);
 
     /** Guards the stream, the pace and the follower's next index. Ratis' server lock is never taken under it. */
@@ -336,8 +336,6 @@ private final AppendPace pace = new AppendPace(createdNanos);
         }
     }
 
-    
-
     private boolean isInContact() {
         var open = stream;
         return open != null
@@ -357,13 +355,14 @@ private final AppendPace pace = new AppendPace(createdNanos);
 
     private boolean maySendSnapshot() {
         return machine == null || machine.trust().permits(Duty.SEND_SNAPSHOT) || blocksComparison(machine.trust());
-}
+    }
 
-/** A restarted leader is compared after its first commit, which may be impossible without this follower. */
-private boolean blocksComparison(ReplicaTrust trust) {
-return trust.level() == TrustLevel.UNCOMPARED && getRaftLog().getLastCommittedIndex() <= trust.uncomparedIndex()
- && System.nanoTime() - createdNanos >= FIRST_COMMIT_WAIT.toNanos();
-}
+    /** A restarted leader is compared after its first commit, which may be impossible without this follower. */
+    private boolean blocksComparison(ReplicaTrust trust) {
+        return trust.level() == TrustLevel.UNCOMPARED
+                && getRaftLog().getLastCommittedIndex() <= trust.uncomparedIndex()
+                && System.nanoTime() - createdNanos >= FIRST_COMMIT_WAIT.toNanos();
+    }
 
     private boolean isNewPeer() {
         return getLeaderState().isFollowerBootstrapping(getFollower());

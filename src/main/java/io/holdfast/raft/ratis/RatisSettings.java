@@ -63,8 +63,8 @@ public final class RatisSettings {
                 timeout.min().toMillis());
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, millis(stepDownMillis));
         RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
-// By default, the server closes after a pause of a minute, as of a suspended machine. Raft tolerates any pause.
-RaftServerConfigKeys.setCloseThreshold(settings, TimeDuration.valueOf(3_650, TimeUnit.DAYS));
+        // By default, the server closes after a pause of a minute, as of a suspended machine. Raft tolerates any pause.
+        RaftServerConfigKeys.setCloseThreshold(settings, TimeDuration.valueOf(3_650, TimeUnit.DAYS));
         // IdempotencyTable recognises repeated requests; Ratis' cache need only outlive its own retries, of which there
         // are none.
         RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(5_000));

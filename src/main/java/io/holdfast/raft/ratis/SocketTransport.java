@@ -1,14 +1,14 @@
 package io.holdfast.raft.ratis;
 
-import java.util.function.Function;
-import org.apache.ratis.protocol.RaftPeer;
 import io.holdfast.raft.peer.PeerService;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -31,7 +31,8 @@ public final class SocketTransport implements RpcType {
      */
     public record Endpoint(
             InetSocketAddress address,
-            PeerTls tls, Function<RaftPeer, String> addresses,
+            PeerTls tls,
+            Function<RaftPeer, String> addresses,
             RoundTrips roundTrips,
             PeerService service,
             List<ServerInterceptor> interceptors) {
@@ -58,7 +59,11 @@ public final class SocketTransport implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-            return new QuietLogAppender(server, leader, follower, () -> endpoint.tls().channelTo(endpoint.addresses().apply(follower.getPeer())));
+            return new QuietLogAppender(
+                    server,
+                    leader,
+                    follower,
+                    () -> endpoint.tls().channelTo(endpoint.addresses().apply(follower.getPeer())));
         }
     }
 

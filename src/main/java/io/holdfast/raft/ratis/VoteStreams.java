@@ -1,6 +1,5 @@
 package io.holdfast.raft.ratis;
 
-import java.util.function.Function;
 import io.holdfast.concurrent.PeriodicTask;
 import io.holdfast.raft.peer.PeerTls;
 import io.holdfast.raft.peer.RoundTrips;
@@ -10,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -29,7 +29,7 @@ final class VoteStreams implements AutoCloseable {
 
     private final RaftServer server;
     private final PeerTls tls;
-private final Function<RaftPeer, String> addresses;
+    private final Function<RaftPeer, String> addresses;
     private final RoundTrips roundTrips;
     private final Map<Target, VoteStream> streams = new ConcurrentHashMap<>();
     private final PeriodicTask maintenance = new PeriodicTask("vote-streams", CHECK_INTERVAL, this::maintain);
@@ -37,7 +37,7 @@ private final Function<RaftPeer, String> addresses;
     VoteStreams(RaftServer server, SocketTransport.Endpoint endpoint) {
         this.server = server;
         this.tls = endpoint.tls();
-this.addresses = endpoint.addresses();
+        this.addresses = endpoint.addresses();
         this.roundTrips = endpoint.roundTrips();
     }
 

@@ -94,9 +94,11 @@ public final class DataDirectory {
     }
 
     /** The file that keeps an outdated disk out of service across restarts. */
-public Path outdatedFile() { return root.resolve(Quarantine.OUTDATED_VERDICT); }
+    public Path outdatedFile() {
+        return root.resolve(Quarantine.OUTDATED_VERDICT);
+    }
 
-public Quarantine quarantine() {
+    public Quarantine quarantine() {
         return new Quarantine(root);
     }
 
@@ -149,9 +151,11 @@ public Quarantine quarantine() {
     }
 
     /** The file with the id of the cluster whose backup this node has restored. */
-public Path originFile() { return root.resolve("restored-from"); }
+    public Path originFile() {
+        return root.resolve("restored-from");
+    }
 
-/** The directory for the snapshot copies that a backup reads. */
+    /** The directory for the snapshot copies that a backup reads. */
     public Path backupDirectory() {
         return root.resolve("snapshot-copies");
     }

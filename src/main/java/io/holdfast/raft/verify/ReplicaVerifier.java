@@ -78,8 +78,10 @@ public final class ReplicaVerifier {
             exchangedNanos = System.nanoTime();
             peerDirectory.others().forEach(other -> exchangeWith(other, own));
             rebuild.tick(groups.all());
-            quarantined =
-                    quarantine.entries().stream().filter(entry -> !entry.isOutdated()).map(ReplicaVerifier::describe).toList();
+            quarantined = quarantine.entries().stream()
+                    .filter(entry -> !entry.isOutdated())
+                    .map(ReplicaVerifier::describe)
+                    .toList();
         }
     }
 

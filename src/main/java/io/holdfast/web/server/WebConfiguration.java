@@ -225,8 +225,11 @@ class WebConfiguration {
             /** Last, after the access checks, so that unauthorized callers learn nothing about parameters. */
             @Override
             public void addInterceptors(InterceptorRegistry interceptors) {
-                for (var check :
-                        List.of(new QueryParameterCheck(), new HeaderCheck(runtime.clock()), new BodyCheck(), new FeatureLevelCheck(featureLevel, () -> coordinationGroup.leader() != null))) {
+                for (var check : List.of(
+                        new QueryParameterCheck(),
+                        new HeaderCheck(runtime.clock()),
+                        new BodyCheck(),
+                        new FeatureLevelCheck(featureLevel, () -> coordinationGroup.leader() != null))) {
                     interceptors.addInterceptor(check).order(Ordered.LOWEST_PRECEDENCE);
                 }
             }

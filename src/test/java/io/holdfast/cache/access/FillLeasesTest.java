@@ -1,7 +1,5 @@
 package io.holdfast.cache.access;
 
-import io.holdfast.cache.CacheResult.Written;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cache.CacheCommand;
@@ -17,6 +15,7 @@ import io.holdfast.cache.CacheResult.FillGranted;
 import io.holdfast.cache.CacheResult.FillPending;
 import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
+import io.holdfast.cache.CacheResult.Written;
 import io.holdfast.cache.CacheSettings;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cache.Freshness;
@@ -28,6 +27,7 @@ import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
 import io.holdfast.core.Stamp;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -34,7 +34,8 @@ class LeadershipTransferTest {
     private final LocalGroup group = mock(LocalGroup.class);
     private final PeerClients peers = mock(PeerClients.class);
     private final LeadershipTransfer transfer = new LeadershipTransfer(
-            PeerDirectory.of(new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80),
+            PeerDirectory.of(
+                    new NodeProperties("n1", null, "127.0.0.1", 0), new ClusterProperties("test", MEMBERS), 80),
             peers,
             _ -> List.of("n2", "n3"));
 

@@ -61,7 +61,8 @@ final class MembershipHistory {
         var member = model.pick(group.members);
         switch (model.random.nextInt(12)) {
             case 0, 1 -> model.crash(model.pick(model.hosts));
-            case 2, 3, 4 -> model.hosts.stream().filter(host -> !host.isUp).findFirst().ifPresent(this::restart);
+            case 2, 3, 4 ->
+                model.hosts.stream().filter(host -> !host.isUp).findFirst().ifPresent(this::restart);
             case 5 -> {
                 var trust = model.pick(List.of(TrustLevel.DISPUTED, TrustLevel.DISTRUSTED));
                 model.note(trust, member.peer, group.number);

@@ -175,9 +175,10 @@ final class MembershipModel {
         var host = new Host(peer);
         hosts.add(host);
         apply(new Enlist(host.name, peer, "host:1", "http://host", "http://host"));
-        apply(hasLabels
-                ? new Locate(host.name, pick(List.of("a", "b")), pick(List.of("east", "west")), role)
-                : new Locate(host.name, "", "", role));
+        apply(
+                hasLabels
+                        ? new Locate(host.name, pick(List.of("a", "b")), pick(List.of("east", "west")), role)
+                        : new Locate(host.name, "", "", role));
     }
 
     /** Stops a node, and lets its leaders notice: no rule can take an undetected failure into account. */
@@ -236,7 +237,9 @@ final class MembershipModel {
             return false;
         }
         if (group == coordination) {
-            return group.members.size() < settings.voters() && !isRemoving() && registry.roleOf(host.name) != NodeRole.EDGE;
+            return group.members.size() < settings.voters()
+                    && !isRemoving()
+                    && registry.roleOf(host.name) != NodeRole.EDGE;
         }
         var assigned = registry.assignedNodes(group.number);
         if (assigned == null) {

@@ -37,8 +37,10 @@ class MembershipSimulationTest {
 
     @Test
     void seedDeterminesTheHistory() {
-        Seeds.count(20).forEach(seed -> assertThat(MembershipHistory.run(seed, PlantedMistake.NONE))
-                .hasToString(MembershipHistory.run(seed, PlantedMistake.NONE).toString()));
+        Seeds.count(20)
+                .forEach(seed -> assertThat(MembershipHistory.run(seed, PlantedMistake.NONE))
+                        .hasToString(
+                                MembershipHistory.run(seed, PlantedMistake.NONE).toString()));
     }
 
     @ParameterizedTest

@@ -59,7 +59,9 @@ final class SimulatedOperations implements MembershipOperations {
                 var peers = group.peers();
                 members.set(group.number, new KnownMembers(peers, peers));
             } else if (!group.members.contains(self)) {
-                members.set(group.number, new KnownMembers(null, members.get(group.number).reported()));
+                members.set(
+                        group.number,
+                        new KnownMembers(null, members.get(group.number).reported()));
             }
         }
         return new MembershipView(settings, known.registry(), members, known.states(), model.nowMillis);
@@ -114,7 +116,8 @@ final class SimulatedOperations implements MembershipOperations {
             var assigned = model.registry().assignedNodes(group.number);
             model.require(assigned != null && !assigned.contains(host.name), "removal of a member that should stay");
             var intact = group.members.stream()
-                    .filter(member -> member.isUp && !group.lagging.contains(member) && !group.doubted.containsKey(member))
+                    .filter(member ->
+                            member.isUp && !group.lagging.contains(member) && !group.doubted.containsKey(member))
                     .map(member -> member.name)
                     .toList();
             model.require(intact.containsAll(assigned), "migration before the assigned replicas are intact");
@@ -161,7 +164,10 @@ final class SimulatedOperations implements MembershipOperations {
 
     /** A leader observes its voters directly, whereas stale pings may miss a restart of another node. */
     private void checkReplacement(String node, RegistryView registry) {
-        var host = model.hosts.stream().filter(each -> each.name.equals(node)).findFirst().orElseThrow();
+        var host = model.hosts.stream()
+                .filter(each -> each.name.equals(node))
+                .findFirst()
+                .orElseThrow();
         long grace = model.settings.replaceAfterMillis();
         boolean isOverdue = model.coordination.members.contains(host)
                 ? !host.isUp && host.downSinceMillis <= model.nowMillis - grace

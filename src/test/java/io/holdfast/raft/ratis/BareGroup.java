@@ -135,7 +135,12 @@ final class BareGroup implements AutoCloseable {
                 new PeerService(new PeerMessages(new Codec(List.of())), _ -> null, ForkJoinPool.commonPool(), () -> 0);
         var tls = certificates == null ? PeerTls.NONE : PeerTls.of(certificates);
         var parameters = new SocketTransport.Endpoint(
-                        new InetSocketAddress("127.0.0.1", port), tls, RaftPeer::getAddress, new RoundTrips(), service, List.of())
+                        new InetSocketAddress("127.0.0.1", port),
+                        tls,
+                        RaftPeer::getAddress,
+                        new RoundTrips(),
+                        service,
+                        List.of())
                 .parameters();
 
         var server = RaftServer.newBuilder()
