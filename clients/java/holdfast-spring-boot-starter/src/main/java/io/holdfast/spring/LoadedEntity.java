@@ -119,12 +119,22 @@ final class LoadedEntity {
         var key = entry.getEntityKey();
         var proxy = context.getProxy(key);
         context.removeEntityHolder(key);
+        context.removeEntry(entity);
         boolean exists = false;
         try {
             exists = persister.load(id(), entity, LockMode.NONE, session) != null;
         } finally {
             if (!exists) {
-                context.addEntityHolder(key, entity).setEntityEntry(entry);
+                context.addEntity(
+                        entity,
+                        entry.getStatus(),
+                        entry.getLoadedState(),
+                        key,
+                        entry.getVersion(),
+                        LockMode.NONE,
+                        true,
+                        persister,
+                        false);
             }
             if (proxy != null) {
                 context.addProxy(key, proxy);

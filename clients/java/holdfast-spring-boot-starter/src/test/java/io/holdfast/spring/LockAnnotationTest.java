@@ -39,7 +39,7 @@ class LockAnnotationTest {
     static class Accounts {
 
         @WithLock("'account' + #p0")
-        long one(Object id) {
+        long tokenFor(Object id) {
             return CurrentLock.token();
         }
 
@@ -71,10 +71,10 @@ class LockAnnotationTest {
 
     @Test
     void mockedTemplateReceivesTheNameAndCanFailTheCall() {
-        assertThat(accounts.one(7)).isOne();
+        assertThat(accounts.tokenFor(7)).isOne();
         verify(template).lock("account7");
         when(template.lock("account8")).thenThrow(LockHeldException.class);
-        assertThatThrownBy(() -> accounts.one(8)).isInstanceOf(LockHeldException.class);
+        assertThatThrownBy(() -> accounts.tokenFor(8)).isInstanceOf(LockHeldException.class);
     }
 
     @Test
@@ -86,8 +86,10 @@ class LockAnnotationTest {
     @Test
     void stubSuppliesTheTokenUntilItIsClosed() {
         try (var stub = CurrentLock.stub(42)) {
-            assertThat(new Accounts().one(7)).isEqualTo(42);
-            assertThat(accounts.one(7)).isEqualTo(42);
+            assertThat(new Accounts().tokenFor(7)).isEqualTo(42);
+        }
+        try (var stub = CurrentLock.stub(43)) {
+            assertThat(accounts.tokenFor(7)).isEqualTo(43);
         }
         assertThatThrownBy(CurrentLock::token).hasMessageContaining("CurrentLock.stub");
     }
@@ -102,17 +104,17 @@ class LockAnnotationTest {
     @Test
     void identityHashIsRefusedButSimilarTextIsNot() {
         for (var id : List.of(new Opaque(), new Key(new Opaque()), new Key(new byte[1]))) {
-            assertThatThrownBy(() -> accounts.one(id)).hasMessageContaining("identity hash");
+            assertThatThrownBy(() -> accounts.tokenFor(id)).hasMessageContaining("identity hash");
         }
         for (var id : List.of("ann.Lee@cafe.example", "image@deadbeef", "java.lang.String@1234", new Key(1))) {
-            assertThat(accounts.one(id)).isOne();
+            assertThat(accounts.tokenFor(id)).isOne();
         }
     }
 
     @Test
     void doubtfulNamesAreWarnedAboutOnce() {
         try (var log = new CapturedLog(WithLock.class)) {
-            Stream.of(null, null, List.of(1, 2), List.of(3)).forEach(accounts::one);
+            Stream.of(null, null, List.of(1, 2), List.of(3)).forEach(accounts::tokenFor);
             assertThat(log.containing("'account' + #p0 contains null")).hasSize(1);
             assertThat(log.containing("'account' + #p0 joins a collection")).hasSize(1);
         }
