@@ -3,7 +3,7 @@ package io.holdfast.raft.membership;
 import io.holdfast.raft.config.ClusterProperties;
 import io.holdfast.raft.config.ConfigurationRefusedException;
 import io.holdfast.raft.group.NodeSetup;
-import io.holdfast.raft.peer.Greeting;
+import io.holdfast.raft.peer.GreetingMessage;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.store.AtomicFile;
 import io.holdfast.store.Identity;
@@ -85,7 +85,7 @@ public final class ClusterConflicts {
     }
 
     /** Records whether a known node belongs to another cluster. */
-    void observe(Greeting other) {
+    void observe(GreetingMessage other) {
         var known = peerDirectory.node(other.node());
         if (other.clusterId().equals(identity.get().clusterId())) {
             errors.remove(other.node());
@@ -105,7 +105,7 @@ public final class ClusterConflicts {
     }
 
     /** Makes this node stop if the other one, which has responded at its own address, prevails. */
-    void decide(Greeting other, Collection<RaftPeer> voters) {
+    void decide(GreetingMessage other, Collection<RaftPeer> voters) {
         var self = identity.get();
         if (other.clusterId().equals(self.clusterId()) || !other.cluster().equals(cluster.name())) {
             return;

@@ -6,7 +6,7 @@ import io.holdfast.raft.group.LocalGroups;
 import io.holdfast.raft.group.LocalGroups.Prepared;
 import io.holdfast.raft.group.NodeSetup;
 import io.holdfast.raft.group.RaftGroupStatuses;
-import io.holdfast.raft.peer.Greeting;
+import io.holdfast.raft.peer.GreetingMessage;
 import io.holdfast.raft.peer.PeerClients;
 import io.holdfast.raft.peer.PeerDirectory;
 import io.holdfast.raft.peer.PeerRequest;
@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** Exchanges {@link Greeting}s with the other nodes, which works without a leader. See docs/internals/membership.md. */
+/** Exchanges {@link GreetingMessage}s with the other nodes, which works without a leader. See docs/internals/membership.md. */
 public final class GreetingExchange {
 
     private static final long TIMEOUT_MILLIS = 2_000;
@@ -38,7 +38,7 @@ public final class GreetingExchange {
     /** When a leader last reached this node, or else when it began to wait for one, by group. */
     private final Map<String, Long> leaderMillis = new ConcurrentHashMap<>();
 
-    private final Map<String, Greeting> latest = new ConcurrentHashMap<>();
+    private final Map<String, GreetingMessage> latest = new ConcurrentHashMap<>();
 
     GreetingExchange(
             NodeSetup setup, PeerClients peerClients, Supplier<Identity> identity, ClusterConflicts conflicts) {
@@ -110,7 +110,7 @@ public final class GreetingExchange {
     }
 
     /** Answers {@link PeerRequest.Greet}; never blocks. */
-    public PeerResponse answer(Greeting theirs) {
+    public PeerResponse answer(GreetingMessage theirs) {
         var self = identity.get();
         if (self.clusterId().isEmpty() || self.removed()) {
             return new PeerResponse.Declined("this node belongs to no cluster");
@@ -119,7 +119,7 @@ public final class GreetingExchange {
         return new PeerResponse.Greeted(own());
     }
 
-    private void receive(Greeting theirs) {
+    private void receive(GreetingMessage theirs) {
         conflicts.observe(theirs);
         if (theirs.clusterId().equals(identity.get().clusterId())) {
             peerDirectory.announce(theirs.peer(), theirs.address());
@@ -127,13 +127,13 @@ public final class GreetingExchange {
         }
     }
 
-    private Greeting own() {
+    private GreetingMessage own() {
         var self = identity.get();
         long now = nowMillis();
         var leaderless = groupNames.stream()
                 .filter(group -> now - leaderMillis.getOrDefault(group, startMillis) >= FailureDetector.FAILED_MILLIS)
                 .toList();
-        return new Greeting(
+        return new GreetingMessage(
                 clusterName,
                 self.clusterId(),
                 conflicts.restoredFrom(),

@@ -195,5 +195,5 @@ public sealed interface PeerRequest {
     record AskLogEnd(String group) implements PeerRequest {}
 
     /** Exchanges greetings, also with other clusters. Releases up to 0.1.0-M4 do not support this request. */
-    record Greet(Greeting own) implements PeerRequest {}
+    record Greet(GreetingMessage own) implements PeerRequest {}
 }

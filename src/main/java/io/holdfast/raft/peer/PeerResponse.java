@@ -237,5 +237,5 @@ public sealed interface PeerResponse {
     /** The last entry of a log; index -1 if the node has no replica that could be elected. */
     record LogEnd(long term, long index) implements PeerResponse {}
 
-    record Greeted(Greeting own) implements PeerResponse {}
+    record Greeted(GreetingMessage own) implements PeerResponse {}
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param address its configured peer address
  * @param leaderless the groups in which no leader has reached it for several seconds, whether it is a member or not
  */
-public record Greeting(
+public record GreetingMessage(
         String cluster, String clusterId, String restoredFrom, String peer, String address, List<String> leaderless) {
 
     public String node() {
