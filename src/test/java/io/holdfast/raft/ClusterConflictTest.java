@@ -50,7 +50,19 @@ class ClusterConflictTest {
     }
 
     @Test
-    void removedFounderRejoinsWithAnEmptyDisk() throws IOException {
+void nodeThatOnceRanAloneDoesNotServeBesideTheClusterThatItShouldJoin() throws IOException {
+try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+cluster.startAlone("n2");
+cluster.awaitReady("n2");
+cluster.stop("n2");
+
+assertThatThrownBy(() -> cluster.join("n2")).hasMessageContaining("has founded a second cluster");
+assertRejoin(cluster, "n1", "n2");
+}
+}
+
+@Test
+void removedFounderRejoinsWithAnEmptyDisk() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
             cluster.awaitSettledMembers();

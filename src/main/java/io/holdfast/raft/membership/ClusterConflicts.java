@@ -94,10 +94,11 @@ public final class ClusterConflicts {
                 && known.address().equals(other.address())) {
             var error =
                     ("%1$s at %2$s belongs to another cluster (%3$s, id %4$s). To make it a member of this one, stop it,"
-                                    + " move the contents of its data directory elsewhere, and start it with holdfast.cluster.name=%5$s."
+                                    + " move the contents of its data directory elsewhere, and start it with holdfast.cluster.name=%5$s"
++ " and holdfast.cluster.discover=%6$s."
                                     + " Otherwise delete it from holdfast.cluster.members and, if it ever was a member, run: holdfast node remove %1$s --force")
                             .formatted(
-                                    other.node(), other.address(), other.cluster(), other.clusterId(), cluster.name());
+                                    other.node(), other.address(), other.cluster(), other.clusterId(), cluster.name(), peerDirectory.self().address());
             if (!error.equals(errors.put(other.node(), error))) {
                 LOG.error(error);
             }

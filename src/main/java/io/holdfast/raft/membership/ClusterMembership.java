@@ -1,5 +1,6 @@
 package io.holdfast.raft.membership;
 
+import java.util.Set;
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.ClusterLayout;
@@ -335,7 +336,8 @@ public final class ClusterMembership {
     }
 
     public void logRemoved(Identity identity) {
-        LOG.warn("node={} peer={} {}", identity.node(), identity.peer(), REMOVED);
+        boolean mayFound = identity.founders().keySet().equals(Set.of(identity.node())) && !peerDirectory.joins();
+LOG.warn("node={} peer={} {}{}", identity.node(), identity.peer(), REMOVED, mayFound ? ", with " + conflicts.joinSetting(List.of("PEER_ADDRESS_OF_A_MEMBER")) : "");
     }
 
     /**
