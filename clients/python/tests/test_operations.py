@@ -1,5 +1,6 @@
 """Queue operations, and the values of messages and cache entries."""
 
+import asyncio
 import copy
 import pickle
 import threading
@@ -8,9 +9,9 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from support import LONG_TIMEOUTS, counts, eventually, receive
+from support import LONG_TIMEOUTS, TIMEOUT, counts, eventually, receive
 
-from holdfast_client import Content, Holdfast, HoldfastError, Message, Outgoing, Queue
+from holdfast_client import AsyncHoldfast, Content, Holdfast, HoldfastError, Message, Outgoing, Queue
 
 
 def test_messages_can_be_cancelled_and_purged(queue: Queue) -> None:
@@ -80,6 +81,36 @@ def test_serializer_converts_all_values_on_the_thread_of_the_caller(url: str, na
         cache.set("stored", day)
         assert cache.get_or_load("stored", lambda: None) == cache.get_or_load("loaded", lambda: day) == day
         assert [entry.value for entry in next(cache.watch()).values()] == [day, day]
+
+
+class PickleSerializer:
+    def encode(self, value: object) -> Content:
+        return Content(pickle.dumps(value), "application/x-pickle")
+
+    def decode(self, content: Content) -> object:
+        return pickle.loads(content.data)
+
+
+@pytest.mark.usefixtures("queue")
+@pytest.mark.parametrize("serializer", [None, PickleSerializer()])
+def test_outgoing_keeps_the_body_that_it_was_given(url: str, name: str, serializer: PickleSerializer | None) -> None:
+    body = {"pages": [1]}
+    first = Outgoing(body)
+    body["pages"].append(2)
+    with Holdfast(url, request_timeout=TIMEOUT, serializer=serializer) as client:
+        client.queue(name).send_all([first, Outgoing(memoryview(b"view"))])
+        assert [each.value for each in receive(client.queue(name), 2)] == [{"pages": [1]}, b"view"]
+
+
+def test_senders_of_a_full_queue_do_not_hold_up_other_calls(queue: Queue, url: str, name: str) -> None:
+    async def main() -> None:
+        async with AsyncHoldfast(url, request_timeout=TIMEOUT, requests_max=1) as client:
+            await asyncio.gather(client.queue(name).send(2), client.queue(name).cancel(first))
+
+    queue.define(messages_max=1)
+    first = queue.send(1)
+    asyncio.run(main())
+    assert counts(queue) == {"ready": 1}
 
 
 def test_copies_of_a_message_keep_its_cancellation() -> None:

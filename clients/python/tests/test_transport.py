@@ -11,7 +11,7 @@ from support import TIMEOUT
 from holdfast_client import AsyncHoldfast, OutcomeUnknownError, UnavailableError
 from holdfast_client._config import Config
 from holdfast_client._http import Endpoint, _Codec
-from holdfast_client._transport import Request, Transport
+from holdfast_client._transport import Lane, Request, Transport
 
 HEAD = b"HTTP/1.1 200 OK\r\nHoldfast-Node: n1\r\n"
 
@@ -48,6 +48,27 @@ def test_burst_of_loads_shares_few_connections() -> None:
             assert len(connections) <= 4
 
     asyncio.run(main())
+
+
+@pytest.mark.parametrize(
+    ("lane", "busy", "other"),
+    [(Lane.CALL, "caches/c/entries/{}", "queues/q"), (Lane.FILL_WAIT, "caches/c/entries/a", "caches/c/entries/b")],
+)
+def test_burst_takes_turns_with_other_requests(lane: Lane, busy: str, other: str) -> None:
+    bodies: list[bytes] = []
+
+    async def record(body: bytes) -> None:
+        bodies.append(body)
+
+    async def main() -> None:
+        async with serve(record) as (url, _):
+            transport = Transport(Config(url, {"requests_max": 1, "request_timeout": TIMEOUT}))
+            burst = [Request("PUT", busy.format(index), lane=lane) for index in range(20)]
+            await asyncio.gather(*map(transport.send, [*burst, Request("PUT", other, 1, lane=lane)]))
+            transport.close()
+
+    asyncio.run(main())
+    assert bodies.index(b"1") == 2
 
 
 def test_outage_fails_waiting_calls_without_sending_them() -> None:

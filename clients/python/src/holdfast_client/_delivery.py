@@ -14,7 +14,7 @@ from ._callbacks import Callback, InterruptedCallbackError
 from ._context import Context
 from ._errors import HoldfastError, RetryLaterError, UnprocessableError
 from ._runtime import log, private_loop, wait_for
-from ._threads import Wakeup, start_native_thread
+from ._threads import Cancellation, Wakeup, start_native_thread
 from ._transport import HeartbeatChannel, Lane, Request, Transport
 from ._values import Content, Json, decoded_by, members, segment
 
@@ -63,7 +63,7 @@ class Delivery:
             fence=int(row["fence"]),
             group=row.get("group") or None,
             attributes=row.get("attributes") or {},
-            cancelled=threading.Event(),  # gevent may have replaced the class since the import
+            cancelled=Cancellation(),
         )
         self.message = decoded_by(context.config.serializer, message)
         self.queue = queue

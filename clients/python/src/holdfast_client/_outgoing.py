@@ -3,6 +3,7 @@
 import base64
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from copy import deepcopy
 from typing import Any, TypedDict, Unpack
 
 from ._delivery import BATCH_MAX
@@ -24,9 +25,13 @@ class Outgoing:
     """A message of a batch, with its own options."""
 
     def __init__(self, body: object, **options: Unpack[SendOptions]) -> None:
-        self._body = self._snapshot = body
-        with suppress(TypeError, ValueError):  # a serializer may accept it; otherwise `send_all` raises the error
-            self._snapshot = encode(body)
+        # The caller may reuse the body, but only `send_all` knows how to encode it.
+        try:
+            self._body = self._snapshot = deepcopy(body)
+        except Exception:
+            self._body = self._snapshot = body
+            with suppress(TypeError, ValueError):  # a serializer may accept it; otherwise `send_all` raises the error
+                self._snapshot = encode(body)
         self._options = message_options(options)
 
 

@@ -5,6 +5,7 @@ import functools
 import logging
 import os
 import socket
+import sys
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Coroutine, Generator
 from contextlib import suppress
@@ -16,7 +17,21 @@ T = TypeVar("T")
 P = ParamSpec("P")
 Coro: TypeAlias = Coroutine[Any, Any, T]
 
-log = logging.getLogger("holdfast_client")
+
+class _Log(logging.LoggerAdapter[logging.Logger]):
+    """Under gevent, logs in a greenlet. If a native thread contends for a log handler's lock, its waiters can hang."""
+
+    def log(self, level: int, msg: object, *args: object, **kwargs: Any) -> None:
+        if kwargs.get("exc_info") is True:
+            kwargs["exc_info"] = sys.exception()
+        write = functools.partial(self.logger.log, level, msg, *args, stacklevel=2, **kwargs)
+        if (pool := callback_pool()).outside_hub:
+            pool.submit(write)
+        else:
+            write()
+
+
+log = _Log(logging.getLogger("holdfast_client"))
 
 
 class _PrivateLoop(asyncio.SelectorEventLoop):

@@ -3,14 +3,13 @@
 import asyncio
 import math
 import os
-import threading
 import uuid
 from dataclasses import dataclass
 from time import monotonic
 
 from ._errors import OUTAGES, GrantLostError, HoldfastError, NotAllowedError
 from ._runtime import log, private_loop, spawn, wait_for
-from ._threads import Promise, Wakeup, start_native_thread
+from ._threads import Cancellation, Promise, Wakeup, start_native_thread
 from ._transport import HeartbeatChannel, Lane, Request, Transport
 from ._values import Json, segment
 
@@ -169,7 +168,7 @@ class Claim:
         self.released = False
         self.entrants: list[object] = []  # the thread or task in its `with` block comes first
         self.changed = asyncio.Event()
-        self.cancelled = threading.Event()
+        self.cancelled = Cancellation()
         self.loss: Promise[GrantLostError] = Promise()
         self.loss.when_done(self.cancelled.set)
         self._timer: asyncio.TimerHandle | None = None

@@ -60,6 +60,29 @@ class Wakeup:
         self._lock.acquire(timeout=-1 if timeout is None else min(max(timeout, 0), threading.TIMEOUT_MAX))
 
 
+class Cancellation(threading.Event):
+    """An event that native threads may set. That of gevent could then wake a greenlet that no longer waits for it."""
+
+    _requested = False
+
+    def set(self) -> None:
+        self._requested = True
+        if (pool := callback_pool()).outside_hub:
+            pool.submit(super().set)
+        else:
+            super().set()
+
+    def clear(self) -> None:
+        self._requested = False
+        super().clear()
+
+    def is_set(self) -> bool:
+        return self._requested
+
+    def wait(self, timeout: float | None = None) -> bool:
+        return self._requested or super().wait(timeout) or self._requested
+
+
 class Promise(Generic[T]):
     """A result that passes between threads. Unlike a `Future`, it has no lock that gevent or a fork could break."""
 
@@ -124,13 +147,19 @@ class CallbackPool:
         self._jobs: deque[Callable[[], None]] = deque()
         self._idle: deque[Wakeup] = deque()
         self._hub_watcher: Any = None
+        self._hub_thread = 0
+
+    @property
+    def outside_hub(self) -> bool:
+        """Whether the application uses gevent, and its greenlets run on another thread than the current one."""
+        return bool(self._hub_watcher) and threading.get_native_id() != self._hub_thread
 
     def adopt_hub(self) -> None:
         """Switches to greenlets if this is the main thread of a gevent application."""
         if not self._hub_watcher and (gevent := _gevent()) and gevent.get_hub().main_hub:
             watcher = gevent.get_hub().loop.async_()
             watcher.start(self._spawn_greenlets)
-            self._hub_watcher = watcher
+            self._hub_thread, self._hub_watcher = threading.get_native_id(), watcher
 
     def submit(self, work: Callable[[], T]) -> Promise[T]:
         """Runs the function with its own, empty set of context variables."""

@@ -4,6 +4,7 @@ import asyncio
 import math
 import random
 import ssl
+import sys
 import uuid
 from collections.abc import Mapping
 from contextlib import suppress
@@ -13,6 +14,7 @@ from time import monotonic
 from typing import NamedTuple
 from urllib.parse import quote
 
+from ._admission import Admission, Slot
 from ._config import Config
 from ._errors import (
     ConfigurationError,
@@ -75,16 +77,15 @@ class Request:
     """Whether a failed attempt may have taken effect."""
 
     @property
+    def line(self) -> str:
+        """What takes turns within a lane: a queue, cache or lock, or the key whose load is awaited."""
+        return self.path if self.lane is Lane.FILL_WAIT else "/".join(self.path.split("/")[:2])
+
+    @property
     def target(self) -> str:
         pairs = (self.query or {}).items()
         query = "&".join(f"{quote(name, safe='')}={quote(as_text(name, value), safe='')}" for name, value in pairs)
         return f"/api/v1/{self.path}{query and '?'}{query}"
-
-
-@dataclass
-class _Admission:
-    slots: asyncio.Semaphore
-    served_at: float = -math.inf
 
 
 @dataclass(eq=False)
@@ -123,7 +124,8 @@ class Transport:
         self._config = config
         self._nodes = [_Node(url, Endpoint(url, config.tls)) for url in random.sample(config.urls, len(config.urls))]
         self._attempts: set[asyncio.Timeout] = set()
-        self._lanes = {lane: _Admission(asyncio.Semaphore(config.requests_max)) for lane in Lane}
+        self._lanes = {lane: Admission(asyncio.Semaphore(config.requests_max)) for lane in Lane}
+        self._lanes[Lane.POLL] = Admission(asyncio.Semaphore(sys.maxsize))
         self._latest_key = "" if callable(config.key) else config.key
 
     async def json(self, request: Request) -> Json:
@@ -131,37 +133,36 @@ class Transport:
         return result
 
     async def send(self, request: Request) -> Response:
-        called = monotonic()
-        if request.lane is Lane.POLL:
-            return await self._retry(request, called)
         # A repetition must arrive while the server remembers its idempotency key.
-        admission = self._lanes[Lane.FOLLOW_UP if request.sent else request.lane]
-        async with admission.slots:
-            try:
-                # Waiting counts towards the timeout only while nothing is served, so an outage fails all calls in time.
-                response = await self._retry(request, max(called, admission.served_at))
-            except HoldfastError as error:
-                if error.status:
-                    admission.served_at = monotonic()
-                raise
-            admission.served_at = monotonic()
-            return response
+        admission = self._lanes[Lane.FOLLOW_UP if request.sent and request.lane is not Lane.POLL else request.lane]
+        slot = Slot(admission, request.line)
+        try:
+            response = await self._retry(request, slot)
+        except HoldfastError as error:
+            if error.status:
+                admission.served_at = monotonic()
+            raise
+        finally:
+            slot.release()
+        admission.served_at = monotonic()
+        return response
 
-    async def _retry(self, request: Request, start: float) -> Response:
+    async def _retry(self, request: Request, slot: Slot) -> Response:
         timeout = min(request.timeout, self._config.timeout)
-        deadline = start + timeout + request.wait
-        if deadline - monotonic() < timeout / 10:
-            raise _give_up(request, "no node served the requests ahead of it", misconfigured=False)
-        request.sent = request.sent or monotonic()
-        backoff = 0.05
+        deadline = monotonic() + timeout + request.wait
+        backoff, detail = 0.05, "no node served the requests ahead of it"
         while True:
+            deadline += await slot.acquire()
+            if deadline - monotonic() < timeout / 10:
+                raise _give_up(request, detail, misconfigured=False)
+            request.sent = request.sent or monotonic()
             misconfigured = True
             for node in self._order(request.route):
                 # A frozen node accepts connections, so an attempt must leave time for the others.
                 outcome = await self._attempt(node, request, min(timeout / 3, deadline - monotonic()) + request.wait)
                 if isinstance(outcome, Response):
                     return outcome
-                failure = outcome
+                failure, detail = outcome, f"{node.url} {outcome.detail}"
                 misconfigured &= failure.misconfigured
                 if failure.retry_after:
                     break
@@ -173,7 +174,9 @@ class Transport:
             pause = failure.retry_after + backoff * random.uniform(0.5, 1.5)
             # An attempt with hardly any time would only make the outcome uncertain.
             if misconfigured or deadline - monotonic() - pause < timeout / 10:
-                raise _give_up(request, f"{node.url} {failure.detail}", misconfigured)
+                raise _give_up(request, detail, misconfigured)
+            if failure.retry_after and not request.uncertain:  # a full queue must not hold up other calls
+                slot.release()
             await asyncio.sleep(pause)
             backoff = min(2 * backoff, 1)
 

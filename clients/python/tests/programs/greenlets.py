@@ -1,5 +1,6 @@
 """Uses the client as a gevent worker of gunicorn does: greenlets.py QUEUE patch-first|preload."""
 
+import logging
 import os
 import sys
 import threading
@@ -17,6 +18,7 @@ def main() -> None:
     import asyncio
 
     from holdfast_client import Holdfast, Message
+    from holdfast_client._runtime import private_loop
 
     client = Holdfast(url, request_timeout=120, session_ttl=20, key=lambda: "unused")
     if mode == "preload":
@@ -26,6 +28,14 @@ def main() -> None:
         import_module("gevent.monkey").patch_all()
     gevent = import_module("gevent")
     counter, handler_threads, started = [0], [], threading.Event()
+
+    logging_threads = set()
+
+    class Recorder(logging.Handler):
+        def emit(self, record: logging.LogRecord) -> None:
+            logging_threads.add(threading.get_native_id())
+
+    logging.getLogger().addHandler(Recorder())
 
     def increment() -> None:
         with client.lock(name):
@@ -39,7 +49,22 @@ def main() -> None:
         started.set()
         message.cancelled.wait()
 
+    def lose_while_a_wait_times_out() -> None:
+        hold = client.lock(f"{name}-lost")
+        waiter = gevent.spawn(lambda: (hold.cancelled.wait(0.05), gevent.sleep(0.05)))
+
+        def lose() -> None:
+            private_loop().call_soon_threadsafe(hold._claim.lose, "a test")
+            while not hold.cancelled.is_set():
+                native_sleep(0.01)
+
+        gevent.spawn_later(0.02, lose)
+        gevent.sleep(0.001)
+        native_sleep(0.1)  # both timers become due
+        waiter.get()
+
     with client:
+        lose_while_a_wait_times_out()
         gevent.joinall([gevent.spawn(increment) for _ in range(10)], raise_error=True)
         assert asyncio._get_running_loop() is None, "Django would refuse all queries"
         client.queue(name).send("job")
@@ -48,6 +73,9 @@ def main() -> None:
         worker.close(0)
         assert handler_threads == [threading.get_native_id()]
         assert counter == [11]
+        while not logging_threads:  # the cancellation is logged
+            time.sleep(0.01)
+        assert logging_threads == {threading.get_native_id()}, "the lock of a log handler is only safe for greenlets"
         if mode == "patch-first":
             with client.lock(name) as hold:
                 confirmed = hold._claim.session._confirmed
