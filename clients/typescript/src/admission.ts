@@ -1,6 +1,6 @@
 import { now, onAbort } from "./waiting.js";
 
-/** Limits the requests in progress. The paths take turns, so that a burst to one does not delay the others. */
+/** Limits the requests in progress. The resources take turns, so that a burst to one does not delay the others. */
 export class Admission {
   /** When a request last had a definite outcome. */
   progressAt = -Infinity;
@@ -15,14 +15,14 @@ export class Admission {
    * Waits for a place, which the caller must `leave`. Returns the part of the wait in which other requests made
    * progress. Only the rest counts towards a timeout, so a burst may take any time, but fails as a whole in an outage.
    */
-  async enter(path: string, signal?: AbortSignal): Promise<number> {
+  async enter(resource: string, signal?: AbortSignal): Promise<number> {
     signal?.throwIfAborted();
     if (this.#free) {
       this.#free--;
       return 0;
     }
     const start = now();
-    const line = this.#waiters.get(path) ?? new Set();
+    const line = this.#waiters.get(resource) ?? new Set();
     await new Promise<void>((resolve, reject) => {
       const admit = () => {
         removeListener();
@@ -30,20 +30,20 @@ export class Admission {
       };
       const removeListener = onAbort(signal, () => {
         line.delete(admit);
-        if (!line.size) this.#waiters.delete(path);
+        if (!line.size) this.#waiters.delete(resource);
         reject(signal?.reason);
       });
-      this.#waiters.set(path, line.add(admit));
+      this.#waiters.set(resource, line.add(admit));
     });
     return Math.max(0, this.progressAt - start);
   }
 
   leave(): void {
-    for (const [path, line] of this.#waiters) {
+    for (const [resource, line] of this.#waiters) {
       for (const admit of line) {
         line.delete(admit);
-        this.#waiters.delete(path);
-        if (line.size) this.#waiters.set(path, line);
+        this.#waiters.delete(resource);
+        if (line.size) this.#waiters.set(resource, line);
         admit();
         return;
       }

@@ -141,7 +141,7 @@ export class Cache<T = unknown> extends Handle {
   /** Returns the loaded value even if it is outdated or cannot be stored. */
   async #load(write: Request, header: string, load: () => unknown, signal?: AbortSignal): Promise<unknown> {
     const { codec, warn } = this.context.config;
-    const lease = new FillLease(this.context, write, header);
+    const lease = new FillLease(this.context, write, header, signal);
     let value: unknown;
     let body: Content | undefined;
     try {

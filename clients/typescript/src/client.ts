@@ -3,7 +3,7 @@ import { Cache } from "./cache.js";
 import { requireFunction } from "./callbacks.js";
 import { LOCK } from "./claim.js";
 import { type ClientOptions, configure } from "./config.js";
-import { CLOSE_MILLIS, Context } from "./context.js";
+import { Context } from "./context.js";
 import { Election, Group, Semaphore } from "./coordination.js";
 import { Hold, holding } from "./grants.js";
 import { Queue } from "./queue.js";
@@ -68,9 +68,8 @@ export class Holdfast implements AsyncDisposable {
    * Waits up to `timeout` (10 seconds; may be `Infinity`) for handlers and holders, and ends the session. If holders
    * remain, it expires.
    */
-  async close(timeout: Duration = CLOSE_MILLIS): Promise<void> {
-    this.#context.closing ??= this.#context.close(timeLimit("timeout", timeout));
-    await this.#context.callbacks.awaitClose(this.#context.closing);
+  async close(timeout?: Duration): Promise<void> {
+    await this.#context.callbacks.awaitClose(this.#context.close(timeLimit("timeout", timeout)));
   }
 
   [Symbol.asyncDispose](): Promise<void> {

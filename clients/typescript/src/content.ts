@@ -35,7 +35,7 @@ export interface Serializer {
 
 /** Converts between values and their bytes, and rejects a value that would lose data. */
 export class Codec {
-  #warned = false;
+  readonly #warned = new Set<string>();
 
   constructor(
     private readonly serializer: Serializer | undefined,
@@ -63,20 +63,22 @@ export class Codec {
   }
 
   #stringify(root: unknown): string {
-    let converted: string | undefined;
+    const converted = new Set<string>();
     const json = JSON.stringify(root, function (this: Record<string, unknown>, key: string, value: unknown) {
       const original = typeof value === "string" || typeof value === "object" ? this[key] : value;
       if (types.isDate(original) && value === null) throw notJson("an invalid Date", key);
-      if (types.isDate(original) || types.isUint8Array(original)) converted = kindOf(original);
+      if (types.isDate(original) || types.isUint8Array(original)) converted.add(kindOf(original));
+      if (hasOnlyGetters(value)) converted.add("class instance with only private fields");
       // An absent property is still undefined for the reader, and a method is not data.
       const omitted = (value === undefined || typeof value === "function") && !Array.isArray(this);
       if (!omitted && !isJson(value)) throw notJson(typeof value === "number" ? String(value) : kindOf(value), key);
       return value;
     });
     if (json === undefined) throw notJson(kindOf(root), "");
-    if (converted && !this.#warned) {
-      this.#warned = true;
-      this.warn(`a ${converted} is read back in its JSON form; convert it yourself, or set the option serializer`);
+    for (const kind of converted) {
+      if (this.#warned.has(kind)) continue;
+      this.#warned.add(kind);
+      this.warn(`a ${kind} is read back in its JSON form; convert it yourself, or set the option serializer`);
     }
     return json;
   }
@@ -95,6 +97,13 @@ function isJson(value: unknown): boolean {
   if (typeof value !== "object" || ArrayBuffer.isView(value) || /^(Error|Map|Set|Promise)$/.test(kind)) return false;
   // The other built-in objects have internal state only, and would become {}.
   return Object.keys(value ?? {}).length > 0;
+}
+
+/** Such an instance becomes `{}`. It is not refused, because its getters may be constants. */
+function hasOnlyGetters(value: unknown): boolean {
+  if (typeof value !== "object" || !value || Array.isArray(value) || Object.keys(value).length) return false;
+  const members = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(value) ?? {});
+  return Object.entries(members).some(([name, { get }]) => get && name !== "__proto__");
 }
 
 function notJson(kind: string, key: string): TypeError {

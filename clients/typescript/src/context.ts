@@ -1,14 +1,14 @@
 import { hostname } from "node:os";
 import { isDeepStrictEqual } from "node:util";
 import { Callbacks } from "./callbacks.js";
+import { CloseDeadline } from "./close-deadline.js";
 import type { Config } from "./config.js";
 import { ClosedError, HoldfastError, isOutage } from "./errors.js";
 import { type OpenedSession, Session } from "./session.js";
 import { type Request, Transport } from "./transport.js";
 import { type Duration, known, members, segment, timeLimit } from "./values.js";
-import { type Abortable, abortable, now, pause, Sequencer, until } from "./waiting.js";
+import { type Abortable, abortable, now, pause, Sequencer } from "./waiting.js";
 
-export const CLOSE_MILLIS = 10_000;
 /** Long enough for a leader election, and short enough not to hold up a shutdown when the cluster is gone. */
 export const FAREWELL_MILLIS = 4000;
 const WATCH_MILLIS = 10_000;
@@ -29,6 +29,7 @@ export class Context {
   readonly sequencer = new Sequencer();
   /** Aborted once the client acquires nothing more. */
   readonly granting = new AbortController();
+  readonly #deadline = new CloseDeadline();
   closing: Promise<void> | undefined;
   #session: Session | undefined;
   #opening: Promise<void> | undefined;
@@ -99,14 +100,19 @@ export class Context {
     }
   }
 
-  async close(timeout: number): Promise<void> {
-    const deadline = now() + timeout;
-    await Promise.all([...this.activities].map((activity) => activity.shutDown(timeout)));
+  close(timeout: number | undefined): Promise<void> {
+    this.#deadline.limit(timeout);
+    const stops = [...this.activities].map((activity) => activity.shutDown(timeout));
+    this.closing ??= Promise.all(stops).then(() => this.#disconnect());
+    return this.closing;
+  }
+
+  async #disconnect(): Promise<void> {
     this.granting.abort(new ClosedError());
     const session = this.#session;
     if (session) {
       const granted = () => [...session.claims.values()].filter((claim) => claim.token);
-      await until(() => !granted().length, deadline - now());
+      await this.#deadline.until(() => !granted().length);
       const inUse = granted().flatMap((claim) => (claim.released ? [] : [claim.name]));
       if (inUse.length) {
         session.end("the client was closed");
@@ -124,6 +130,7 @@ export abstract class Activity implements AsyncDisposable {
   readonly #life = new AbortController();
   protected readonly stopping: AbortSignal = this.#life.signal;
   protected readonly callbacks: Callbacks;
+  readonly #deadline = new CloseDeadline();
   #closing: Promise<void> | undefined;
 
   constructor(
@@ -136,14 +143,15 @@ export abstract class Activity implements AsyncDisposable {
   }
 
   /** Stops, and waits up to `timeout` (10 seconds; may be `Infinity`) for work in progress. */
-  async close(timeout: Duration = CLOSE_MILLIS): Promise<void> {
+  async close(timeout?: Duration): Promise<void> {
     await this.callbacks.awaitClose(this.shutDown(timeLimit("timeout", timeout)));
   }
 
   /** @internal */
-  shutDown(timeout: number): Promise<void> {
+  shutDown(timeout: number | undefined): Promise<void> {
+    this.#deadline.limit(timeout);
     this.#life.abort(new ClosedError(`this ${this.kind}`));
-    this.#closing ??= this.stop(timeout).finally(() => this.context.activities.delete(this));
+    this.#closing ??= this.stop(this.#deadline).finally(() => this.context.activities.delete(this));
     return this.#closing;
   }
 
@@ -162,7 +170,7 @@ export abstract class Activity implements AsyncDisposable {
     }
   }
 
-  protected abstract stop(timeout: number): Promise<void>;
+  protected abstract stop(deadline: CloseDeadline): Promise<void>;
 }
 
 /** Refers to something in the cluster by name, without creating it. */

@@ -1,13 +1,14 @@
 import { acquire, type WaitOptions } from "./acquisition.js";
 import { rejectGenerator, requireFunction } from "./callbacks.js";
 import { type Claim, ELECTION, SEMAPHORE } from "./claim.js";
+import type { CloseDeadline } from "./close-deadline.js";
 import { Activity, type Context, Handle } from "./context.js";
 import { BusyError } from "./errors.js";
 import { Hold, holding, Leadership } from "./grants.js";
 import type { Session } from "./session.js";
 import type { Request } from "./transport.js";
 import { type Duration, known, requireOptions, segment } from "./values.js";
-import { type Abortable, atMost, ignore, pause } from "./waiting.js";
+import { type Abortable, ignore, pause } from "./waiting.js";
 
 export interface PermitOptions extends WaitOptions {
   /** The default is 1. */
@@ -128,9 +129,9 @@ export class Candidacy extends Activity {
     }
   }
 
-  protected stop(timeout: number): Promise<void> {
+  protected stop(deadline: CloseDeadline): Promise<void> {
     this.#term?.work.abort(this.stopping.reason);
-    return atMost(timeout, this.#loop);
+    return deadline.waitFor(this.#loop);
   }
 }
 
@@ -215,7 +216,7 @@ export class Membership extends Activity {
     }
   }
 
-  protected stop(timeout: number): Promise<void> {
+  protected stop(deadline: CloseDeadline): Promise<void> {
     const leave = async () => {
       const session = this.#session;
       if (!session?.isAlive()) return;
@@ -223,6 +224,6 @@ export class Membership extends Activity {
       if (this.#latest?.uncertain) await session.deliver(this.#latest).catch(ignore);
       await session.deliver({ method: "DELETE", path: this.path, query: { session: session.id } }).catch(ignore);
     };
-    return atMost(timeout, this.context.sequencer.run(this.path, leave));
+    return deadline.waitFor(this.context.sequencer.run(this.path, leave));
   }
 }

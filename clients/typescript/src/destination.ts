@@ -43,7 +43,9 @@ export abstract class Destination extends Handle {
       body,
       route: this.#route,
     };
-    if (targetOf(request).length <= TARGET_LENGTH_MAX) return this.context.transport.json(request, signal);
+    // Only a single send unpacks a structured CloudEvent.
+    if (targetOf(request).length <= TARGET_LENGTH_MAX || /^application\/cloudevents/i.test(body.contentType))
+      return this.context.transport.json(request, signal);
     const [result] = await this.postBatch<R>(
       [batchItem(body, fields)],
       { headers, query: members({ optional }) },
@@ -97,7 +99,9 @@ export function messageFields({ attributes, ...options }: MessageOptions): Messa
   if (attributes === undefined || attributes === null) return fields;
   const entries = Object.entries(requireOptions(attributes, "attributes as an object with strings"))
     .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => [name, textOf(`the attribute ${name}`, value)]);
+    .map(([name, value]) => [name, textOf(`the attribute ${name}`, value)] as const);
+  if (new Set(entries.map(([name]) => name.toLowerCase())).size < entries.length)
+    throw new TypeError("the names of attributes must differ in more than case");
   return { ...fields, attributes: Object.fromEntries(entries) };
 }
 

@@ -15,11 +15,13 @@ export class FillLease {
   /**
    * @param write the request that stores the entry, without its body
    * @param header the response's `Fill-Lease`
+   * @param signal ends the renewals, so that an abandoned loader does not hold up other callers
    */
   constructor(
     private readonly context: Context,
     private readonly write: Request,
     header: string,
+    private readonly signal: AbortSignal | undefined,
   ) {
     this.#request = { path: `${write.path}/fill-lease`, headers: { "Fill-Lease": header.replace(/;.*/, "") } };
     const ttl = 1000 * (Number(/ttl=([\d.]+)/.exec(header)?.[1]) || 1);
@@ -54,6 +56,7 @@ export class FillLease {
   }
 
   async #renew(timeout: number): Promise<void> {
+    if (this.signal?.aborted) return clearInterval(this.#timer);
     if (this.#renewing) return;
     this.#renewing = true;
     try {

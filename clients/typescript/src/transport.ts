@@ -128,7 +128,7 @@ export class Transport {
     let admitted = false;
     try {
       for (let backoff = 50; ; backoff = Math.min(2 * backoff, 1000)) {
-        if (!admitted) call.deadline += await lane.enter(request.path, signal);
+        if (!admitted) call.deadline += await lane.enter(lineOf(request), signal);
         admitted = true;
         throwIfEnded(call);
         if (!hasTime(call)) throw giveUp(request, detail, false);
@@ -227,6 +227,11 @@ export class Transport {
     }
     return classify(node, request, reply);
   }
+}
+
+/** Returns what takes turns within a lane: a queue, cache or lock, or the key whose load is awaited. */
+function lineOf({ lane, path }: Request): string {
+  return lane === "fillWait" ? path : path.split("/", 2).join("/");
 }
 
 function throwIfEnded({ signal, closed }: Call): void {

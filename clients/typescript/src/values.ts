@@ -14,9 +14,9 @@ export function millis(name: string, duration: Duration): number {
   return value;
 }
 
-/** Like `millis`, but accepts `Infinity`. */
-export function timeLimit(name: string, duration: Duration): number {
-  return duration === Infinity ? duration : millis(name, duration);
+/** Like `millis`, but accepts `Infinity` and `undefined`. */
+export function timeLimit(name: string, duration: Duration | undefined): number | undefined {
+  return duration === Infinity || duration === undefined ? duration : millis(name, duration);
 }
 
 export function segment(name: string): string {

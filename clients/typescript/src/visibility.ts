@@ -56,7 +56,7 @@ export class Visibility {
     this.#timer = setTimeout(() => void this.#extend(this.#remaining()), Math.max(1, this.#untilDue())).unref();
   }
 
-  async #extend(limit: number): Promise<void> {
+  async #extend(limit: number, overdue = false): Promise<void> {
     const scope = new ResponseScope(limit);
     this.#extension = scope;
     let failure: unknown;
@@ -81,6 +81,8 @@ export class Visibility {
         await pause(RETRY_MILLIS, scope.signal);
       }
       this.#lose(failure);
+      // The message may still be hidden, and should remain so until the cancelled handler has ended.
+      if (!overdue && !this.#stopped && !hasCode(failure, "stale-receipt")) void this.#extend(this.timeout, true);
     } finally {
       scope.dispose();
     }
@@ -88,7 +90,6 @@ export class Visibility {
 
   #lose(cause?: unknown): void {
     if (this.#stopped) return;
-    this.stop();
     const message = "no node extended the visibility timeout in time";
     this.onLoss(hasCode(cause, "stale-receipt") ? cause : new HoldfastError(message, "delivery-lost", {}, { cause }));
   }

@@ -1,5 +1,6 @@
 import { clearTimeout, setTimeout } from "node:timers";
 import { type Callbacks, requireFunction } from "./callbacks.js";
+import type { CloseDeadline } from "./close-deadline.js";
 import { Activity, type Context, FAREWELL_MILLIS } from "./context.js";
 import { Delivery, type Handler, type MessageRow } from "./delivery.js";
 import { hasCode } from "./errors.js";
@@ -144,9 +145,9 @@ export class Worker extends Activity {
     else this.#dispatch();
   }
 
-  protected async stop(timeout: number): Promise<void> {
+  protected async stop(deadline: CloseDeadline): Promise<void> {
     const isIdle = () => !this.#running.size && !this.#requests && !this.#done.length;
-    await until(isIdle, timeout);
+    await deadline.until(isIdle);
     for (const delivery of this.#running) delivery.cancel("has outlasted the timeout of close", this.stopping.reason);
     await until(isIdle, FAREWELL_MILLIS);
     await this.source.dispose?.();

@@ -51,3 +51,10 @@ test("locks and workers do not wait for ordinary calls, and aborted calls free t
     ["stuck", "next"],
   );
 });
+
+test("a burst to many keys of a cache does not delay a queue", async () => {
+  await using node = await StubNode.start({ requestsMax: 1 });
+  const reads = Array.from({ length: 20 }, (_, key) => node.client.cache("c").get(`${key}`));
+  await Promise.all([...reads, node.client.queue("q").send(1)]);
+  assert.equal(node.requests[2]?.line, "POST queues/q/messages");
+});

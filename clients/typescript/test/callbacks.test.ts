@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { StubNode, until } from "./stub-node.js";
+import { never, StubNode, until } from "./stub-node.js";
 
 const LIMIT = { timeout: 120_000 };
 
@@ -142,4 +142,49 @@ test("an extension that becomes due during a blocking handler is sent before the
   await node.client.queue("q").consume(block, { concurrency: 2 });
   await until(() => extensions.length === 2);
   assert.notEqual(extensions[1], 0);
+});
+
+test("a later close limits an unlimited wait for handlers, terms and holders", LIMIT, async () => {
+  await using node = await StubNode.start();
+  let started = 0;
+  node.enqueue(1);
+  await node.client.lock("a");
+  await node.client.election("e").participate(() => ++started && never());
+  const worker = await node.client.queue("q").consume(({ signal }) => ++started && once(signal, "abort"));
+  await until(() => started === 2);
+  await Promise.all([worker.close(Infinity), node.client.close(Infinity), node.client.close(0)]);
+  assert.match(node.warnings.join(), /timeout of close.*closed while holding/);
+});
+
+test("a handler that is cancelled by a late extension is extended until it ends", LIMIT, async () => {
+  await using node = await StubNode.start();
+  node.enqueue(1, { visibilityMillis: 10_000 });
+  let extended = false;
+  await node.client.queue("q").consume(async ({ signal }) => {
+    node.respond = ({ line }) => (line.startsWith("PATCH") && !signal.aborted ? never() : undefined);
+    await once(signal, "abort");
+    const before = node.seen(/PATCH/).length;
+    await until(() => node.seen(/PATCH/).length > before);
+    extended = true;
+  });
+  await until(() => node.seen(/release/).length);
+  assert(extended);
+});
+
+test("the fill lease of an abandoned call is not renewed", LIMIT, async () => {
+  const renewed: string[] = [];
+  const fetch = async (url: string, { method }: RequestInit) => {
+    if (method === "POST") renewed.push(url);
+    return Response.json({}, { headers: { "Holdfast-Node": "n1", "Fill-Lease": "1; ttl=1" } });
+  };
+  await using node = await StubNode.start({ fetch });
+  const cache = node.client.cache("c");
+  const controller = new AbortController();
+  const load = () => until(() => renewed.length >= 3);
+  const abandon = () => {
+    controller.abort();
+    return load();
+  };
+  await Promise.all([cache.getOrLoad("abandoned", abandon, { signal: controller.signal }), cache.getOrLoad("k", load)]);
+  assert.doesNotMatch(renewed.join(), /abandoned/);
 });

@@ -80,7 +80,7 @@ test("options of a message mean the same alone and in a batch", async () => {
   assert.match(`${node.requests[0]?.line}`, /\?group=g&attribute.n=1$/);
   assert.match(`${node.requests[1]?.body}`, /"group":"g","attributes":{"n":"1"}/);
   const refused: object[] = [{ deduplicationId: { id: 1 } }, { attributes: { a: {} } }, { attributes: new Map() }];
-  for (const wrong of refused) {
+  for (const wrong of [...refused, { attributes: { A: "1", a: "2" } }]) {
     await assert.rejects(queue.send(1, wrong), TypeError);
     await assert.rejects(queue.sendAll([{ body: 1, ...wrong }]), TypeError);
   }
@@ -100,4 +100,25 @@ test("a serializer whose result would not be decoded is refused", async () => {
   const encode = () => new Content(Buffer.from("1"), "application/octet-stream");
   await using node = await StubNode.start({ serializer: { encode, decode: () => 1 } });
   await assert.rejects(node.client.queue("q").send(1), /media type of its own/);
+});
+
+test("an instance whose state JSON cannot see causes a warning", async () => {
+  await using node = await StubNode.start();
+  class Money {
+    readonly #cents = 5;
+    get cents() {
+      return this.#cents;
+    }
+  }
+  await node.client.queue("q").send([{}, [], Object.create(null), new Date(0)]);
+  assert.equal(node.warnings.length, 1);
+  await node.client.queue("q").send({ price: new Money() });
+  assert.match(`${node.warnings[1]}`, /private fields/);
+});
+
+test("a CloudEvent with long options is not sent as a batch", async () => {
+  await using node = await StubNode.start();
+  const event = new Content(Buffer.from("{}"), "application/cloudevents+json");
+  await node.client.queue("q").send(event, { attributes: { a: "ü".repeat(800) } });
+  assert.equal(node.requests[0]?.body, "{}");
 });
