@@ -123,7 +123,11 @@ check_cluster() {
     case $standing/$state in
       REMOVED/*) continue ;;
       */ALIVE) alive="$alive$node " ;;
-      *) check_failed "$node is $state: the other nodes have lost contact with it; check its process, log and network" ;;
+      *)
+        # check_settings reports a node of another cluster.
+        grep -q "\"$node at [^ ]* belongs to another cluster" <<<"$ANSWER" ||
+          check_failed "$node is $state: the other nodes have lost contact with it; check its process, log and network"
+        ;;
     esac
     case " $ASKED $CHECKED " in
       *" ${url%/} "* | *" ${url%/}/ "*) ;;
@@ -140,7 +144,9 @@ check_cluster() {
       count=$((count + 1))
       case $alive in *" $member "*) up=$((up + 1)) ;; esac
     done
-    if [ $((up * 2)) -le "$count" ]; then
+    if [ "$count" -eq 0 ]; then
+      check_failed "this node does not know the members of $group yet: ask another node, or start the others"
+    elif [ $((up * 2)) -le "$count" ]; then
       check_failed "$group has no majority, with $up of $count nodes: start the others; until then it answers 503"
     elif [ -z "$leader" ]; then
       check_failed "$group has no leader, though $up of $count nodes are alive: try again in a few seconds, then check the logs of the nodes"

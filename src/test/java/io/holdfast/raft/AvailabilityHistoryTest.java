@@ -19,8 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(600)
 class AvailabilityHistoryTest {
 
+    /** The seeds are fixed, because histories differ widely in duration. Those of an ordinary build cover every step. */
     static Stream<Named<Long>> seeds() {
-        return Seeds.count(2).thorough(30).soak(1_000).arguments();
+        int count = Integer.getInteger("holdfast.histories", Boolean.getBoolean("holdfast.thorough") ? 12 : 6);
+        return Seeds.count(count).including(7, 10).arguments().limit(count);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.nodes.NodeCommand;
 import io.holdfast.raft.config.ConfigurationRefusedException;
+import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.testing.Concurrent;
 import io.holdfast.testing.Eventually;
 import io.holdfast.testing.Slow;
@@ -50,19 +51,19 @@ class ClusterConflictTest {
     }
 
     @Test
-void nodeThatOnceRanAloneDoesNotServeBesideTheClusterThatItShouldJoin() throws IOException {
-try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
-cluster.startAlone("n2");
-cluster.awaitReady("n2");
-cluster.stop("n2");
+    void nodeThatOnceRanAloneDoesNotServeBesideTheClusterThatItShouldJoin() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+            cluster.startAlone("n2");
+            cluster.awaitReady("n2");
+            cluster.stop("n2");
 
-assertThatThrownBy(() -> cluster.join("n2")).hasMessageContaining("has founded a second cluster");
-assertRejoin(cluster, "n1", "n2");
-}
-}
+            assertThatThrownBy(() -> cluster.join("n2")).hasMessageContaining("has founded a second cluster");
+            assertRejoin(cluster, "n1", "n2");
+        }
+    }
 
-@Test
-void removedFounderRejoinsWithAnEmptyDisk() throws IOException {
+    @Test
+    void removedFounderRejoinsWithAnEmptyDisk() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
             cluster.awaitSettledMembers();
@@ -80,6 +81,7 @@ void removedFounderRejoinsWithAnEmptyDisk() throws IOException {
     void restoredClusterPrevailsOverTheOldDisks() throws IOException {
         try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
             cluster.grow("n2", "n3");
+            var original = cluster.raftNode("n1").clusterId();
             var backup = root.resolve("backup.tar");
             try (var archive =
                             LocalCluster.acrossElections(cluster.raftNode("n1").backup()::take);
@@ -92,6 +94,10 @@ void removedFounderRejoinsWithAnEmptyDisk() throws IOException {
             cluster.awaitReady("n1");
 
             assertRefused(cluster, "n2", "n1 has restored its backup");
+            var noticeOfEarlierVersion = new PeerRequest.ClusterNotice(
+                    "test", original, "n1", cluster.address("n1"), cluster.address("n3"), true);
+            cluster.raftNode("n1").clusterMembership().founderGuard().receive(noticeOfEarlierVersion);
+            assertThat(errors(cluster, "n1")).anyMatch(error -> error.contains("is still serving"));
 
             cluster.stop("n1");
             cluster.restoring(null).restart("n3");

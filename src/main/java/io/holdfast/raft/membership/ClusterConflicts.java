@@ -12,12 +12,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterConflicts {
 
+    private record Notice(String error, long nanos) {}
+
+    private static final Duration NOTICE_VALIDITY = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(ClusterConflicts.class);
 
     private final ClusterProperties cluster;
@@ -42,6 +47,7 @@ public final class ClusterConflicts {
     /** A description of each known node that belongs to another cluster. */
     private final Map<String, String> errors = new ConcurrentHashMap<>();
 
+    private volatile @Nullable Notice replacedCluster;
     private volatile String restoredFrom = "";
     private volatile @Nullable String refusal;
 
@@ -81,7 +87,21 @@ public final class ClusterConflicts {
     /** The unresolved conflicts, each with its remedy. */
     public List<String> errors() {
         errors.keySet().removeIf(node -> peerDirectory.node(node) == null);
-        return errors.values().stream().sorted().toList();
+        var recent = Stream.ofNullable(replacedCluster)
+                .filter(one -> System.nanoTime() - one.nanos() < NOTICE_VALIDITY.toNanos());
+        return Stream.concat(errors.values().stream(), recent.map(Notice::error))
+                .sorted()
+                .toList();
+    }
+
+    /** Reports a leader of the cluster that this node has restored. Nodes up to 0.1.0-M4 do not stop by themselves. */
+    void observeReplacedLeader(String address) {
+        var error = "this cluster was restored from one that is still serving at " + address
+                + ", so both grant locks; stop all nodes of one of them";
+        if (!errors().contains(error)) {
+            LOG.error(error);
+        }
+        replacedCluster = new Notice(error, System.nanoTime());
     }
 
     /** Records whether a known node belongs to another cluster. */
@@ -95,10 +115,15 @@ public final class ClusterConflicts {
             var error =
                     ("%1$s at %2$s belongs to another cluster (%3$s, id %4$s). To make it a member of this one, stop it,"
                                     + " move the contents of its data directory elsewhere, and start it with holdfast.cluster.name=%5$s"
-+ " and holdfast.cluster.discover=%6$s."
+                                    + " and holdfast.cluster.discover=%6$s."
                                     + " Otherwise delete it from holdfast.cluster.members and, if it ever was a member, run: holdfast node remove %1$s --force")
                             .formatted(
-                                    other.node(), other.address(), other.cluster(), other.clusterId(), cluster.name(), peerDirectory.self().address());
+                                    other.node(),
+                                    other.address(),
+                                    other.cluster(),
+                                    other.clusterId(),
+                                    cluster.name(),
+                                    peerDirectory.self().address());
             if (!error.equals(errors.put(other.node(), error))) {
                 LOG.error(error);
             }
@@ -147,8 +172,9 @@ public final class ClusterConflicts {
         }
         var reason = cause + ". To join that one, move the contents of " + marker.getParent()
                 + " elsewhere and start this node with " + joinSetting(List.of(address))
-                + ". To keep this node's data instead, stop all nodes of that cluster, or set another holdfast.cluster.name here; then delete "
-                + marker;
+                + ". To keep this node's data instead, stop all nodes of that cluster, and delete "
+                + marker
+                + ". Another holdfast.cluster.name lets both clusters run, but they share no locks, so no client may use both";
         try {
             AtomicFile.write(marker, out -> out.write(reason.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {

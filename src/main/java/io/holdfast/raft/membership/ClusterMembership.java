@@ -1,6 +1,5 @@
 package io.holdfast.raft.membership;
 
-import java.util.Set;
 import static io.holdfast.nodes.NodePrimitive.NODES;
 
 import io.holdfast.cluster.ClusterLayout;
@@ -27,6 +26,7 @@ import io.holdfast.store.Identity;
 import io.holdfast.wire.Codec;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -337,7 +337,12 @@ public final class ClusterMembership {
 
     public void logRemoved(Identity identity) {
         boolean mayFound = identity.founders().keySet().equals(Set.of(identity.node())) && !peerDirectory.joins();
-LOG.warn("node={} peer={} {}{}", identity.node(), identity.peer(), REMOVED, mayFound ? ", with " + conflicts.joinSetting(List.of("PEER_ADDRESS_OF_A_MEMBER")) : "");
+        LOG.warn(
+                "node={} peer={} {}{}",
+                identity.node(),
+                identity.peer(),
+                REMOVED,
+                mayFound ? ", with " + conflicts.joinSetting(List.of("PEER_ADDRESS_OF_A_MEMBER")) : "");
     }
 
     /**

@@ -108,6 +108,8 @@ public final class FounderGuard {
         if (self.clusterId().equals(notice.clusterId())
                 || (prevails && self.clusterId().isEmpty())) {
             peerDirectory.hint(notice.sender());
+        } else if (prevails && notice.clusterId().equals(conflicts.restoredFrom())) {
+            conflicts.observeReplacedLeader(notice.sender());
         } else if (prevails) {
             conflicts.yieldIfAlone(notice.clusterId(), notice.sender(), nodeRegistry.currentVoters());
         }

@@ -80,7 +80,9 @@ public final class GreetingExchange {
             }
         }
         var here = groups.getFirst().division();
-        var addresses = isSearching || peerDirectory.others().isEmpty() || (here != null && groups.getFirst().leader() == null)
+        var addresses = isSearching
+                        || peerDirectory.others().isEmpty()
+                        || (here != null && groups.getFirst().leader() == null)
                 ? peerDirectory.allAddresses()
                 : peerDirectory.others().stream().map(ClusterNode::address).toList();
         if (!identity.get().removed()) {

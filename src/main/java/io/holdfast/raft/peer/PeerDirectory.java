@@ -170,12 +170,14 @@ public final class PeerDirectory {
     }
 
     /** Whether the configuration expects this node, which has not been removed, or any member at this address. */
-public boolean isListed(String node, String address) {
-var entry = configured.get(node);
-return (entry != null && entry.address().equals(address) && byNode.containsKey(node)) || joinAddresses.contains(address) || discoverAddresses.contains(address);
-}
+    public boolean isListed(String node, String address) {
+        var entry = configured.get(node);
+        return (entry != null && entry.address().equals(address) && byNode.containsKey(node))
+                || joinAddresses.contains(address)
+                || discoverAddresses.contains(address);
+    }
 
-/** Whether this node is configured to join an existing cluster, so that it never forms one. */
+    /** Whether this node is configured to join an existing cluster, so that it never forms one. */
     public boolean joins() {
         return !joinAddresses.isEmpty();
     }
