@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AvailabilityHistoryTest {
 
     /** The seeds are fixed, because histories differ widely in duration. Those of an ordinary build cover every step. */
-static Stream<Named<Long>> seeds() {
-int count = Integer.getInteger("holdfast.histories", Boolean.getBoolean("holdfast.thorough") ? 12 : 6);
-return Seeds.count(count).including(7, 10).arguments().limit(count);
+    static Stream<Named<Long>> seeds() {
+        int count = Integer.getInteger("holdfast.histories", Boolean.getBoolean("holdfast.thorough") ? 12 : 6);
+        return Seeds.count(count).including(7, 10).arguments().limit(count);
     }
 
     @ParameterizedTest

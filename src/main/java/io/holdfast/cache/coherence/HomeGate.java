@@ -24,7 +24,6 @@ import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQuery;
 import io.holdfast.core.RemoteQueryResult;
 import io.holdfast.core.Request;
-import io.holdfast.lock.LockMove.Pass;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
