@@ -341,6 +341,10 @@
                                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                                <!-- A new annotation element with a default is reported as an abstract method. -->
+                                <excludes>
+                                    <exclude>io.holdfast.spring.QueueListener#timeout()</exclude>
+                                </excludes>
                             </parameter>
                         </configuration>
                         <executions>
