@@ -66,6 +66,14 @@ class WebApplicationTest {
     }
 
     @Nested
+    class StaleState extends StaleStateContract {
+
+        StaleState() {
+            context.getAutowireCapableBeanFactory().autowireBean(this);
+        }
+    }
+
+    @Nested
     class Messages extends WebMessagesContract {
 
         Messages() {

@@ -6,12 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.GrantLostException;
 import io.holdfast.client.LockHeldException;
-import io.holdfast.client.ServerCluster;
 import io.holdfast.spring.CurrentLock;
-import io.holdfast.spring.HoldfastTemplate;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,27 +14,19 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.OptimisticLockingFailureException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -47,95 +34,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests locks together with persistence contexts and database transactions. */
-@ExtendWith(OutputCaptureExtension.class)
-abstract class WebLocksContract {
-
-    /** The reason why a persistence context is older than the lock. */
-    enum Caller {
-        OPEN_IN_VIEW,
-        TRANSACTION
-    }
-
-    private static final Duration WAIT = Duration.ofMinutes(2);
-
-    @Autowired
-    private ApplicationContext application;
-
-    @Autowired
-    private Wallets wallets;
-
-    @Autowired
-    private WalletOperations operations;
-
-    @Autowired
-    private HoldfastTemplate holdfast;
-
-    @Autowired
-    private TransactionTemplate transactions;
-
-    @Autowired
-    private EntityManager entities;
-
-    @Autowired
-    private JdbcTemplate jdbc;
-
-    private ServerCluster server;
-    private long id;
-    private String lock;
-
-    @BeforeEach
-    void createWallet() throws IOException {
-        server = SharedNode.get();
-        var wallet = new Wallet();
-        wallet.partner = new Wallet();
-        wallet.cards.add(wallet.newCard());
-        id = wallets.save(wallet).id;
-        lock = "wallets/" + id;
-    }
-
-    private Wallet wallet() {
-        return wallets.findById(id).orElseThrow();
-    }
-
-    private void inTransaction(Runnable work) {
-        transactions.executeWithoutResult(status -> work.run());
-    }
-
-    private void locked(Runnable work) {
-        holdfast.withLock(lock, WAIT, token -> {
-            inTransaction(work);
-            return token;
-        });
-    }
-
-    private static CompletableFuture<Void> start(Runnable work) {
-        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
-    }
-
-    private void concurrently(Runnable work) {
-        start(() -> inTransaction(work)).join();
-    }
-
-    private static void repeatInParallel(int times, Runnable... tasks) {
-        Stream.of(tasks)
-                .map(task -> start(() -> Collections.nCopies(times, task).forEach(Runnable::run)))
-                .toList()
-                .forEach(CompletableFuture::join);
-    }
-
-    private void as(Caller caller, Runnable work) {
-        if (caller == Caller.TRANSACTION) {
-            inTransaction(work);
-            return;
-        }
-        var factory = application.getBean(EntityManagerFactory.class);
-        try (var manager = factory.createEntityManager()) {
-            TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(manager));
-            work.run();
-        } finally {
-            TransactionSynchronizationManager.unbindResource(factory);
-        }
-    }
+abstract class WebLocksContract extends WalletFixture {
 
     private void loseLock() {
         server.forceRelease(lock);

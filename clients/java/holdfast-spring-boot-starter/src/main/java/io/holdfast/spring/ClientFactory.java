@@ -47,9 +47,25 @@ final class ClientFactory implements ApplicationListener<ContextClosedEvent>, Di
         return shedLockClient.get();
     }
 
+    private Runnable observeLock(String name) {
+        var warn = earlyUnlock.prepare(name);
+        if (HeldLock.isAcquiring()) {
+            return warn;
+        }
+        EarlierReads.check(name);
+        if (LockScope.HAS_HIBERNATE) {
+            PersistenceContexts.warnAboutLoadedEntities(name);
+        }
+        var leave = LockedSections.ofThread().enter(name);
+        return () -> {
+            warn.run();
+            leave.run();
+        };
+    }
+
     Holdfast create(Duration sessionTtl) {
         var connection = beans.getBean(HoldfastConnectionDetails.class);
-        var builder = Holdfast.builder().key(connection.key()).lockObserver(earlyUnlock::prepare);
+        var builder = Holdfast.builder().key(connection.key()).lockObserver(this::observeLock);
         apply("key-file", connection.keyFile(), builder::keyFile);
         apply("nodes", connection.nodes(), nodes -> {
             Assert.notEmpty(

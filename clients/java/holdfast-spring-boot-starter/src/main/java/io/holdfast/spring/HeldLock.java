@@ -14,6 +14,7 @@ import org.springframework.util.Assert;
 final class HeldLock {
 
     private static final ThreadLocal<Deque<HeldLock>> OF_THREAD = ThreadLocal.withInitial(ConcurrentLinkedDeque::new);
+    private static final ThreadLocal<Boolean> IS_ACQUIRING = ThreadLocal.withInitial(() -> false);
 
     final HoldfastLock lock;
     final long token;
@@ -22,12 +23,15 @@ final class HeldLock {
     /** Kept because a JTA transaction can complete on another thread. */
     private final Deque<HeldLock> ownerLocks = OF_THREAD.get();
 
+    private final Runnable leaveSection;
+
     private boolean hasCommitted;
 
     private HeldLock(HoldfastLock lock, boolean isReentry) {
         this.lock = lock;
         this.isReentry = isReentry;
         token = lock.token();
+        leaveSection = isReentry ? () -> {} : LockedSections.ofThread().enter(lock.name());
     }
 
     static HeldLock acquire(HoldfastLock lock, Duration wait) {
@@ -35,15 +39,23 @@ final class HeldLock {
                 .filter(held -> Objects.equals(held.lock.name(), lock.name()))
                 .findFirst();
         earlier.ifPresent(HeldLock::requireHeld); // a retry must not replace the lock that its caller has lost
+        IS_ACQUIRING.set(true);
         try {
             lock.lockWithin(wait);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the lock " + lock.name(), e);
+        } finally {
+            IS_ACQUIRING.remove();
         }
         var held = new HeldLock(lock, earlier.isPresent());
         held.ownerLocks.add(held);
         return held;
+    }
+
+    /** Distinguishes these acquisitions from an application's direct calls of a lock. */
+    static boolean isAcquiring() {
+        return IS_ACQUIRING.get();
     }
 
     static boolean existsOnThread() {
@@ -73,6 +85,7 @@ final class HeldLock {
 
     void release() {
         ownerLocks.remove(this);
+        leaveSection.run();
         try {
             lock.unlock();
         } catch (GrantLostException e) {

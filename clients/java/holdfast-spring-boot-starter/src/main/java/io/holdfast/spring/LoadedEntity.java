@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Hibernate;
@@ -21,8 +22,9 @@ import org.hibernate.event.spi.EventSource;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.CollectionType;
+import org.hibernate.type.ComponentType;
+import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.StringUtils;
 
 /**
  * An entity that was loaded before a lock was acquired. {@code EntityManager.refresh} cannot update it safely: that
@@ -43,7 +45,7 @@ final class LoadedEntity {
         persister = entry.getPersister();
     }
 
-    /** Returns the entities whose rows others may have changed without the session detecting it. */
+    /** Returns the entities whose rows or collections others may have changed without the session detecting it. */
     static List<LoadedEntity> unprotectedIn(EventSource session) {
         return Stream.of(session.getPersistenceContextInternal().reentrantSafeEntityEntries())
                 .map(found -> new LoadedEntity(session, found.getKey(), found.getValue()))
@@ -56,9 +58,24 @@ final class LoadedEntity {
         return (entry.getStatus() == Status.READ_ONLY
                         || (entry.getStatus() == Status.MANAGED && entry.getLoadedState() != null))
                 && entry.isExistsInDatabase()
-                && entry.getLockMode() != LockMode.WRITE
-                && persister.isMutable()
-                && !persister.isVersioned();
+                && canLoseUpdates(persister);
+    }
+
+    static boolean canLoseUpdates(EntityPersister type) {
+        return type.isMutable() && !type.isVersioned();
+    }
+
+    /** Returns whether the transaction has written the row, which locks it but not the rows of its collections. */
+    boolean isWritten() {
+        return entry.getLockMode() == LockMode.WRITE;
+    }
+
+    boolean isModified() {
+        var values = persister.getValues(entity);
+        return !differences(values, Objects.requireNonNullElse(entry.getLoadedState(), values))
+                        .isEmpty()
+                || Stream.of(values)
+                        .anyMatch(value -> value instanceof PersistentCollection<?> collection && collection.isDirty());
     }
 
     Object id() {
@@ -73,13 +90,34 @@ final class LoadedEntity {
     void refreshIfOutdated() {
         var values = persister.getValues(entity);
         var loaded = Objects.requireNonNullElse(entry.getLoadedState(), values);
-        if (isRowOutdated(loaded)) {
+        if (!isWritten() && isRowOutdated(loaded)) {
             refreshRow(values, loaded);
         }
         for (int index = 0; index < values.length; index++) {
             if (values[index] instanceof PersistentCollection<?> collection && isOutdated(collection)) {
                 replace(index, collection);
             }
+            checkEmbeddedCollections(persister.getPropertyTypes()[index], values[index]);
+        }
+        LockedSections.ofThread().recordRead(entity);
+    }
+
+    /** These collections are not replaced, because an embeddable may be immutable. */
+    private void checkEmbeddedCollections(Type type, @Nullable Object value) {
+        if (value == null || !isFetched(value) || !(type instanceof ComponentType embeddable)) {
+            return;
+        }
+        var parts = embeddable.getPropertyValues(value);
+        for (int index = 0; index < parts.length; index++) {
+            if (parts[index] instanceof PersistentCollection<?> collection && isOutdated(collection)) {
+                var role = String.valueOf(collection.getRole());
+                LockWarnings.once(
+                        role,
+                        "{} is outdated under a lock, and a collection inside an embeddable is not refreshed, so"
+                                + " updates can be lost; lock before reading, or add @Version",
+                        role);
+            }
+            checkEmbeddedCollections(embeddable.getSubtypes()[index], parts[index]);
         }
     }
 
@@ -90,7 +128,32 @@ final class LoadedEntity {
             adopted.stream().filter(pending::get).forEach(this::warnAboutConflict);
             adopted.andNot(pending);
             restore(values, adopted, pending);
+            adopted.stream().forEach(index -> watchReplacedValue(index, values[index]));
         }
+    }
+
+    private void watchReplacedValue(int property, @Nullable Object value) {
+        var type = persister.getPropertyTypes()[property];
+        if (value != null && isFetched(value) && type.isMutable()) {
+            LockWarnings.inspect(() -> {
+                var copy = type.deepCopy(value, session.getFactory());
+                warnIfModifiedLater(property, () -> !type.isEqual(value, copy));
+            });
+        }
+    }
+
+    /** The caller may still refer to an object that the refresh has replaced. */
+    private void warnIfModifiedLater(int property, BooleanSupplier isModified) {
+        LockedSections.ofThread().checkAtRelease(() -> {
+            if (isModified.getAsBoolean()) {
+                LockWarnings.LOG.warn(
+                        "{}.{} of ID {} was modified through a reference from before the lock, so the change is not"
+                                + " saved; get it from the entity under the lock",
+                        typeName(),
+                        persister.getPropertyNames()[property],
+                        id());
+            }
+        });
     }
 
     private boolean isRowOutdated(Object[] loaded) {
@@ -150,6 +213,7 @@ final class LoadedEntity {
         new EvictVisitor(session, entity).evictCollection(outdated, type);
         var current = type.getCollection(outdated.getKey(), session, entity, false);
         Hibernate.initialize(current);
+        warnIfModifiedLater(property, outdated::isDirty);
         persister.setValue(entity, property, current);
         var loaded = session.getPersistenceContextInternal().getEntry(entity).getLoadedState();
         if (loaded != null) {
@@ -181,15 +245,19 @@ final class LoadedEntity {
                 id());
     }
 
-    /** Returns whether a loaded collection without pending changes differs from the database. */
+    /** Returns whether a loaded collection differs from the database. One with pending changes causes a warning instead. */
     private boolean isOutdated(PersistentCollection<?> collection) {
         var state = session.getPersistenceContextInternal().getCollectionEntry(collection);
         var mapping = state == null ? null : state.getLoadedPersister();
-        if (mapping == null
-                || mapping.getElementType().isAnyType()
-                || !collection.wasInitialized()
-                || collection.isDirty()
-                || !collection.equalsSnapshot(mapping)) {
+        if (mapping == null || mapping.getElementType().isAnyType() || !collection.wasInitialized()) {
+            return false;
+        }
+        if (collection.isDirty() || !collection.equalsSnapshot(mapping)) {
+            LockWarnings.once(
+                    mapping.getRole(),
+                    "{} was modified before a lock was acquired and is not refreshed, so updates can be lost;"
+                            + " modify it under the lock",
+                    mapping.getRole());
             return false;
         }
         var surplus = new HashMap<List<TypedValue>, Integer>();
@@ -199,8 +267,10 @@ final class LoadedEntity {
             var index = mapping.hasIndex() ? collection.getIndex(next, position, mapping) : 0;
             surplus.merge(comparable(mapping, collection.getElement(next), index), 1, Integer::sum);
         }
+        var path = mapping.getRole()
+                .substring(mapping.getOwnerEntityPersister().getEntityName().length() + 1);
         var query = "select x, %s from %s e join e.%s x where e = :owner"
-                .formatted(mapping.hasIndex() ? "index(x)" : "0", typeName(), StringUtils.unqualify(mapping.getRole()));
+                .formatted(mapping.hasIndex() ? "index(x)" : "0", typeName(), path);
         EntityManager entities = session;
         for (var row : entities.createQuery(query, Object[].class)
                 .setParameter("owner", entity)

@@ -51,6 +51,15 @@ class LockAnnotationConfiguration {
         };
     }
 
+    @Bean
+    static SmartInitializingSingleton holdfastEntityObserver(ConfigurableListableBeanFactory beans) {
+        return () -> {
+            if (LockScope.HAS_HIBERNATE) {
+                LockWarnings.inspect(() -> EntityObserver.observeAll(beans));
+            }
+        };
+    }
+
     /** Keeps the annotation effective with {@code spring.aop.auto=false}. */
     static class ProxyRegistrar implements ImportBeanDefinitionRegistrar {
 

@@ -73,8 +73,11 @@ final class LockScope implements AutoCloseable {
             }
             remaining = wait.minusNanos(System.nanoTime() - start);
         }
-        if (HAS_HIBERNATE && locks.values().stream().anyMatch(held -> !held.isReentry)) {
-            PersistenceContexts.refresh(names);
+        if (locks.values().stream().anyMatch(held -> !held.isReentry)) {
+            EarlierReads.check(names.get(0));
+            if (HAS_HIBERNATE) {
+                PersistenceContexts.refresh(names);
+            }
         }
     }
 

@@ -32,6 +32,15 @@ final class LockWarnings {
         }
     }
 
+    /** Runs a check whose only effect is a warning, so that its failure must not affect the application. */
+    static void inspect(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException | LinkageError e) {
+            LOG.debug("A check for lost updates failed", e);
+        }
+    }
+
     /** Logs a warning once for each subject, which must come from a bounded set such as the names of classes. */
     static void once(String subject, String format, Object... arguments) {
         if (LOGGED.add(List.of(subject, format))) {

@@ -3,7 +3,9 @@ package io.holdfast.spring;
 import jakarta.persistence.RollbackException;
 import java.sql.Connection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hibernate.FlushMode;
 import org.hibernate.Session;
 import org.hibernate.event.spi.EventSource;
@@ -45,6 +47,41 @@ final class PersistenceContexts {
         }
     }
 
+    /** Reports a lock that was acquired without a refresh. */
+    static void warnAboutLoadedEntities(String lock) {
+        warnAboutFirst(
+                entity -> !entity.isWritten(),
+                "{} was loaded before the lock {}, which does not refresh entities, so updates can be lost;"
+                        + " use @WithLock or HoldfastTemplate.withLock instead of lock()",
+                lock);
+    }
+
+    /** Reports changes that open-in-view lets a later transaction write. */
+    static void warnAboutUnsavedChanges(String lock) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            warnAboutFirst(
+                    LoadedEntity::isModified,
+                    "{} has unsaved changes when the lock {} is released, so they are discarded or written without it;"
+                            + " make the locked code @Transactional",
+                    lock);
+        }
+    }
+
+    private static void warnAboutFirst(Predicate<LoadedEntity> filter, String format, String lock) {
+        LockWarnings.inspect(() -> List.copyOf(
+                        TransactionSynchronizationManager.getResourceMap().values())
+                .stream()
+                .flatMap(resource -> Stream.ofNullable(sessionOf(resource)))
+                .flatMap(session -> LoadedEntity.unprotectedIn(session).stream())
+                .filter(filter)
+                .findFirst()
+                .ifPresent(entity -> LockWarnings.once(entity.typeName(), format, entity.typeName(), lock)));
+    }
+
+    static boolean isHibernate(EntityManagerHolder holder) {
+        return holder.getEntityManager().getDelegate() instanceof Session;
+    }
+
     private static @Nullable EventSource sessionOf(@Nullable Object resource) {
         try {
             return resource instanceof EntityManagerHolder holder
@@ -65,7 +102,11 @@ final class PersistenceContexts {
                 && session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected()) {
             LockWarnings.once("", LockWarnings.OPEN_IN_VIEW);
         }
-        var entities = limit(LoadedEntity.unprotectedIn(session), locks);
+        var loaded = LoadedEntity.unprotectedIn(session);
+        var unwritten = loaded.stream().filter(entity -> !entity.isWritten()).toList();
+        // Written entities do not count toward the limit, because a transaction may insert any number of them.
+        var written = loaded.stream().filter(LoadedEntity::isWritten).filter(namedIn(locks));
+        var entities = Stream.concat(limit(unwritten, locks).stream(), written).toList();
         if (!entities.isEmpty()) {
             readWithoutFlushing(session, () -> entities.forEach(LoadedEntity::refreshIfOutdated));
         }
@@ -81,10 +122,12 @@ final class PersistenceContexts {
                         + " updates of others can be lost; lock before reading, or clear the EntityManager first",
                 entities.size(),
                 locks.get(0));
+        return entities.stream().filter(namedIn(locks)).toList();
+    }
+
+    private static Predicate<LoadedEntity> namedIn(List<String> locks) {
         var names = words(String.join(" ", locks));
-        return entities.stream()
-                .filter(entity -> names.contains(words(entity.id().toString())))
-                .toList();
+        return entity -> names.contains(words(entity.id().toString()));
     }
 
     private static String words(String text) {
