@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.DefaultParameterNameDiscoverer;
@@ -117,6 +118,10 @@ final class ListenerMethod {
     /** Sends the result of an invocation, unless it is null. */
     void reply(List<ReceivedMessage> messages, Object result) throws InterruptedException {
         if (result != null) {
+            if (AsyncMethods.isIncomplete(result)) {
+                LoggerFactory.getLogger(QueueListener.class)
+                        .warn("{} returned an incomplete result, which is not awaited; call join() or block()", this);
+            }
             replies.send(messages.get(0), result);
         }
     }
