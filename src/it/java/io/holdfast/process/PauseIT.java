@@ -35,7 +35,6 @@ class PauseIT {
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration WATCHED = Duration.ofSeconds(2);
     private static final Duration LONG_PAUSE = Duration.ofSeconds(65);
-    private static final int EXIT_ENGINE_DIED = 70;
 
     private static final Duration TTL = Duration.ofSeconds(6);
     private static final Duration LEASE = Duration.ofSeconds(10);
@@ -80,16 +79,14 @@ class PauseIT {
 
     @Test
     @EnabledIfSystemProperty(named = "holdfast.soak", matches = "true")
-    void nodePausedForAMinuteExitsAndRecoversOnRestart() {
+    void nodePausedForAMinuteContinues() {
         var node = cluster.awaitLeader();
         cluster.pause(node);
         LockSupport.parkNanos(LONG_PAUSE.toNanos());
         cluster.resume(node);
 
-        assertThat(cluster.awaitExit(node, TIMEOUT)).isEqualTo(EXIT_ENGINE_DIED);
-        cluster.start(node);
         cluster.awaitReady(node, TIMEOUT);
-        var after = new HeldLocks(cluster, new LocksApi(http), "after-exit", List.of(node));
+        var after = new HeldLocks(cluster, new LocksApi(http), "after-pause", List.of(node));
         after.take(3);
         after.assertAllReportedBy(node);
     }
