@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -223,14 +224,21 @@ final class NodeParticipation {
                 founder.clusterId(),
                 founder.founders().keySet(),
                 founder.dataGroups());
-        enter(restore.isFor(founder) ? restartEngine(founder) : groups.prepare(founder));
+        enterUnlessLeaving(() -> restore.isFor(founder) ? restartEngine(founder) : groups.prepare(founder));
     }
 
     private void rejoin(Identity newcomer) {
         engineStart.measureLinks(newcomer);
         settle(newcomer);
         LOG.warn("this disk is empty: node={} joining as peer={}", newcomer.node(), newcomer.peer());
-        enter(restartEngine(newcomer));
+        enterUnlessLeaving(() -> restartEngine(newcomer));
+    }
+
+    /** Excludes {@link #leave}, because a shutdown would not close a server that is still starting. */
+    private synchronized void enterUnlessLeaving(Supplier<List<Prepared>> preparation) {
+        if (!leaving) {
+            enter(preparation.get());
+        }
     }
 
     /** Restarts the Raft server, to load restored groups from disk or to use a new peer id. */
@@ -342,7 +350,7 @@ final class NodeParticipation {
     }
 
     /** Stops joining groups, because the node is shutting down. */
-    void leave() {
+    synchronized void leave() {
         leaving = true;
     }
 
