@@ -13,7 +13,7 @@ check_failed() { say "WRONG $*"; WRONG=1; }
 check_node() { # display name, URL, remedy for a wrong URL, "true" if clients need not reach the URL
   local code=0 output head asked skew fix=${3:-correct the URL}
   asked=$(date +%s)
-  output=$(HOLDFAST_KEY='' http -sv -m 5 --connect-timeout 2 -o /dev/null -D - "${2%/}/livez" 2>&1) || code=$?
+  output=$(HOLDFAST_KEY='' http -sv -m 5 --connect-timeout 2 -o /dev/null -D - "${2%/}/readyz" 2>&1) || code=$?
   output=$(printf '%s' "$output" | tr -d '\r')
   head=$(printf '%s\n' "$output" | grep -v '^[*<>{}]') || true
   case ${4:-}/$code in
@@ -22,7 +22,11 @@ check_node() { # display name, URL, remedy for a wrong URL, "true" if clients ne
   case $code$output in 60*'has expired'*) check_failed "the certificate of $1 has expired: $RENEW"; return 1 ;; esac
   case $code/${head%%$'\n'*} in
     0/HTTP*' 200'*) ;;
-    0/HTTP*' 503'*) check_failed "$1 has stopped serving: check its log and restart it"; return 1 ;;
+    0/HTTP*' 503'*)
+      HOLDFAST_KEY='' http -sf -m 5 --connect-timeout 2 -o /dev/null "${2%/}/livez" ||
+        { check_failed "$1 has stopped serving: check its log and restart it"; return 1; }
+      check_failed "$1 is not ready: unless it has just started, check its log and its contact with the other nodes"
+      ;;
     0/*) check_failed "$1: the server at this address is not a Holdfast node: $fix"; return 1 ;;
     3/*) check_failed "$1: invalid URL; use the form http://HOST:8080"; return 1 ;;
     5/* | 6/*) check_failed "$1: cannot resolve the host name: $fix, or check DNS"; return 1 ;;
@@ -42,8 +46,6 @@ check_node() { # display name, URL, remedy for a wrong URL, "true" if clients ne
     check_ok "$1 is reached, and its clock agrees with the one here"
   fi
   check_certificate "$1" "$output"
-  [ "$(HOLDFAST_KEY='' http -s -m 5 --connect-timeout 2 -o /dev/null -w '%{http_code}' "${2%/}/readyz")" != 503 ] ||
-    check_failed "$1 is not ready: unless it has just started, check its log and its contact with the other nodes"
 }
 
 # Reports the certificate's expiry date from curl's output; does nothing for plain http.

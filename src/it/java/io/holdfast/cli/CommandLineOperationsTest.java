@@ -354,6 +354,25 @@ class CommandLineOperationsTest {
                 .doesNotContain("events");
     }
 
+    @ParameterizedTest
+    @CsvSource({"200, is not ready", "503, has stopped serving"})
+    void doctorFailsForANodeThatIsNotReady(int liveness, String expected) {
+        node.answers(503, "").answers(liveness, "");
+
+        var checked = run("doctor");
+
+        assertThat(checked.exitCode()).isNotZero();
+        assertThat(checked.output()).contains("WRONG " + node.url() + " " + expected);
+    }
+
+    @Test
+    void doctorNamesAForeignNodeInsteadOfLostContact() {
+        node.answers(200, "").answers(200, "{}").answers(200, """
+                {"nodes":[{"node":"n2","state":"FAILED","figures":{"settingErrors":["n2 at b:7080 belongs to another cluster"]}}]}""");
+
+        assertThat(run("doctor").output()).contains("another cluster").doesNotContain("lost contact");
+    }
+
     @Test
     void doctorFailsIfTheServerHasAnotherFeatureLevel() {
         node.answers(200, "").answers(200, "{\"featureLevel\":99}");

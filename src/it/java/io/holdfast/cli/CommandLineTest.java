@@ -286,7 +286,7 @@ class CommandLineTest {
     })
     void doctorReportsCertificateExpiry(String end, String expected) throws IOException {
         install("curl", """
-                case "$*" in *livez*) ;; *) printf '{}\\n200'; exit ;; esac
+                case "$*" in *readyz*) ;; *) printf '{}\\n200'; exit ;; esac
                 echo '*  expire date: %s' >&2
                 printf 'HTTP/1.1 200 \\r\\nDate: %%s\\r\\n' "$(LC_ALL=C date -u '+%%a, %%d %%b %%Y %%H:%%M:%%S GMT')"
                 """.formatted(end));
