@@ -39,8 +39,14 @@ public interface FeatureBound {
     /** The level that adds concurrency and rate limits of queues, topics, and temporary queues. */
     int TOPICS = 6;
 
+    /** The level that isolates subscribers and message groups from each other, and adds operations on one group. */
+    int ISOLATION = 7;
+
+    /** The level that adds schedules. */
+    int SCHEDULES = 7;
+
     /** The highest feature level that this version supports. */
-    int CURRENT = ORDERED_BATCHES;
+    int CURRENT = ISOLATION;
 
     /** The feature level required to read this value. */
     int featureLevel();

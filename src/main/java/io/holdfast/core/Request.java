@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param revised whether the rules of {@link FeatureBound#RECLAMATION} apply: the key is retained for a minimum time, a
  *     temporary rejection is not stored, and old fencing tokens make room for new ones
  * @param guardCheckedAt a sequence that the coordination group had reached when it confirmed the guard; 0 if unknown
+ * @param storedLevel see {@link StoredLevel} and {@link #level}
  */
 public record Request(
         @Nullable IdempotencyKey key,
@@ -21,7 +22,28 @@ public record Request(
         @Nullable Guard guard,
         Command command,
         @Since(FeatureBound.RECLAMATION) boolean revised,
-        @Since(FeatureBound.RECLAMATION) long guardCheckedAt) {
+        @Since(FeatureBound.RECLAMATION) long guardCheckedAt,
+        @Since(FeatureBound.ISOLATION) int storedLevel) {
+
+    /** Creates a request that follows the rules of the given feature level. */
+    public Request(
+            @Nullable IdempotencyKey key,
+            long fingerprint,
+            @Nullable ImplicitSession implicitSession,
+            @Nullable Guard guard,
+            Command command,
+            int level,
+            long guardCheckedAt) {
+        this(
+                key,
+                fingerprint,
+                implicitSession,
+                guard,
+                command,
+                level >= FeatureBound.RECLAMATION,
+                level >= FeatureBound.RECLAMATION ? guardCheckedAt : 0,
+                StoredLevel.encode(level));
+    }
 
     public Request(
             @Nullable IdempotencyKey key,
@@ -29,7 +51,7 @@ public record Request(
             @Nullable ImplicitSession implicitSession,
             @Nullable Guard guard,
             Command command) {
-        this(key, fingerprint, implicitSession, guard, command, false, 0);
+        this(key, fingerprint, implicitSession, guard, command, FeatureBound.FIRST, 0);
     }
 
     public Request(
@@ -38,6 +60,11 @@ public record Request(
             @Nullable ImplicitSession implicitSession,
             Command command) {
         this(key, fingerprint, implicitSession, null, command);
+    }
+
+    /** The feature level whose rules apply to this request. */
+    public int level() {
+        return StoredLevel.decode(false, revised, storedLevel);
     }
 
     /** The authenticated sender; empty without authentication, and for a node's own requests. */

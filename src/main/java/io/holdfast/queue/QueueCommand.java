@@ -1,5 +1,6 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.StoredLevel;
 import io.holdfast.core.Bounds;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.ResourceCounter;
@@ -25,9 +26,7 @@ public sealed interface QueueCommand extends MessagingCommand {
      * @param birth the version at which the queue was created, which distinguishes it from an earlier queue of the
      *     same name
      * @param version version of the settings in the catalog
-     * @param revised whether the shard follows the rules of {@link FeatureBound#REVISED_RULES} from now on, whatever
-     *     the version
-     * @param extended likewise for the rules of {@link FeatureBound#RECLAMATION}
+     * @param storedLevel with the two flags, the {@link StoredLevel} of {@link #level}
      */
     record Configure(
             Shard shard,
@@ -35,15 +34,28 @@ public sealed interface QueueCommand extends MessagingCommand {
             long version,
             QueueSettings settings,
             @Since(FeatureBound.REVISED_RULES) boolean revised,
-            @Since(FeatureBound.RECLAMATION) boolean extended)
+            @Since(FeatureBound.RECLAMATION) boolean extended,
+            @Since(FeatureBound.ISOLATION) int storedLevel)
             implements QueueCommand {
 
         public Configure(Shard shard, long birth, long version, QueueSettings settings) {
-            this(shard, birth, version, settings, false);
+            this(shard, birth, version, settings, FeatureBound.FIRST);
         }
 
-        public Configure(Shard shard, long birth, long version, QueueSettings settings, boolean revised) {
-            this(shard, birth, version, settings, revised, false);
+        public Configure(Shard shard, long birth, long version, QueueSettings settings, int level) {
+            this(
+                    shard,
+                    birth,
+                    version,
+                    settings,
+                    level >= FeatureBound.REVISED_RULES,
+                    level >= FeatureBound.RECLAMATION,
+                    StoredLevel.encode(level));
+        }
+
+        /** The feature level whose rules the shard follows from now on, whatever the version. */
+        public int level() {
+            return StoredLevel.decode(revised, extended, storedLevel);
         }
     }
 

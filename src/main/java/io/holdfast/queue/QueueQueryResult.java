@@ -1,5 +1,6 @@
 package io.holdfast.queue;
 
+import io.holdfast.core.StoredLevel;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.RemoteQueryResult;
@@ -199,5 +200,12 @@ public sealed interface QueueQueryResult extends RemoteQueryResult {
             @Since(FeatureBound.REVISED_RULES) boolean revised,
             @Since(FeatureBound.RECLAMATION) boolean extended,
             @Since(FeatureBound.TOPICS) @Nullable TopicName topic,
-            @Since(FeatureBound.TOPICS) boolean temporary) {}
+            @Since(FeatureBound.TOPICS) boolean temporary,
+            @Since(FeatureBound.ISOLATION) int storedLevel) {
+
+        /** The feature level whose rules the shard follows. */
+        public int level() {
+            return StoredLevel.decode(revised, extended, storedLevel);
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.replica;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Command;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.EndsSession;
@@ -215,7 +216,7 @@ public final class Replica implements UsageSource {
             }
             events.addAll(opened.events());
         }
-        var commandOutcome = act(at, request.command(), principal, request.revised());
+        var commandOutcome = act(at, request.command(), principal, request.level());
         events.addAll(commandOutcome.events());
         settle(at, request.command().session(), events, first);
         return commandOutcome.result();
@@ -230,7 +231,7 @@ public final class Replica implements UsageSource {
         throw new IllegalStateException("no primitive of this group checks fencing tokens");
     }
 
-    private CommandOutcome<?> act(Stamp at, Command command, String principal, boolean revised) {
+    private CommandOutcome<?> act(Stamp at, Command command, String principal, int level) {
         if (command instanceof OpenSession open) {
             return sessions.open(at, open, principal);
         }
@@ -242,7 +243,8 @@ public final class Replica implements UsageSource {
             return CommandOutcome.of(new Rejection.SessionGone(session));
         }
         var binding = bindingOf(command);
-        var refusal = revised && !principal.isEmpty() && binding.machine() instanceof SharedTable table
+        boolean hasShare = level >= FeatureBound.RECLAMATION && !principal.isEmpty();
+        var refusal = hasShare && binding.machine() instanceof SharedTable table
                 ? table.refusalBeyondShare(command, principal)
                 : null;
         return refusal == null ? binding.apply(at, command) : CommandOutcome.of(refusal);

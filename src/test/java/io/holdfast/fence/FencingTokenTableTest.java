@@ -1,5 +1,6 @@
 package io.holdfast.fence;
 
+import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Guard;
@@ -51,7 +52,7 @@ class FencingTokenTableTest {
 
     private static @Nullable Rejection refusal(FencingTokenTable table, Guard guard, long checkedAt) {
         var command = new SessionCommand.AdvanceSequence(0);
-        return table.refusal(guard, new Request(null, 0, null, guard, command, true, checkedAt));
+        return table.refusal(guard, new Request(null, 0, null, guard, command, FeatureBound.CURRENT, checkedAt));
     }
 
     /** Replaces all marks by ones with tokens from 100 on. */

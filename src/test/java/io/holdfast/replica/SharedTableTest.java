@@ -1,5 +1,6 @@
 package io.holdfast.replica;
 
+import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.UsageTally;
@@ -44,7 +45,7 @@ class SharedTableTest {
 
     private Result apply(@Nullable String principal, boolean revised, Command command) {
         var key = principal == null ? null : new IdempotencyKey(principal, "k" + keys++);
-        var request = new Request(key, 0, null, null, command, revised, 0);
+        var request = new Request(key, 0, null, null, command, revised ? FeatureBound.CURRENT : FeatureBound.FIRST, 0);
         return replica.apply(new LogEntry(0, List.of(request)))
                 .outcomes()
                 .getFirst()

@@ -1,5 +1,6 @@
 package io.holdfast.replica;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.apikey.ApiKeyCommand;
 import io.holdfast.apikey.ApiKeyHash;
 import io.holdfast.apikey.ApiKeyId;
@@ -144,7 +145,7 @@ final class SteadyUse {
                 .of(QUEUE);
         coordinate(new QueueCatalogCommand.Define(new QueueName(name), queue, Command.NO_VERSION));
         coordinate(new CacheCatalogCommand.Define(new CacheName(name), CACHE, Command.NO_VERSION));
-        apply(data, null, new QueueCommand.Configure(shard(name), 1, 1, queue, true, true));
+        apply(data, null, new QueueCommand.Configure(shard(name), 1, 1, queue, FeatureBound.CURRENT));
         apply(data, null, new CacheCommand.Configure(new CacheName(name), 1, 1, CACHE, CACHE.bytesMax(), true));
     }
 
@@ -235,7 +236,7 @@ final class SteadyUse {
     }
 
     private Result apply(Replica replica, @Nullable Guard guard, Command command) {
-        var request = new Request(new IdempotencyKey(principal, name()), 0, null, guard, command, true, 0);
+        var request = new Request(new IdempotencyKey(principal, name()), 0, null, guard, command, FeatureBound.CURRENT, 0);
         var result = replica.apply(new LogEntry(now, List.of(request)))
                 .outcomes()
                 .getFirst()

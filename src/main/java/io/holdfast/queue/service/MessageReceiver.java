@@ -1,5 +1,6 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroup;
 import io.holdfast.cluster.DataGroupReply;
@@ -236,7 +237,7 @@ public final class MessageReceiver {
 
     /** @throws ProblemException if a node of the cluster does not support the options */
     void requireSupported(ReceiveOptions receiveOptions) {
-        if (receiveOptions.onePerGroup() && !shardRouter.hasRevisedRules()) {
+        if (receiveOptions.onePerGroup() && !shardRouter.supports(FeatureBound.REVISED_RULES)) {
             throw new ProblemException(QueueProblems.onePerGroupUnsupported());
         }
     }

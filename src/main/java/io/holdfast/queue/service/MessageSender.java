@@ -1,5 +1,6 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.NoLeaderException;
@@ -166,7 +167,7 @@ public final class MessageSender {
     private PartReply send(QueueDefinition queue, Part part, MessageTraceContext trace, DataGroupMutation mutation) {
         try {
             var name = Integer.toString(part.shard().number());
-            var send = new Send(part.shard(), trace.addTo(part.messages()), shardRouter.hasOrderedBatches());
+            var send = new Send(part.shard(), trace.addTo(part.messages()), shardRouter.supports(FeatureBound.ORDERED_BATCHES));
             return new PartReply(part, submit(queue, mutation, name, send), null);
         } catch (ClusterException e) {
             return new PartReply(part, null, e);

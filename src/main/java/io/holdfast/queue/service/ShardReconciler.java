@@ -75,8 +75,7 @@ final class ShardReconciler extends CatalogReconciler {
         return mark == null
                 || mark.birth() < queue.birth()
                 || mark.version() < queue.version()
-                || (!mark.revised() && shardRouter.hasRevisedRules())
-                || (!mark.extended() && shardRouter.hasExtendedRules());
+                || mark.level() < shardRouter.configuration(queue, mark.shard()).level();
     }
 
     /** A queue that was recreated under another topic can be in another group. */

@@ -9,7 +9,6 @@ import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.DataGroups;
 import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NoLeaderException;
-import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
@@ -244,15 +243,13 @@ public final class ShardRouter {
 
     /** Creates a shard or updates its settings. */
     void configure(QueueDefinition queue, Shard shard) {
-        propose(
-                queue,
-                new QueueCommand.Configure(
-                        shard,
-                        queue.birth(),
-                        queue.version(),
-                        queue.settings(),
-                        hasRevisedRules(),
-                        hasExtendedRules()));
+        propose(queue, configuration(queue, shard));
+    }
+
+    /** The command that gives a shard the queue's settings, and the newest rules that all nodes support. */
+    public QueueCommand.Configure configuration(QueueDefinition queue, Shard shard) {
+        return new QueueCommand.Configure(
+                shard, queue.birth(), queue.version(), queue.settings(), featureLevel.agreed());
     }
 
     /** Configures all shards; returns the numbers of those that could not be reached. */
@@ -267,19 +264,9 @@ public final class ShardRouter {
                 shard -> propose(groupOf(deleted.topic(), shard), new QueueCommand.Drop(shard, deleted.birth())));
     }
 
-    /** Whether all nodes support the rules of {@link FeatureBound#RECLAMATION}. */
-    public boolean hasExtendedRules() {
-        return featureLevel.agreed() >= FeatureBound.RECLAMATION;
-    }
-
-    /** Whether all nodes support the revised rules for shards (feature level 4). */
-    public boolean hasRevisedRules() {
-        return featureLevel.hasRevisedRules();
-    }
-
-    /** Whether all nodes support {@link QueueCommand.Send#ordered}. */
-    boolean hasOrderedBatches() {
-        return featureLevel.agreed() >= FeatureBound.ORDERED_BATCHES;
+    /** Whether all nodes support the given feature level. */
+    public boolean supports(int level) {
+        return featureLevel.agreed() >= level;
     }
 
     /** Submits an idempotent command. */

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.RECLAMATION;
 import io.holdfast.queue.DeliveryRate;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueQueryResult.Availability;
@@ -43,7 +44,7 @@ final class DeliveryOutlook {
 
     @Nullable
     Flow flow() {
-        if (!state.extended) {
+        if (!state.follows(RECLAMATION)) {
             return null;
         }
         int receivable = Math.min(state.room(), state.ungrouped + state.groups.places);
@@ -58,7 +59,7 @@ final class DeliveryOutlook {
     /** Why no message can be received; null if the shard is open. */
     @Nullable
     Waiting ofShard() {
-        if (!state.extended || state.isOpen()) {
+        if (!state.follows(RECLAMATION) || state.isOpen()) {
             return null;
         }
         if (state.receivePause.active()) {
@@ -72,7 +73,7 @@ final class DeliveryOutlook {
     /** Why the message cannot be received; null if it can, or if it is not a ready message. */
     @Nullable
     Waiting ofMessage(int row) {
-        if (!state.extended || row == MessageSlab.NONE || state.slab.state(row) != MessageState.READY) {
+        if (!state.follows(RECLAMATION) || row == MessageSlab.NONE || state.slab.state(row) != MessageState.READY) {
             return null;
         }
         var group = state.groups.of(row);

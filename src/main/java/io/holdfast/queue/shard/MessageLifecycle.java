@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
@@ -141,7 +142,7 @@ final class MessageLifecycle {
      * consumer that keeps the order has not reached the others.
      */
     void expireLease(QueueStepContext step, int row) {
-        if (!state.revised
+        if (!state.follows(REVISED_RULES)
                 || !state.settings.hasOrderedGroups()
                 || state.settings.onFailure() == OnFailure.BURY_GROUP) {
             failByExpiry(step, row);
@@ -222,7 +223,7 @@ final class MessageLifecycle {
             }
             case IN_FLIGHT -> expireLease(step, row);
             case DEAD -> {
-                if (state.revised) {
+                if (state.follows(REVISED_RULES)) {
                     clearDeadline(row);
                 } else {
                     state.unlink(row);
@@ -351,10 +352,10 @@ final class MessageLifecycle {
     }
 
     private void deadLetter(QueueStepContext step, int row, DeadLetterReason deadLetterReason, @Nullable String said) {
-        long kept = state.revised ? 0 : state.settings.deadMillis();
+        long kept = state.follows(REVISED_RULES) ? 0 : state.settings.deadMillis();
         // The consumer may still finish the work, and acknowledge it.
         boolean keepsReceipt =
-                state.revised && slab.is(row, MessageFlags.LAPSED) && deadLetterReason != DeadLetterReason.BURIED;
+                state.follows(REVISED_RULES) && slab.is(row, MessageFlags.LAPSED) && deadLetterReason != DeadLetterReason.BURIED;
         var group = state.groups.of(row);
         slab.state(row, MessageState.DEAD);
         slab.mark(row, MessageFlags.LAPSED, keepsReceipt);
@@ -435,6 +436,6 @@ final class MessageLifecycle {
         return ofGroup
                 && (task.reason == null
                         || reasonOf(row).startsWith(task.reason)
-                        || (state.revised && failureOf(row).startsWith(task.reason)));
+                        || (state.follows(REVISED_RULES) && failureOf(row).startsWith(task.reason)));
     }
 }

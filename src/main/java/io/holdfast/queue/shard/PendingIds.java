@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.RECLAMATION;
 import io.holdfast.queue.MessageState;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ final class PendingIds {
 
     /** Reserves the id of a dead letter again; false if a pending message has taken it meanwhile. */
     boolean regain(int row) {
-        var id = state.extended ? state.extrasOf(row).pendingId() : Id.NONE;
+        var id = state.follows(RECLAMATION) ? state.extrasOf(row).pendingId() : Id.NONE;
         return id.equals(Id.NONE) || reserve(id, state.slab.number(row));
     }
 

@@ -1,5 +1,8 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.RECLAMATION;
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
+import io.holdfast.core.StoredLevel;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
 import io.holdfast.core.KeyValueStore;
@@ -174,8 +177,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             shard.change(command.settings());
             topics.add(shard);
         }
-        shard.revised |= command.revised();
-        shard.extended |= command.extended();
+        shard.level = Math.max(shard.level, command.level());
         return new QueueResult.Configured(shard.birth, shard.version);
     }
 
@@ -304,10 +306,11 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
                     shard.shard,
                     shard.birth,
                     shard.version,
-                    shard.revised,
-                    shard.extended,
+                    shard.follows(REVISED_RULES),
+                    shard.follows(RECLAMATION),
                     shard.settings.topic(),
-                    shard.settings.session() != null));
+                    shard.settings.session() != null,
+                    StoredLevel.encode(shard.level)));
         }
         return new QueueQueryResult.ShardPage(marks, null);
     }

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.QueueCommand.Receive;
 import io.holdfast.queue.QueueLimits;
@@ -99,7 +100,7 @@ final class ReceiveCommands {
             var group = nextGroup();
             int alone = firstOf(state.readyLists[0]);
             if (group != null && (state.groupsTurn || alone == MessageSlab.NONE)) {
-                boolean goesAlone = state.revised && state.slab.failures(group.ready.first()) > 0;
+                boolean goesAlone = state.follows(REVISED_RULES) && state.slab.failures(group.ready.first()) > 0;
                 more = take(group.ready.first());
                 if (more) {
                     if (group.waiting) {

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.RECLAMATION;
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueLimits;
@@ -67,7 +69,7 @@ final class SendCommands {
         }
         if (id != null && window() > 0 && state.deduplication.size() >= QueueLimits.DEDUPLICATION_IDS_MAX) {
             long untilFree = state.deduplication.oldestMillis() + window() - step.millis();
-            return new Acceptance(SendOutcome.IDS_EXHAUSTED, 0, state.extended ? untilFree : 0);
+            return new Acceptance(SendOutcome.IDS_EXHAUSTED, 0, state.follows(RECLAMATION) ? untilFree : 0);
         }
         return new Acceptance(SendOutcome.SENT, number);
     }
@@ -87,7 +89,7 @@ final class SendCommands {
             return null;
         }
         // After a change of the mode, converting a large window takes several steps.
-        long unconverted = state.extended && ids.size() > 0 ? ids.find(id, -1) : -1;
+        long unconverted = state.follows(RECLAMATION) && ids.size() > 0 ? ids.find(id, -1) : -1;
         if (unconverted >= 0) {
             state.pendingIds.adopt(unconverted);
         }
@@ -109,12 +111,12 @@ final class SendCommands {
         if (id != null && state.deduplicatesWhilePending()) {
             var pendingId = PendingIds.Id.of(id, newMessage.fingerprint());
             state.pendingIds.add(pendingId, number);
-            remembered = state.extended ? pendingId : PendingIds.Id.ofKey(pendingId.key());
+            remembered = state.follows(RECLAMATION) ? pendingId : PendingIds.Id.ofKey(pendingId.key());
         } else if (id != null && window() > 0) {
             state.deduplication.add(id, number, newMessage.fingerprint(), step.millis());
         }
         lifecycle.add(
-                step, number, newMessage, new MessageExtras(state.revised ? newMessage.ttlMillis() : 0, remembered));
+                step, number, newMessage, new MessageExtras(state.follows(REVISED_RULES) ? newMessage.ttlMillis() : 0, remembered));
     }
 
     private long window() {

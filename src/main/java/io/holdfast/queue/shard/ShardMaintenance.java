@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueCommand.Pause.Directions;
 import io.holdfast.queue.QueueEvent;
@@ -43,7 +44,7 @@ final class ShardMaintenance {
         while (left > 0 && row != MessageSlab.NONE && state.slab.due(row) <= step.millis()) {
             int inFlight = state.inFlight.size();
             lifecycle.handleDeadline(step, row);
-            left -= state.revised ? Math.max(1, inFlight - state.inFlight.size()) : 1;
+            left -= state.follows(REVISED_RULES) ? Math.max(1, inFlight - state.inFlight.size()) : 1;
             row = state.deadlines.first();
         }
         for (; left > 0 && state.oldestDeadLetterDue() <= step.millis(); left--) {
@@ -97,7 +98,7 @@ final class ShardMaintenance {
 
     void end(QueueStepContext step, RedriveTask task, boolean cancelled) {
         state.redrive = null;
-        if (state.revised) {
+        if (state.follows(REVISED_RULES)) {
             state.lastRedrive = new QueueQueryResult.EndedRedrive(task.view(), cancelled);
         }
         step.emit(new QueueEvent.RedriveEnded(state.shard, task.name, task.redriven, cancelled));

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.Redistribution.OldGroup;
+import io.holdfast.core.Redistribution.NewGroups;
 import io.holdfast.core.Redistribution;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
@@ -122,7 +124,8 @@ final class ShardRedistribution implements Redistribution {
                                 laterSchedule(rates.schedule(), laterMillis),
                                 MessageHeader.later(rates.opens(), laterMillis),
                                 rates.groups(),
-                                rates.inLine()));
+                                rates.inLine()),
+                row.storedLevel());
     }
 
     @Override

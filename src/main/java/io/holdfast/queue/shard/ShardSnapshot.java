@@ -1,5 +1,8 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.RECLAMATION;
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
+import io.holdfast.core.StoredLevel;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
@@ -48,7 +51,8 @@ final class ShardSnapshot {
             @Since(FeatureBound.REVISED_RULES) @Nullable EndedRedrive lastRedrive,
             @Since(FeatureBound.RECLAMATION) boolean extended,
             @Since(FeatureBound.RECLAMATION) boolean wasPending,
-            @Since(FeatureBound.TOPICS) @Nullable Rates rates) {}
+            @Since(FeatureBound.TOPICS) @Nullable Rates rates,
+            @Since(FeatureBound.ISOLATION) int storedLevel) {}
 
     /**
      * The state of a shard's rates; see {@link ShardRate} and {@link GroupRateTable}.
@@ -135,9 +139,9 @@ final class ShardSnapshot {
                 shard.bytes,
                 shard.index.last(),
                 groupBlocks,
-                shard.revised,
+                shard.follows(REVISED_RULES),
                 shard.lastRedrive,
-                shard.extended,
+                shard.follows(RECLAMATION),
                 shard.wasPending,
                 shard.settings.rate() == null && shard.settings.groupRate() == null
                         ? null
@@ -145,7 +149,8 @@ final class ShardSnapshot {
                                 shard.rate.schedule,
                                 shard.rate.opens,
                                 shard.groupRates.size(),
-                                shard.groupRates.line.size()));
+                                shard.groupRates.line.size()),
+                StoredLevel.encode(shard.level));
     }
 
     private static @Nullable RedriveRow redriveOf(ShardState shard) {
@@ -195,9 +200,8 @@ final class ShardSnapshot {
         var shard = new ShardState(keyValueStore, row.shard(), row.id(), row.birth(), paging);
         shard.version = row.version();
         shard.settings = row.settings();
-        shard.revised = row.revised();
+        shard.level = StoredLevel.decode(row.revised(), row.extended(), row.storedLevel());
         shard.lastRedrive = row.lastRedrive();
-        shard.extended = row.extended();
         shard.wasPending = row.wasPending();
         shard.sendPause = row.pauses().send(0);
         shard.receivePause = row.pauses().receive(0);

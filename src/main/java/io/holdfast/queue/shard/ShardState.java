@@ -1,5 +1,8 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
+import static io.holdfast.core.FeatureBound.RECLAMATION;
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
@@ -49,11 +52,8 @@ final class ShardState {
     long version;
     QueueSettings settings = QueueSettings.DEFAULT;
 
-    /** Whether the shard follows the rules of feature level 4. Otherwise it must behave like earlier releases. */
-    boolean revised;
-
-    /** Likewise for level 6: deduplication ids expire by time, stay reserved on every path, and views have more detail. */
-    boolean extended;
+    /** The feature level whose rules the shard follows. It comes from the log, so that old entries replay unchanged. */
+    int level = FeatureBound.FIRST;
 
     /** Whether messages may hold {@link PendingIds} from an earlier deduplication mode. */
     boolean wasPending;
@@ -129,7 +129,7 @@ final class ShardState {
     /** Replaces the settings. A changed rate starts with a full burst. */
     void change(QueueSettings next) {
         var old = settings;
-        wasPending |= extended && deduplicatesWhilePending();
+        wasPending |= follows(RECLAMATION) && deduplicatesWhilePending();
         settings = next;
         if (!Objects.equals(old.rate(), next.rate())) {
             rate = new ShardRate();
@@ -141,6 +141,11 @@ final class ShardState {
         if (newGroupRate || old.onFailure() != next.onFailure() || old.groupConcurrency() != next.groupConcurrency()) {
             groups.all().forEach(this::refresh);
         }
+    }
+
+    /** Whether the rules of the given feature level apply. */
+    boolean follows(int featureLevel) {
+        return level >= featureLevel;
     }
 
     boolean deduplicatesWhilePending() {
@@ -168,7 +173,7 @@ final class ShardState {
     }
 
     private long share(long limit) {
-        return revised ? settings.share(limit, shard.number()) : Math.ceilDiv(limit, settings.shards());
+        return follows(REVISED_RULES) ? settings.share(limit, shard.number()) : Math.ceilDiv(limit, settings.shards());
     }
 
     /** Approximate heap use in bytes. */
@@ -392,7 +397,7 @@ final class ShardState {
 
     /** When the oldest id leaves the deduplication window; at once if the queue no longer has a window. */
     long oldestIdDue() {
-        if (!extended || deduplication.size() == 0) {
+        if (!follows(RECLAMATION) || deduplication.size() == 0) {
             return MessageSlab.NEVER;
         }
         return deduplicatesWhilePending()
@@ -406,7 +411,7 @@ final class ShardState {
      */
     long oldestDeadLetterDue() {
         int oldest = dead.first();
-        return revised && oldest != MessageSlab.NONE && settings.deadMillis() > 0
+        return follows(REVISED_RULES) && oldest != MessageSlab.NONE && settings.deadMillis() > 0
                 ? slab.since(oldest) + settings.deadMillis()
                 : MessageSlab.NEVER;
     }

@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.core.FeatureBound;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.QueueCommand.Pause;
@@ -189,7 +190,7 @@ class QueueAdminController {
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */
     private Directions directions(QueueDefinition queue, PauseRequest asked) {
         var directions = asked.directions();
-        if (directions == Directions.BOTH || shardRouter.hasExtendedRules()) {
+        if (directions == Directions.BOTH || shardRouter.supports(FeatureBound.RECLAMATION)) {
             return directions;
         }
         var view = shardRouter.ask(queue, new OfShard(ShardRouter.of(queue, 0)));

@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.QueueCommand.CancelRedrive;
 import io.holdfast.queue.QueueCommand.Redrive;
 import io.holdfast.queue.QueueLimits;
@@ -111,7 +112,7 @@ class RedriveController {
                     "\"perSecond\" must be between 1 and " + QueueLimits.REDRIVE_PER_SECOND_MAX + ", not " + all);
         }
         var group = SendOptions.group(asked.group());
-        return RequestInput.valid(() -> shardRouter.hasRevisedRules()
+        return RequestInput.valid(() -> shardRouter.supports(FeatureBound.REVISED_RULES)
                 ? new Redrive(shard, task, group, asked.reason(), all, shards)
                 : new Redrive(shard, task, group, asked.reason(), Math.ceilDiv(all, shards)));
     }

@@ -33,7 +33,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
     private IdempotencyKey key;
     private @Nullable Supplier<byte[]> canonicalBody;
     private boolean canonicalPreferred;
-    private boolean revised;
+    private int level = FeatureBound.FIRST;
     private byte @Nullable [] canonicalBytes;
 
     BufferedRequest(HttpServletRequest request, byte[] body, IdempotencyKey key, @Nullable Guard guard) {
@@ -68,12 +68,12 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
 
     /** Selects the rules for all commands of this request. */
     void useFeatureLevel(int agreed) {
-        revised = agreed >= FeatureBound.RECLAMATION;
+        level = agreed;
     }
 
-    /** See {@link io.holdfast.core.Request#revised}. */
-    boolean isRevised() {
-        return revised;
+    /** See {@link io.holdfast.core.Request#level}. */
+    int level() {
+        return level;
     }
 
     public boolean isAnsweredAnywhere() {

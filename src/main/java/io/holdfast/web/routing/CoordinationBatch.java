@@ -116,7 +116,7 @@ public final class CoordinationBatch {
                     null,
                     bufferedRequest.guard(),
                     command.get(),
-                    bufferedRequest.isRevised(),
+                    bufferedRequest.level(),
                     0);
         } catch (ProblemException e) {
             item.refuse(e.problem());

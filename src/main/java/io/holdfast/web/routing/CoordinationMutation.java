@@ -88,7 +88,7 @@ public final class CoordinationMutation extends Mutation {
                 implicitSession,
                 bufferedRequest.guard(),
                 command,
-                bufferedRequest.isRevised(),
+                bufferedRequest.level(),
                 0);
     }
 

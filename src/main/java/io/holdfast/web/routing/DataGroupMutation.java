@@ -174,9 +174,8 @@ public final class DataGroupMutation extends Mutation {
         if (guard != null && guardCheckedAt == UNCHECKED) {
             throw new IllegalStateException("the guard was not checked");
         }
-        boolean revised = bufferedRequest.isRevised();
         return new Request(
-                key, fingerprint, null, guard, command, revised, revised && guard != null ? guardCheckedAt : 0);
+                key, fingerprint, null, guard, command, bufferedRequest.level(), guard != null ? guardCheckedAt : 0);
     }
 
     static String partOf(String key) {

@@ -1,5 +1,6 @@
 package io.holdfast.web.routing;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Result;
 import io.holdfast.web.Api;
@@ -42,7 +43,7 @@ public abstract class Mutation {
 
     /** Whether a {@link Result#isTemporary temporary} rejection is stored under its key, as it is during an upgrade. */
     public final boolean storesTemporaryRejections() {
-        return !bufferedRequest.isRevised();
+        return bufferedRequest.level() < FeatureBound.RECLAMATION;
     }
 
     /** Marks the response as a replay of an earlier one. */

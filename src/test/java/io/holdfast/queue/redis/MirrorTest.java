@@ -1,5 +1,6 @@
 package io.holdfast.queue.redis;
 
+import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.redis.MirrorFixture.JOBS;
 import static io.holdfast.queue.redis.MirrorFixture.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -508,7 +509,7 @@ class MirrorTest {
                 60_000,
                 QueueSettings.DeduplicationMode.WINDOW);
         var defined = cluster.define(settings);
-        cluster.ask(new QueueCommand.Configure(JOBS, defined.birth(), defined.version(), settings, true));
+        cluster.ask(new QueueCommand.Configure(JOBS, defined.birth(), defined.version(), settings, FeatureBound.CURRENT));
         send(1);
         cluster.group(JOBS).pass(Duration.ofMinutes(2));
         cluster.mirror();

@@ -1,5 +1,6 @@
 package io.holdfast.queue.service;
 
+import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.DataGroup;
@@ -132,7 +133,7 @@ class ShardReconcilerTest {
 
         reconciler.reconcile(all());
 
-        assertThat(marks()).containsExactly(new ShardMark(new Shard(JOBS, 0), 3, 3, true, true, null, false));
+        assertThat(marks()).containsExactly(new ShardMark(new Shard(JOBS, 0), 3, 3, true, true, null, false, FeatureBound.CURRENT));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.SettingsVariant.settings;
 
 import io.holdfast.queue.DeliveryRate;
@@ -38,7 +39,7 @@ final class ExtendedMoves {
         return switch (move) {
             case QueueMove.ConfigureMove make ->
                 new QueueMove.ConfigureMove(
-                        make.shard(), make.births(), make.newer(), extend(make.settings()), true, true);
+                        make.shard(), make.births(), make.newer(), extend(make.settings()), FeatureBound.TOPICS);
             case QueueMove.SendMove send
             when random.percent(50) ->
                 new QueueMove.PublishMove(new PublishCommand(

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import static io.holdfast.core.FeatureBound.RECLAMATION;
+import static io.holdfast.core.FeatureBound.REVISED_RULES;
 import io.holdfast.core.Event;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
@@ -114,8 +116,7 @@ final class NaiveShard {
     final List<Settlement> settled = new ArrayList<>();
     final ShardCounters shardCounters = new ShardCounters();
     boolean groupsTurn;
-    boolean revised;
-    boolean extended;
+    int level;
 
     @Nullable
     NaiveRate rate;
@@ -180,7 +181,7 @@ final class NaiveShard {
     }
 
     long share(long limit) {
-        if (!revised) {
+        if (level < REVISED_RULES) {
             return (limit + settings.shards() - 1) / settings.shards();
         }
         // Distributes the limit round-robin.
@@ -279,14 +280,14 @@ final class NaiveShard {
 
     void die(Message message, String cause, @Nullable String said) {
         message.state = MessageState.DEAD;
-        message.lapsed &= revised && !cause.equals("buried");
+        message.lapsed &= level >= REVISED_RULES && !cause.equals("buried");
         message.lease = 0;
         message.nonce = message.lapsed ? message.nonce : 0;
         message.since = at.millis();
         message.said = said != null && !said.isEmpty();
         message.reason = message.said ? said : cause;
         message.death = ++deaths;
-        message.deadline = revised || settings.deadMillis() == 0 ? NEVER : at.millis() + settings.deadMillis();
+        message.deadline = level >= REVISED_RULES || settings.deadMillis() == 0 ? NEVER : at.millis() + settings.deadMillis();
         message.expires = NEVER;
         message.consumer = "";
         refresh(message.group);
@@ -384,7 +385,7 @@ final class NaiveShard {
                 }
             }
         }
-        var holder = whilePending() || (extended && window > 0) ? holder(id) : null;
+        var holder = whilePending() || (level >= RECLAMATION && window > 0) ? holder(id) : null;
         return holder == null ? null : new Id(id, holder.number, holder.fingerprint, holder.sent);
     }
 
@@ -420,7 +421,7 @@ final class NaiveShard {
         long ttl = newMessage.ttlMillis() == 0 ? settings.ttlMillis() : newMessage.ttlMillis();
         message.expires = ttl == 0 ? NEVER : available + ttl;
         messages.put(number, message);
-        message.ownTtl = revised ? newMessage.ttlMillis() : 0;
+        message.ownTtl = level >= REVISED_RULES ? newMessage.ttlMillis() : 0;
         message.fingerprint = newMessage.fingerprint();
         message.pendingId = pendingId;
         if (pendingId != null) {
@@ -484,7 +485,7 @@ final class NaiveShard {
                 var group = nextGroup();
                 var alone = ungrouped(0);
                 boolean groups = group != null && (groupsTurn || alone == null);
-                boolean goesAlone = groups && revised && first(group).failures > 0;
+                boolean goesAlone = groups && level >= REVISED_RULES && first(group).failures > 0;
                 if (!grant(groups ? first(group) : alone)) {
                     return;
                 }
@@ -710,7 +711,7 @@ final class NaiveShard {
 
     void endRedrive(boolean cancelled) {
         events.add(new QueueEvent.RedriveEnded(shard, task.command.task(), task.redriven, cancelled));
-        if (revised) {
+        if (level >= REVISED_RULES) {
             lastRedrive = new QueueQueryResult.EndedRedrive(
                     new QueueQueryResult.RedriveView(
                             task.command.task(), task.total, task.seen, task.redriven, task.command.perSecond()),
@@ -738,8 +739,8 @@ final class NaiveShard {
                     (task.command.group() == null || task.command.group().equals(message.group))
                             && (task.command.reason() == null
                                     || message.reason.startsWith(task.command.reason())
-                                    || (revised && message.failure.startsWith(task.command.reason())));
-            if (meant && (!extended || message.pendingId == null || reserve(message))) {
+                                    || (level >= REVISED_RULES && message.failure.startsWith(task.command.reason())));
+            if (meant && (level < RECLAMATION || message.pendingId == null || reserve(message))) {
                 redrive(message);
                 task.redriven++;
                 quota--;
@@ -775,13 +776,13 @@ final class NaiveShard {
     }
 
     private long keptUntil(Message message) {
-        return revised && message.state == MessageState.DEAD && settings.deadMillis() > 0
+        return level >= REVISED_RULES && message.state == MessageState.DEAD && settings.deadMillis() > 0
                 ? message.since + settings.deadMillis()
                 : NEVER;
     }
 
     private long idDue() {
-        if (!extended || ids.isEmpty()) {
+        if (level < RECLAMATION || ids.isEmpty()) {
             return NEVER;
         }
         return whilePending() ? 0 : ShardTimers.nextSecond(ids.getFirst().at() + settings.deduplicationMillis());
@@ -847,7 +848,7 @@ final class NaiveShard {
             }
             case IN_FLIGHT -> lapse(message);
             case DEAD -> {
-                if (revised) {
+                if (level >= REVISED_RULES) {
                     message.deadline = NEVER;
                 } else {
                     drop(message);
@@ -857,7 +858,7 @@ final class NaiveShard {
     }
 
     private void lapse(Message message) {
-        var batch = all(other -> revised
+        var batch = all(other -> level >= REVISED_RULES
                         && settings.hasOrderedGroups()
                         && settings.onFailure() != OnFailure.BURY_GROUP
                         && other.state == MessageState.IN_FLIGHT
@@ -920,13 +921,13 @@ final class NaiveShard {
                 .filter(places -> places > 0)
                 .summaryStatistics();
         long runnable = count(MessageState.IN_FLIGHT) + Math.min(room(), claimable() + throttled.getSum());
-        return extended ? new Flow(runnable, throttled.getCount(), ids.size(), waiting(null)) : null;
+        return level >= RECLAMATION ? new Flow(runnable, throttled.getCount(), ids.size(), waiting(null)) : null;
     }
 
     /** @param ready null for the whole shard */
     @Nullable
     Waiting waiting(@Nullable Message ready) {
-        if (!extended) {
+        if (level < RECLAMATION) {
             return null;
         }
         if (receivingPaused) {

@@ -1,5 +1,7 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.queue.shard.QueuePrimitive;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
 import io.holdfast.core.InMemoryKeyValueStore;
@@ -59,7 +61,7 @@ final class QueueFixture {
         long dead;
         int shards = 1;
         QueueSettings.DeduplicationMode deduplicationMode = QueueSettings.DeduplicationMode.WINDOW;
-        boolean revised;
+        int level = FeatureBound.FIRST;
 
         QueueSettings settings() {
             return new QueueSettings(
@@ -111,12 +113,12 @@ final class QueueFixture {
 
     void configure(UnaryOperator<SettingsBuilder> wishes) {
         var builder = wishes.apply(new SettingsBuilder());
-        ask(new Configure(JOBS, 1, ++version, builder.settings(), builder.revised));
+        ask(new Configure(JOBS, 1, ++version, builder.settings(), builder.level));
     }
 
     /** Also switches to the rules of the current feature level. */
     void configure(QueueSettings settings) {
-        ask(new Configure(JOBS, 1, ++version, settings, true, true));
+        ask(new Configure(JOBS, 1, ++version, settings, FeatureBound.CURRENT));
     }
 
     /** Replaces the machine by one that is loaded from its snapshot. */

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.queue.MessageState;
 import io.holdfast.queue.NewMessage;
@@ -24,7 +25,7 @@ sealed interface QueueMove {
     List<String> IDS = List.of("x", "y", "z");
 
     record ConfigureMove(
-            Shard shard, int births, boolean newer, QueueSettings settings, boolean revised, boolean extended)
+            Shard shard, int births, boolean newer, QueueSettings settings, int level)
             implements QueueMove {}
 
     record DropMove(Shard shard, int births) implements QueueMove {}
@@ -76,7 +77,7 @@ sealed interface QueueMove {
         var moves = new ArrayList<QueueMove>(count);
         boolean floods = seededRandom.percent(4);
         SHARDS.forEach(shard -> moves.add(
-                new ConfigureMove(shard, 0, true, settings(seededRandom, floods), seededRandom.percent(50), false)));
+                new ConfigureMove(shard, 0, true, settings(seededRandom, floods), level(seededRandom, 50))));
         while (moves.size() < count) {
             moves.add(draw(seededRandom, floods));
         }
@@ -133,11 +134,14 @@ sealed interface QueueMove {
                             seededRandom.percent(10) ? 1 : 0,
                             seededRandom.percent(80),
                             settings(seededRandom, floods),
-                            seededRandom.percent(30),
-                            false)
+                            level(seededRandom, 30))
                     : new DropMove(shard, seededRandom.percent(20) ? 0 : -1);
         }
         return dice < 97 ? new Pass(seededRandom.between(0, 1_500)) : new Reload();
+    }
+
+    private static int level(SeededRandom seededRandom, int chanceOfRevised) {
+        return seededRandom.percent(chanceOfRevised) ? FeatureBound.REVISED_RULES : FeatureBound.FIRST;
     }
 
     private static ReceiveMove take(SeededRandom seededRandom, Shard shard, boolean floods) {

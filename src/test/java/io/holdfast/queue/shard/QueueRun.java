@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.queue.shard.QueuePrimitive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Event;
@@ -98,7 +99,7 @@ final class QueueRun {
                 births += make.births();
                 versions += make.newer() ? 1 : 0;
                 yield new QueueCommand.Configure(
-                        make.shard(), births, versions, make.settings(), make.revised(), make.extended());
+                        make.shard(), births, versions, make.settings(), make.level());
             }
             case QueueMove.DropMove remove -> new QueueCommand.Drop(remove.shard(), births + remove.births());
             case QueueMove.SendMove put -> new QueueCommand.Send(put.shard(), put.drafts());
@@ -298,8 +299,7 @@ final class QueueRun {
             shard.settings = command.settings();
             QueueMove.GROUPS.forEach(shard::refresh);
         }
-        shard.revised |= command.revised();
-        shard.extended |= command.extended();
+        shard.level = Math.max(shard.level, command.level());
         shard.announce();
         return new QueueResult.Configured(shard.birth, shard.version);
     }

@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.shard.QueueFixture.JOBS;
 import static io.holdfast.queue.shard.QueueFixture.VISIBILITY;
 import static io.holdfast.queue.shard.QueueFixture.numbers;
@@ -29,7 +30,7 @@ class RevisedRulesTest {
 
     private static QueueFixture.SettingsBuilder with(
             QueueFixture.SettingsBuilder builder, boolean revised, Consumer<QueueFixture.SettingsBuilder> settings) {
-        builder.revised = revised;
+        builder.level = revised ? FeatureBound.REVISED_RULES : FeatureBound.FIRST;
         builder.backoff = 0;
         settings.accept(builder);
         return builder;

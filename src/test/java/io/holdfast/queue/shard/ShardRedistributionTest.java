@@ -1,5 +1,6 @@
 package io.holdfast.queue.shard;
 
+import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.InMemoryKeyValueStore;
@@ -142,7 +143,7 @@ class ShardRedistributionTest {
         var shards = Stream.of("a", "b", "c", "d")
                 .map(name -> new Shard(new QueueName(name), 0))
                 .toList();
-        shards.forEach(shard -> current.ask(new Configure(shard, 2, 2, settings, true, true)));
+        shards.forEach(shard -> current.ask(new Configure(shard, 2, 2, settings, FeatureBound.CURRENT)));
         current.ask(publish);
         var receive = new Receive(shards.getFirst(), 5, 1 << 20, 0, "", 7);
         current.ask(receive);

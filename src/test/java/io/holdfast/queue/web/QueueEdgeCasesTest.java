@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.queue.QueueName;
@@ -241,6 +242,6 @@ class QueueEdgeCasesTest {
         return IntStream.range(0, groups.count())
                 .mapToObj(number -> groups.group(number).askLocal(new QueueQuery.ListShards(shard, 1)))
                 .flatMap(page -> page.shards().stream())
-                .anyMatch(mark -> mark.shard().equals(shard) && mark.revised());
+                .anyMatch(mark -> mark.shard().equals(shard) && mark.level() == FeatureBound.CURRENT);
     }
 }

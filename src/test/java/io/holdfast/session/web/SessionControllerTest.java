@@ -99,7 +99,7 @@ class SessionControllerTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text())
                 .isEqualTo("{\"session\":\"" + session
-                        + "\",\"ttlMillis\":3600000,\"remainingMillis\":3600000,\"featureLevel\":6}");
+                        + "\",\"ttlMillis\":3600000,\"remainingMillis\":3600000,\"featureLevel\":7}");
     }
 
     @Test

@@ -47,7 +47,7 @@ class GuardChecksTest {
     private void overflowAfter(String lock) {
         for (int i = 0; i <= FencingTokenTable.LOCKS_MAX; i++) {
             var guard = new Guard(i == 0 ? lock : "order-" + i, GUARD.token() + 1 + i);
-            group.submit(new Request(null, 0, null, guard, command, true, 0));
+            group.submit(new Request(null, 0, null, guard, command, FeatureBound.CURRENT, 0));
         }
         group.forget();
     }
