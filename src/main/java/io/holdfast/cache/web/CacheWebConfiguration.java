@@ -93,28 +93,25 @@ class CacheWebConfiguration {
                 OperationDocs.of("listCacheNodes", NodesView.class),
                 OperationDocs.of("listCacheClients", ClientsView.class).needsNoMajority(),
                 OperationDocs.of("openCacheLease", ClientLeaseView.class)
-                        .anywhere()
                         .reads(),
                 OperationDocs.of("pollCacheLease", ClientLeaseView.class)
-                        .anywhere()
                         .reads()
                         .needsNoMajority(),
-                OperationDocs.of("closeCacheLease").removes().anywhere().reads().needsNoMajority(),
+                OperationDocs.of("closeCacheLease").removes().reads().needsNoMajority(),
                 OperationDocs.of("listCacheEvents", EventsView.class).needsNoMajority(),
-                OperationDocs.of("purgeCache", PurgeView.class).removes().anywhere(),
-                OperationDocs.of("purgeCacheTag", PurgeView.class).removes().anywhere(),
-                OperationDocs.of("clearCache", PurgeView.class).removes().anywhere(),
-                OperationDocs.of("putCacheEntry", WrittenView.class).common().anywhere(),
+                OperationDocs.of("purgeCache", PurgeView.class).removes(),
+                OperationDocs.of("purgeCacheTag", PurgeView.class).removes(),
+                OperationDocs.of("clearCache", PurgeView.class).removes(),
+                OperationDocs.of("putCacheEntry", WrittenView.class).common(),
                 OperationDocs.of("getCacheEntry", ValueBody.class).common(),
-                OperationDocs.of("deleteCacheEntry").removes().anywhere(),
-                OperationDocs.of("returnFillLease").removes().anywhere(),
-                OperationDocs.of("renewFillLease").anywhere(),
-                OperationDocs.of("patchCacheEntry").anywhere(),
-                OperationDocs.of("incrementCacheEntry", CountView.class).anywhere(),
-                OperationDocs.of("getCacheEntries", ItemsView.class).anywhere().reads(),
-                OperationDocs.of("putCacheEntries", ItemsView.class).anywhere(),
+                OperationDocs.of("deleteCacheEntry").removes(),
+                OperationDocs.of("returnFillLease").removes(),
+                OperationDocs.of("renewFillLease"),
+                OperationDocs.of("patchCacheEntry"),
+                OperationDocs.of("incrementCacheEntry", CountView.class),
+                OperationDocs.of("getCacheEntries", ItemsView.class).reads(),
+                OperationDocs.of("putCacheEntries", ItemsView.class),
                 OperationDocs.of("deleteCacheEntries", ItemsView.class)
-                        .removes()
-                        .anywhere());
+                        .removes());
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.web.openapi;
 
+import io.holdfast.web.routing.AnyNodeCollection;
 import io.holdfast.web.SessionResources;
 import io.holdfast.web.event.EventReader;
 import io.holdfast.web.routing.CoordinationMutation;
@@ -23,9 +24,13 @@ class ApiConfiguration {
 
     @Bean
     OpenApiCustomizer apiDocument(
-            ApiOrder order, List<ApiDocs> docs, List<SessionResources> contents, JsonMapper mapper) {
+            ApiOrder order,
+            List<ApiDocs> docs,
+            List<SessionResources> contents,
+            List<AnyNodeCollection> anyNodeCollections,
+            JsonMapper mapper) {
         var catalog = new ProblemCatalog(docs.stream().flatMap(some -> some.problems().stream()));
-        return new OpenApiCustomization(order, catalog, contents, mapper);
+        return new OpenApiCustomization(order, catalog, contents, anyNodeCollections, mapper);
     }
 
     @Bean

@@ -44,12 +44,12 @@ final class ApiHeaders {
     }
 
     /** Adds the request headers of all mutations. */
-    void onMutation(Operation operation, OperationDocs docs) {
+    void onMutation(Operation operation, OperationDocs docs, boolean anyNode) {
         refer(operation, Api.IDEMPOTENCY_KEY);
         if (docs.isFenced()) {
             refer(operation, Api.IF_FENCE);
         }
-        if (!docs.isAnywhere()) {
+        if (!anyNode) {
             refer(operation, Api.ROUTING);
         }
     }

@@ -98,8 +98,9 @@ final class ApiProblems {
      *
      * @param codes its errors besides those that all operations of its kind have
      * @param keyed whether requests have an idempotency key
+     * @param anyNode whether any node handles a mutation without a redirect
      */
-    void add(ApiResponses responses, OperationDocs docs, List<String> codes, boolean keyed) {
+    void add(ApiResponses responses, OperationDocs docs, List<String> codes, boolean keyed, boolean anyNode) {
         boolean mutation = keyed && !docs.isReading();
         var types = new ArrayList<>(ANY);
         if (docs.majority()) {
@@ -107,7 +108,7 @@ final class ApiProblems {
         }
         if (mutation) {
             types.addAll(MUTATION);
-            if (docs.isAnywhere()) {
+            if (anyNode) {
                 types.remove(ProblemType.NOT_LEADER);
                 types.add(ProblemType.FENCE_LIMIT);
             }

@@ -1,5 +1,6 @@
 package io.holdfast.web.openapi;
 
+import io.holdfast.web.routing.AnyNodeCollection;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.web.SessionResources;
@@ -40,7 +41,8 @@ final class OpenApiCustomization implements OpenApiCustomizer {
     private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
 
     private static final String DESCRIPTION = """
-            Locks, semaphores, elections, groups, sessions, work queues and caches, replicated by Raft.
+            Locks, semaphores, elections, groups, sessions, work queues, topics, schedules and caches, \
+            replicated by Raft.
 
             * **Routing.** Send requests to any node. Reads are linearizable on every node. A mutation that reaches a node \
             other than the leader gets 307 with the leader's address, or is forwarded if the request has credentials or \
@@ -58,12 +60,19 @@ final class OpenApiCustomization implements OpenApiCustomizer {
     private final ApiOrder order;
     private final ProblemCatalog catalog;
     private final List<SessionResources> contents;
+    private final List<AnyNodeCollection> anyNodeCollections;
     private final JsonMapper mapper;
 
-    OpenApiCustomization(ApiOrder order, ProblemCatalog catalog, List<SessionResources> contents, JsonMapper mapper) {
+    OpenApiCustomization(
+            ApiOrder order,
+            ProblemCatalog catalog,
+            List<SessionResources> contents,
+            List<AnyNodeCollection> anyNodeCollections,
+            JsonMapper mapper) {
         this.order = order;
         this.catalog = catalog;
         this.contents = contents;
+        this.anyNodeCollections = anyNodeCollections;
         this.mapper = mapper;
     }
 
@@ -95,8 +104,8 @@ final class OpenApiCustomization implements OpenApiCustomizer {
         order.sort(api);
         var parts = new Parts(components, catalog, texts);
         api.getPaths()
-                .forEach((_, item) ->
-                        item.readOperationsMap().forEach((method, operation) -> complete(parts, method, operation)));
+                .forEach((path, item) -> item.readOperationsMap()
+                        .forEach((method, operation) -> complete(parts, path, method, operation)));
         parts.problems().share(api.getPaths());
         new ApiParameters(components).share(api.getPaths());
         ProblemFields.addToEvent(requireNonNull(components.getSchemas().get("Event")));
@@ -128,10 +137,11 @@ final class OpenApiCustomization implements OpenApiCustomizer {
         }
     }
 
-    private void complete(Parts parts, HttpMethod method, Operation operation) {
+    private void complete(Parts parts, String path, HttpMethod method, Operation operation) {
         var docs = order.docs(operation.getOperationId());
         var text = parts.text(operation);
         boolean keyed = method != HttpMethod.GET;
+        boolean anyNode = anyNodeCollections.stream().anyMatch(collection -> collection.covers(path));
         var responses = new ApiResponses();
         text.responses().forEach((status, description) -> {
             var response = new ApiResponse().description(description);
@@ -152,9 +162,9 @@ final class OpenApiCustomization implements OpenApiCustomizer {
                 .forEach((type, description) ->
                         operation.getRequestBody().getContent().addMediaType(type, any(description)));
         if (keyed && !docs.isReading()) {
-            parts.headers().onMutation(operation, docs);
+            parts.headers().onMutation(operation, docs, anyNode);
         }
-        parts.problems().add(responses, docs, text.problems(), keyed);
+        parts.problems().add(responses, docs, text.problems(), keyed, anyNode);
         text.headers()
                 .forEach((name, header) -> header.statuses()
                         .forEach(status ->

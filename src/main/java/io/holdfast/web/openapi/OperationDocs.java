@@ -21,7 +21,6 @@ public final class OperationDocs {
     private @Nullable String schema;
     private Rank rank = Rank.USUAL;
     private boolean majority = true;
-    private boolean anywhere;
     private boolean reading;
     private boolean fenced = true;
 
@@ -56,12 +55,6 @@ public final class OperationDocs {
         return this;
     }
 
-    /** Marks an operation that any node handles, without a redirect to the leader. */
-    public OperationDocs anywhere() {
-        anywhere = true;
-        return this;
-    }
-
     /** Marks an operation that changes nothing although it is not a GET. */
     public OperationDocs reads() {
         reading = true;
@@ -90,10 +83,6 @@ public final class OperationDocs {
 
     boolean majority() {
         return majority;
-    }
-
-    boolean isAnywhere() {
-        return anywhere;
     }
 
     boolean isReading() {

@@ -17,7 +17,8 @@ public record AnyNodeCollection(String collection, Map<String, Integer> bodyMax)
         bodyMax = Map.copyOf(bodyMax);
     }
 
-    boolean covers(String path) {
+    /** Whether any node handles mutations of this path or path template. */
+    public boolean covers(String path) {
         return path.startsWith(collection + '/') && path.indexOf('/', collection.length() + 1) > 0;
     }
 
