@@ -1,7 +1,22 @@
 package io.holdfast.cluster;
 
+import io.holdfast.core.LimitConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** The heap usage of the replicated state on this node, and its limit. */
 public interface StateMemory {
+
+    /**
+     * A consumer that has requested the data that others add to it.
+     *
+     * @param creator the principal that is charged for it; empty if there is none
+     * @param skips whether it misses data instead of rejecting it
+     */
+    record Subscriber(String creator, boolean skips) {}
+
+    /** Sets the function that identifies subscribers. It returns null for any other consumer. */
+    void identifySubscribers(Function<LimitConsumer, @Nullable Subscriber> subscribers);
 
     /** The estimated size of the state. */
     long usedBytes();

@@ -16,6 +16,11 @@ public interface Machine<C extends Command> extends UsageSource {
     /** Applies one committed command. */
     CommandOutcome<?> apply(Stamp at, C command);
 
+    /** Applies a command under the rules of its {@link Request#level}, for machines whose rules depend on it. */
+    default CommandOutcome<?> apply(Stamp at, C command, int level) {
+        return apply(at, command);
+    }
+
     /** Releases everything that the session holds and cancels its waits. The default implementation does nothing. */
     default List<Event> sessionEnded(Stamp at, SessionId session) {
         return List.of();

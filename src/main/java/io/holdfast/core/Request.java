@@ -62,6 +62,10 @@ public record Request(
         this(key, fingerprint, implicitSession, null, command);
     }
 
+    public Request withCommand(Command other) {
+        return new Request(key, fingerprint, implicitSession, guard, other, revised, guardCheckedAt, storedLevel);
+    }
+
     /** The feature level whose rules apply to this request. */
     public int level() {
         return StoredLevel.decode(false, revised, storedLevel);

@@ -1,24 +1,38 @@
 package io.holdfast.queue;
 
 import io.holdfast.core.Bounds;
+import io.holdfast.core.FanOutCommand;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.ResourceCounter;
+import io.holdfast.core.Since;
+import java.util.Collection;
 import java.util.List;
 
 /**
  * Adds each message to all matching subscriptions of a topic, or to none.
  *
- * @param subscriptions the number of subscriptions that the proposing node knows; only for {@link #copiedBytes}
+ * @param subscriptions the number of matching subscriptions that the proposing node knows; only for {@link
+ *     #copiedBytes}
+ * @param withoutRoom the queues that must skip the messages. The leader decides this, because replicas differ in memory
+ *     and disk space
  */
-public record PublishCommand(TopicName topic, List<Entry> messages, int subscriptions) implements MessagingCommand {
+public record PublishCommand(
+        TopicName topic,
+        List<Entry> messages,
+        int subscriptions,
+        @Since(FeatureBound.ISOLATION) List<QueueName> withoutRoom)
+        implements MessagingCommand, FanOutCommand {
 
     /** The cost of storing a copy, besides its payload. */
     private static final int COPY_OVERHEAD_BYTES = 1_024;
 
     /** @param neverExpires whether the message is exempt from each queue's default time to live */
-    public record Entry(String subject, NewMessage message, boolean neverExpires) {
+    public record Entry(String subject, NewMessage message, boolean neverExpires) implements FeatureBound {
 
-        public Entry {
-            Subject.check(subject);
+        @Override
+        public int featureLevel() {
+            return Subject.featureLevel(subject);
         }
 
         public int size() {
@@ -26,7 +40,12 @@ public record PublishCommand(TopicName topic, List<Entry> messages, int subscrip
         }
     }
 
+    public PublishCommand(TopicName topic, List<Entry> messages, int subscriptions) {
+        this(topic, messages, subscriptions, List.of());
+    }
+
     public PublishCommand {
+        withoutRoom = List.copyOf(withoutRoom);
         messages = List.copyOf(messages);
         Bounds.check("the number of messages", messages.size(), 1, QueueLimits.BATCH_MAX);
         Bounds.check("the size of all messages", size(messages), 0, QueueLimits.SEND_BYTES_MAX);
@@ -38,6 +57,17 @@ public record PublishCommand(TopicName topic, List<Entry> messages, int subscrip
             bytes += entry.size();
         }
         return bytes;
+    }
+
+    /** The distinct subjects of the messages. */
+    public static List<Subject> subjects(List<Entry> messages) {
+        return messages.stream().map(Entry::subject).distinct().map(Subject::new).toList();
+    }
+
+    @Override
+    public PublishCommand skipping(Collection<LimitConsumer> subscribers) {
+        var queues = subscribers.stream().map(queue -> new QueueName(queue.name()));
+        return new PublishCommand(topic, messages, subscriptions, queues.toList());
     }
 
     @Override

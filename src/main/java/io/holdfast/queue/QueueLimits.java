@@ -51,18 +51,26 @@ public final class QueueLimits {
     public static final int SHARD_PAGE_MAX = 1_000;
 
     /** Patterns of one subscription. */
-    public static final int PATTERNS_MAX = 16;
+    public static final int PATTERNS_MAX = 128;
 
-    /** Subscriptions of one topic. */
+    /** Words in all patterns of one subscription, which bound the time to match a subject. */
+    public static final int PATTERN_WORDS_MAX = 1_024;
+
+    /** Permanent subscriptions of one topic. Below feature level 7, temporary ones count too. */
     public static final int SUBSCRIPTIONS_MAX = 100;
+
+    public static final int TEMPORARY_SUBSCRIPTIONS_MAX = 1_000;
 
     /** Temporary queues of one session. */
     public static final int SESSION_QUEUES_MAX = 100;
 
-    /** Copies that one publish command makes, and their total size. */
-    public static final int COPIES_MAX = 2_000;
+    /** Bytes of all copies that one publish command makes: the largest message fits all permanent subscriptions. */
+    public static final int COPY_BYTES_MAX = SUBSCRIPTIONS_MAX * PAYLOAD_BYTES_MAX;
 
-    public static final int COPY_BYTES_MAX = 8 << 20;
+    /** Copies that one publish command makes at feature level 6, and their total size. */
+    public static final int LEVEL_6_COPIES_MAX = 2_000;
+
+    public static final int LEVEL_6_COPY_BYTES_MAX = 8 << 20;
 
     public static final int RATE_COUNT_MAX = 1_000_000;
     public static final long RATE_PERIOD_MILLIS_MAX = 24 * 3_600_000L;

@@ -187,10 +187,12 @@ public sealed interface QueueResult extends Result {
         /** The limit of remembered deduplication ids is reached. */
         IDS_EXHAUSTED,
         /** Sending is paused. */
-        PAUSED;
+        PAUSED,
+        /** A publication was accepted, but no queue has it: none matched, or all skipped it. */
+        NOT_COPIED;
 
         public boolean isAccepted() {
-            return this == SENT || this == DUPLICATE;
+            return this == SENT || this == DUPLICATE || this == NOT_COPIED;
         }
 
         /** Whether the same message may be accepted later. */

@@ -77,8 +77,8 @@ public final class Replica implements UsageSource {
             return new PrimitiveBinding<>(primitive, primitive.newMachine(keyValueStore));
         }
 
-        CommandOutcome<?> apply(Stamp at, Command command) {
-            return machine.apply(at, primitive.commandType().cast(command));
+        CommandOutcome<?> apply(Stamp at, Command command, int level) {
+            return machine.apply(at, primitive.commandType().cast(command), level);
         }
 
         boolean growsBy(Command command) {
@@ -247,7 +247,7 @@ public final class Replica implements UsageSource {
         var refusal = hasShare && binding.machine() instanceof SharedTable table
                 ? table.refusalBeyondShare(command, principal)
                 : null;
-        return refusal == null ? binding.apply(at, command) : CommandOutcome.of(refusal);
+        return refusal == null ? binding.apply(at, command, level) : CommandOutcome.of(refusal);
     }
 
     private PrimitiveBinding<?, ?> bindingOf(Command command) {

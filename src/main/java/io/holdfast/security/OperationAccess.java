@@ -64,6 +64,7 @@ final class OperationAccess {
             .row(READER, ALL, "getMirror")
             .row(OPERATOR, ALL, "discardMirror", "restoreMirror")
             .kind("topic")
+            .row(READER, LISTED, "listTopics")
             .row(WRITER, NAMED, "publishMessage", "publishMessages")
             .kind("cache")
             .row(READER, NAMED, "getCache", "getCacheStats", "getCacheLine", "listCacheEvents", "getCacheHistory")

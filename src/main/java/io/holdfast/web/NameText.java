@@ -58,7 +58,7 @@ public final class NameText {
     }
 
     /** Returns why a normalized, non-empty name is invalid; null if it is valid. */
-    static @Nullable String flaw(String name) {
+    public static @Nullable String flaw(String name) {
         if (isSpace(name.codePointAt(0)) || isSpace(name.codePointBefore(name.length()))) {
             return "must not begin or end with white space; remove it";
         }

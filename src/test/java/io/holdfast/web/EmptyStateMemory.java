@@ -1,6 +1,8 @@
 package io.holdfast.web;
 
 import io.holdfast.cluster.StateMemory;
+import io.holdfast.core.LimitConsumer;
+import java.util.function.Function;
 
 /** Reports that the state uses none of its memory. */
 final class EmptyStateMemory implements StateMemory {
@@ -24,4 +26,7 @@ final class EmptyStateMemory implements StateMemory {
     public long excessBytes(String group, int percent) {
         return -maxBytes() * percent / 100;
     }
+
+    @Override
+    public void identifySubscribers(Function<LimitConsumer, Subscriber> subscribers) {}
 }

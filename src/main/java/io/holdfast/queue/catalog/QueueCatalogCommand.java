@@ -48,6 +48,22 @@ public sealed interface QueueCatalogCommand extends Command {
     }
 
     /**
+     * Replaces the settings of an existing queue. Unlike {@link Define}, it does not act on behalf of the session of a
+     * temporary queue, which may belong to another principal.
+     */
+    record Amend(QueueName queue, QueueSettings settings, long ifVersion) implements QueueCatalogCommand, FeatureBound {
+
+        public Amend {
+            Bounds.check("ifVersion", ifVersion, ANY_VERSION, Long.MAX_VALUE);
+        }
+
+        @Override
+        public int featureLevel() {
+            return ISOLATION;
+        }
+    }
+
+    /**
      * Deletes the queue from the catalog. The leaders of its shards drop the messages when they learn of it.
      *
      * @param ifVersion the version that the queue must have, or {@link #ANY_VERSION}

@@ -3,11 +3,14 @@ package io.holdfast.queue.catalog;
 import io.holdfast.core.CatalogMachine;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
+import io.holdfast.core.Payload;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionId;
+import io.holdfast.core.Since;
 import io.holdfast.core.Stamp;
 import io.holdfast.core.Topic;
 import io.holdfast.core.UsageReport;
@@ -15,6 +18,7 @@ import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.TopicName;
+import io.holdfast.queue.catalog.QueueCatalogCommand.Amend;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
@@ -44,10 +48,15 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     /** Maximum number of queues in a cluster. */
     public static final int QUEUES_MAX = 10_000;
 
-    private record Head(long changed, int queues) {}
+    /** @param subscriptions includes the temporary ones */
+    public record TopicSummary(TopicName topic, int subscriptions, int temporary) {}
+
+    private record Head(long changed, int queues, @Since(FeatureBound.ISOLATION) @Nullable Payload deletedNames) {}
 
     private final QueueIndex<TopicName> byTopic = new QueueIndex<>();
     private final QueueIndex<SessionId> bySession = new QueueIndex<>();
+    private final QueueIndex<TopicName> temporaryByTopic = new QueueIndex<>();
+    private DeletedNames deletedNames = new DeletedNames(null);
 
     public QueueCatalogMachine() {
         super(QueueDefinition.class, QueueDefinition::queue, QueueName::new);
@@ -55,21 +64,36 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
 
     @Override
     public CommandOutcome<QueueCatalogResult> apply(Stamp at, QueueCatalogCommand command) {
+        return apply(at, command, FeatureBound.FIRST);
+    }
+
+    @Override
+    public CommandOutcome<QueueCatalogResult> apply(Stamp at, QueueCatalogCommand command, int level) {
         return switch (command) {
-            case Define define -> define(at, define);
-            case Delete delete -> delete(at, delete);
+            case Define define -> define(at, define, level);
+            case Amend(var queue, var settings, long ifVersion) ->
+                find(queue) == null
+                        ? refused(Reason.NO_QUEUE)
+                        : define(at, new Define(queue, settings, ifVersion), level);
+            case Delete delete -> delete(at, delete, level);
         };
     }
 
-    private CommandOutcome<QueueCatalogResult> define(Stamp at, Define command) {
+    /** Why the command would be rejected under the rules of this feature level; null if it would succeed. */
+    public @Nullable Reason refusal(Define command, int level) {
         var old = find(command.queue());
         if (!holds(command.ifVersion(), old)) {
-            return refused(Reason.VERSION_DIFFERS);
+            return Reason.VERSION_DIFFERS;
         }
-        var refusal = old == null ? reachedLimit(command) : changedFixedSetting(old.settings(), command.settings());
+        return old == null ? reachedLimit(command, level) : changedFixedSetting(old.settings(), command.settings());
+    }
+
+    private CommandOutcome<QueueCatalogResult> define(Stamp at, Define command, int level) {
+        var refusal = refusal(command, level);
         if (refusal != null) {
             return refused(refusal);
         }
+        var old = find(command.queue());
         if (old != null && old.settings().equals(command.settings())) {
             return CommandOutcome.of(new Defined(old.birth(), old.version(), false));
         }
@@ -83,11 +107,18 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
                 new QueueCatalogEvent.Defined(command.queue(), at.sequence(), old == null));
     }
 
-    private @Nullable Reason reachedLimit(Define command) {
+    private @Nullable Reason reachedLimit(Define command, int level) {
         if (count() >= QUEUES_MAX) {
             return Reason.QUEUES_MAX;
         }
-        if (subscriptionCount(command.settings().topic()) >= QueueLimits.SUBSCRIPTIONS_MAX) {
+        var topic = command.settings().topic();
+        boolean countsSeparately = level >= FeatureBound.ISOLATION;
+        if (countsSeparately && command.session() != null) {
+            if (temporaryCount(topic) >= QueueLimits.TEMPORARY_SUBSCRIPTIONS_MAX) {
+                return Reason.TEMPORARY_SUBSCRIPTIONS_MAX;
+            }
+        } else if ((countsSeparately ? permanentCount(topic) : subscriptionCount(topic))
+                >= QueueLimits.SUBSCRIPTIONS_MAX) {
             return Reason.SUBSCRIPTIONS_MAX;
         }
         if (bySession.of(command.session()).size() >= QueueLimits.SESSION_QUEUES_MAX) {
@@ -113,15 +144,19 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     private void index(QueueDefinition queue) {
         byTopic.add(queue.settings().topic(), queue.queue());
         bySession.add(queue.settings().session(), queue.queue());
+        if (queue.settings().session() != null) {
+            temporaryByTopic.add(queue.settings().topic(), queue.queue());
+        }
     }
 
     private void drop(Stamp at, QueueDefinition queue) {
         remove(at, queue.queue());
         byTopic.remove(queue.settings().topic(), queue.queue());
+        temporaryByTopic.remove(queue.settings().topic(), queue.queue());
         bySession.remove(queue.settings().session(), queue.queue());
     }
 
-    private CommandOutcome<QueueCatalogResult> delete(Stamp at, Delete command) {
+    private CommandOutcome<QueueCatalogResult> delete(Stamp at, Delete command, int level) {
         var old = find(command.queue());
         if (old == null) {
             return refused(Reason.NO_QUEUE);
@@ -130,6 +165,10 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
             return refused(Reason.VERSION_DIFFERS);
         }
         drop(at, old);
+        // Temporary queues usually have random names, which would fill the filter.
+        if (level >= FeatureBound.ISOLATION && old.settings().session() == null) {
+            deletedNames.add(old.queue());
+        }
         return CommandOutcome.of(
                 new Deleted(old.birth(), old.settings().shards(), old.settings().topic()),
                 new QueueCatalogEvent.Deleted(
@@ -168,6 +207,28 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
         return definitions(byTopic.of(topic));
     }
 
+    /** Lists the topics whose names begin with {@code prefix}, by name, starting after {@code after}. */
+    public List<TopicSummary> topics(String prefix, @Nullable TopicName after, int limit) {
+        return byTopic.keys().stream()
+                .filter(topic -> topic.value().startsWith(prefix) && (after == null || topic.compareTo(after) > 0))
+                .limit(limit)
+                .map(topic -> new TopicSummary(topic, subscriptionCount(topic), temporaryCount(topic)))
+                .toList();
+    }
+
+    /** Whether a permanent queue of this name may have been deleted. There are false positives. */
+    public boolean mayHavePredecessor(QueueName queue) {
+        return deletedNames.mayContain(queue);
+    }
+
+    private int permanentCount(@Nullable TopicName topic) {
+        return subscriptionCount(topic) - temporaryCount(topic);
+    }
+
+    private int temporaryCount(@Nullable TopicName topic) {
+        return temporaryByTopic.of(topic).size();
+    }
+
     private int subscriptionCount(@Nullable TopicName topic) {
         return byTopic.of(topic).size();
     }
@@ -180,11 +241,13 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     public void reportUsage(UsageReport report) {
         reportCount(report, Limit.QUEUES, QUEUES_MAX);
         for (var topic : byTopic.keys()) {
+            var consumer = new LimitConsumer("topic", topic.value());
+            report.add(Limit.TOPIC_SUBSCRIPTIONS, consumer, permanentCount(topic), QueueLimits.SUBSCRIPTIONS_MAX);
             report.add(
-                    Limit.TOPIC_SUBSCRIPTIONS,
-                    new LimitConsumer("topic", topic.value()),
-                    subscriptionCount(topic),
-                    QueueLimits.SUBSCRIPTIONS_MAX);
+                    Limit.TEMPORARY_SUBSCRIPTIONS,
+                    consumer,
+                    temporaryCount(topic),
+                    QueueLimits.TEMPORARY_SUBSCRIPTIONS_MAX);
         }
         for (var session : bySession.keys()) {
             var queues = bySession.of(session);
@@ -198,13 +261,14 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
 
     @Override
     public void save(RowSink rows) {
-        rows.put(new Head(changed(), count()));
+        rows.put(new Head(changed(), count(), deletedNames.save()));
         saveDefinitions(rows);
     }
 
     @Override
     public void load(RowSource rows, int version) {
         var head = rows.take(Head.class);
+        deletedNames = new DeletedNames(head.deletedNames());
         loadDefinitions(rows, head.changed(), head.queues());
         list("", null, Integer.MAX_VALUE).forEach(this::index);
     }

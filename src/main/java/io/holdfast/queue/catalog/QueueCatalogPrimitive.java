@@ -27,7 +27,8 @@ public final class QueueCatalogPrimitive extends Primitive<QueueCatalogCommand, 
     public List<TypeTag<QueueCatalogCommand>> commands() {
         return List.of(
                 new TypeTag<>(1, 1, QueueCatalogCommand.Define.class),
-                new TypeTag<>(2, 1, QueueCatalogCommand.Delete.class));
+                new TypeTag<>(2, 1, QueueCatalogCommand.Delete.class),
+                new TypeTag<>(3, 1, QueueCatalogCommand.Amend.class));
     }
 
     @Override

@@ -34,7 +34,7 @@ public sealed interface QueueCatalogResult extends Result {
         @Override
         public boolean isTemporary() {
             return switch (reason) {
-                case QUEUES_MAX, QUOTA, SUBSCRIPTIONS_MAX, SESSION_QUEUES_MAX -> true;
+                case QUEUES_MAX, QUOTA, SUBSCRIPTIONS_MAX, TEMPORARY_SUBSCRIPTIONS_MAX, SESSION_QUEUES_MAX -> true;
                 default -> false;
             };
         }
@@ -55,6 +55,7 @@ public sealed interface QueueCatalogResult extends Result {
         TOPIC_FIXED,
         SESSION_FIXED,
         /** The groups of a queue stay ordered or unordered. */
-        ORDERING_FIXED
+        ORDERING_FIXED,
+        TEMPORARY_SUBSCRIPTIONS_MAX
     }
 }

@@ -37,14 +37,11 @@ public record OutgoingMessage(
     /**
      * Sets the subject attribute.
      *
-     * @param given null to keep the attribute, or else to use the type of a CloudEvent
+     * @param given replaces the attribute; null to keep it, or else to use the type of a CloudEvent
      */
     public OutgoingMessage withSubject(@Nullable String given) {
         var attributes = new TreeMap<>(envelope.attributes());
         var own = attributes.get(Subject.ATTRIBUTE);
-        if (given != null && own != null && !given.equals(own)) {
-            throw ProblemException.badRequest("\"subject\" differs from the attribute of that name; omit one of them");
-        }
         var subject = given != null ? given : own != null ? own : attributes.get(Envelope.CLOUD_EVENT + "type");
         if (subject == null) {
             return this;

@@ -42,6 +42,8 @@ public final class QueueProblems {
             new ProblemType("stale-receipt", 410, "The receipt is not the current one");
     static final ProblemType ID_REUSED =
             new ProblemType("deduplication-id-reused", 422, "The deduplication id belongs to another message");
+    static final ProblemType SUBJECT_UNMATCHED =
+            new ProblemType("subject-unmatched", 422, "No subscription matches the subject");
     static final ProblemType QUEUE_LIMIT = new ProblemType("queue-limit", 429, "There are too many queues");
     static final ProblemType IDS_EXHAUSTED =
             new ProblemType("ids-exhausted", 429, "Too many deduplication ids are remembered");
@@ -66,12 +68,22 @@ public final class QueueProblems {
                 "no queue subscribes to " + topic + "; create one with this \"topic\", or publish with optional=true");
     }
 
+    static Problem unmatched(TopicName topic, String subject) {
+        return Problem.of(
+                SUBJECT_UNMATCHED,
+                "no subscription of " + topic + " matches the subject " + RequestInput.quoted(subject)
+                        + "; correct the subject or their \"match\", or publish without mandatory=true");
+    }
+
     static Problem tooManyCopies(TooManyCopies excess) {
+        var limit = excess.bytes() > QueueLimits.COPY_BYTES_MAX
+                ? QueueLimits.COPY_BYTES_MAX + " bytes"
+                : "%d copies and %d bytes until all nodes are upgraded"
+                        .formatted(QueueLimits.LEVEL_6_COPIES_MAX, QueueLimits.LEVEL_6_COPY_BYTES_MAX);
         return Problem.of(
                 ProblemType.BODY_TOO_LARGE,
-                "the request would make %d copies of %d bytes in total, but the limits are %d and %d; publish fewer or smaller messages"
-                        .formatted(
-                                excess.copies(), excess.bytes(), QueueLimits.COPIES_MAX, QueueLimits.COPY_BYTES_MAX));
+                "the request would make %d copies of %d bytes in total, but the limit is %s; publish fewer or smaller messages"
+                        .formatted(excess.copies(), excess.bytes(), limit));
     }
 
     static Problem noGroups() {
@@ -132,6 +144,8 @@ public final class QueueProblems {
             case ORDERING_FIXED -> fixed(queue, "the presence of \"groupConcurrency\"");
             case QUEUES_MAX -> limit("there are", QueueCatalogMachine.QUEUES_MAX);
             case SUBSCRIPTIONS_MAX -> limit("the topic has", QueueLimits.SUBSCRIPTIONS_MAX);
+            case TEMPORARY_SUBSCRIPTIONS_MAX ->
+                limit("sessions subscribe to the topic with", QueueLimits.TEMPORARY_SUBSCRIPTIONS_MAX);
             case SESSION_QUEUES_MAX -> limit("the session has", QueueLimits.SESSION_QUEUES_MAX);
             case QUOTA -> CatalogQuotas.exhausted(QUEUE_LIMIT, "queue");
         };
@@ -172,7 +186,7 @@ public final class QueueProblems {
                                         + Bounds.duration(seconds * 1_000L) + ", or make its \"deduplication\" shorter")
                         .retryAfterSeconds(seconds);
             case PAUSED -> paused(queue, "accepts no messages");
-            case SENT, DUPLICATE -> throw new IllegalStateException("no refusal: " + fate);
+            case SENT, DUPLICATE, NOT_COPIED -> throw new IllegalStateException("no refusal: " + fate);
         };
     }
 

@@ -243,6 +243,9 @@ public final class ShardRouter {
 
     /** Creates a shard or updates its settings. */
     void configure(QueueDefinition queue, Shard shard) {
+        if (coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.mayHavePredecessor(queue.queue()))) {
+            ShardSuccession.prepare(this, queue, shard);
+        }
         propose(queue, configuration(queue, shard));
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.queue.service;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueLimits;
 import io.holdfast.queue.QueueResult.Acceptance;
@@ -11,15 +12,18 @@ import io.holdfast.queue.QueueResult.Publication;
 import io.holdfast.queue.QueueResult.Published;
 import io.holdfast.queue.QueueResult.SendOutcome;
 import io.holdfast.queue.QueueResult.TooManyCopies;
+import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.TopicName;
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.web.Problem;
 import io.holdfast.web.ProblemException;
-import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -32,25 +36,36 @@ public final class TopicPublisher {
     public record PublishResult(
             Publication publication, @Nullable Problem problem) {}
 
-    private static final Publication UNROUTED = new Publication(new Acceptance(SendOutcome.SENT, 0), 0, 0, 0, null);
+    /** What a publication requires of its topic. */
+    public enum Requirement {
+        NONE,
+        SUBSCRIPTION,
+        /** A subscription that matches the subject. */
+        MATCH
+    }
+
+    private static final Publication UNROUTED =
+            new Publication(new Acceptance(SendOutcome.NOT_COPIED, 0), 0, 0, 0, null);
 
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
+    private final UnmatchedCounters unmatched;
     private final int bodyMax;
 
-    TopicPublisher(CoordinationGroup coordinationGroup, ShardRouter shardRouter, QueueProperties properties) {
+    TopicPublisher(
+            CoordinationGroup coordinationGroup,
+            ShardRouter shardRouter,
+            QueueProperties properties,
+            MeterRegistry meters) {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
+        unmatched = new UnmatchedCounters(meters);
         bodyMax = (int) properties.bodyMax().toBytes();
     }
 
-    /**
-     * Returns a result for each message.
-     *
-     * @param isOptional whether a topic without subscriptions accepts the messages
-     */
+    /** Returns a result for each message. */
     public List<PublishResult> publish(
-            TopicName topic, List<ParsedMessage> messages, boolean isOptional, DataGroupMutation mutation) {
+            TopicName topic, List<ParsedMessage> messages, Requirement requirement, DataGroupMutation mutation) {
         var entries = new ArrayList<PublishCommand.Entry>();
         var invalid = new TreeMap<Integer, Problem>();
         for (int place = 0; place < messages.size(); place++) {
@@ -63,10 +78,14 @@ public final class TopicPublisher {
         if (entries.isEmpty()) {
             throw new ProblemException(invalid.firstEntry().getValue());
         }
-        var publications = submit(command(topic, entries, mutation), isOptional, mutation);
+        var publications = submit(command(topic, entries, mutation), requirement == Requirement.NONE, mutation);
         var results = new ArrayList<PublishResult>();
         for (int i = 0; i < entries.size(); i++) {
-            results.add(new PublishResult(publications.get(i), problem(publications.get(i), entries.get(i))));
+            var publication = publications.get(i);
+            var problem = requirement == Requirement.MATCH && isUnmatched(publication)
+                    ? QueueProblems.unmatched(topic, entries.get(i).subject())
+                    : problem(publication, entries.get(i));
+            results.add(new PublishResult(publication, problem));
         }
         invalid.forEach((place, problem) -> results.add(place, new PublishResult(UNROUTED, problem)));
         return results;
@@ -74,27 +93,43 @@ public final class TopicPublisher {
 
     private PublishCommand.Entry entry(OutgoingMessage message) {
         var newMessage = message.newMessage(bodyMax, OutgoingMessage.TTL_QUEUE_DEFAULT);
-        return RequestInput.valid(() -> new PublishCommand.Entry(
-                message.subject(), newMessage, message.ttlMillis() == OutgoingMessage.TTL_UNLIMITED));
+        return new PublishCommand.Entry(
+                message.subject(), newMessage, message.ttlMillis() == OutgoingMessage.TTL_UNLIMITED);
     }
 
     private PublishCommand command(TopicName topic, List<PublishCommand.Entry> entries, DataGroupMutation mutation) {
         if (PublishCommand.size(entries) > QueueLimits.SEND_BYTES_MAX) {
             throw new ProblemException(QueueProblems.tooLarge("a batch", QueueLimits.SEND_BYTES_MAX));
         }
-        var subscriptions = coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.subscriptions(topic));
-        long bytesMax = QueueLimits.COPY_BYTES_MAX / Math.max(1, subscriptions.size());
-        for (var queue : subscriptions) {
-            bytesMax = Math.min(bytesMax, queue.settings().bytesMax());
-        }
-        var traced = MessageTraceContext.of(mutation, bytesMax)
+        var subjects = PublishCommand.subjects(entries);
+        var matching = coordinationGroup.readLocal(CATALOG, (catalog, _) -> catalog.subscriptions(topic)).stream()
+                .map(QueueDefinition::settings)
+                .filter(queue -> Objects.requireNonNull(queue.subscription()).matchesAny(subjects))
+                .toList();
+        var traced = MessageTraceContext.of(mutation, bytesMax(matching))
                 .addTo(entries.stream().map(PublishCommand.Entry::message).toList())
                 .iterator();
         var messages = new ArrayList<PublishCommand.Entry>();
         for (var entry : entries) {
             messages.add(new PublishCommand.Entry(entry.subject(), traced.next(), entry.neverExpires()));
         }
-        return new PublishCommand(topic, messages, subscriptions.size());
+        return new PublishCommand(topic, messages, matching.size());
+    }
+
+    /** The size above which these subscriptions would reject a request even if they were empty. */
+    private long bytesMax(List<QueueSettings> matching) {
+        var required = matching.stream()
+                .filter(queue -> !Objects.requireNonNull(queue.subscription()).skips())
+                .toList();
+        long perCopy = shardRouter.supports(FeatureBound.ISOLATION)
+                ? QueueLimits.COPY_BYTES_MAX / Math.max(1, required.size())
+                : QueueLimits.LEVEL_6_COPY_BYTES_MAX / Math.max(1, matching.size());
+        return required.stream().mapToLong(QueueSettings::bytesMax).reduce(perCopy, Math::min);
+    }
+
+    private static boolean isUnmatched(Publication publication) {
+        return publication.refusedBy() == null
+                && publication.queues() + publication.duplicates() + publication.skipped() == 0;
     }
 
     private List<Publication> submit(PublishCommand command, boolean isOptional, DataGroupMutation mutation) {
@@ -104,6 +139,8 @@ public final class TopicPublisher {
         var reply = mutation.submit(group, "", command);
         if (reply.replayed()) {
             mutation.replayed();
+        } else if (reply.result() instanceof Published(var publications)) {
+            unmatched.add(command.topic(), publications.stream().filter(TopicPublisher::isUnmatched).count());
         }
         return switch (reply.result()) {
             case Published(var publications) -> publications;

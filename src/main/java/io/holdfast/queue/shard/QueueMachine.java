@@ -2,9 +2,10 @@ package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
-import io.holdfast.core.StoredLevel;
+
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Limit;
 import io.holdfast.core.LimitConsumer;
@@ -17,6 +18,7 @@ import io.holdfast.core.Result;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.Stamp;
+import io.holdfast.core.StoredLevel;
 import io.holdfast.core.UsageReport;
 import io.holdfast.queue.MessageLease;
 import io.holdfast.queue.MessageState;
@@ -101,6 +103,11 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
 
     @Override
     public CommandOutcome<QueueResult> apply(Stamp at, MessagingCommand command) {
+        return apply(at, command, FeatureBound.FIRST);
+    }
+
+    @Override
+    public CommandOutcome<QueueResult> apply(Stamp at, MessagingCommand command, int level) {
         var step = QueueStepContext.of(at);
         var result = switch (command) {
             case QueueCommand toShard -> {
@@ -110,7 +117,7 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
             }
             case PublishCommand publish -> {
                 var subscribers = topics.of(publish.topic());
-                var published = new TopicFanOut(step).publish(publish, subscribers);
+                var published = new TopicFanOut(step, level).publish(publish, subscribers);
                 subscribers.forEach(subscriber -> finish(step, subscriber.shard()));
                 yield published;
             }
@@ -373,11 +380,18 @@ public final class QueueMachine implements Machine<MessagingCommand>, QueryableM
     }
 
     @Override
+    public boolean growsBy(MessagingCommand command) {
+        if (command instanceof Send send) {
+            var shard = shards.get(send.shard());
+            return shard == null || !send.messages().stream().allMatch(each -> SendCommands.isKnown(shard, each));
+        }
+        return !(command instanceof PublishCommand publish) || topics.growsBy(publish);
+    }
+
+    @Override
     public void countGrowth(MessagingCommand command, ResourceCounter counter) {
         if (command instanceof PublishCommand publish) {
-            topics.of(publish.topic())
-                    .forEach(each -> counter.count(
-                            ResourceCounter.Kind.QUEUE, each.shard().shard.queue(), ""));
+            topics.recipients(publish).forEach(each -> counter.count(ResourceCounter.Kind.QUEUE, each.queue(), ""));
         } else {
             command.countResources(counter);
         }

@@ -96,6 +96,17 @@ final class SendCommands {
         return state.pendingIds.find(PendingIds.Id.of(id, fingerprint));
     }
 
+    /** Whether the deduplication id of the message is in use. Unlike {@link #check}, it changes nothing. */
+    static boolean isKnown(ShardState shard, NewMessage message) {
+        var id = message.deduplicationId();
+        if (id == null || !shard.follows(FeatureBound.RECLAMATION)) {
+            return false;
+        }
+        return shard.deduplicatesWhilePending()
+                ? shard.pendingIds.find(PendingIds.Id.of(id, message.fingerprint())) != null
+                : shard.deduplication.size() > 0 && shard.deduplication.find(id, -1) >= 0;
+    }
+
     /** Carries out the decision of {@link #check}. */
     void commit(QueueStepContext step, NewMessage newMessage, Acceptance acceptance) {
         switch (acceptance.fate()) {

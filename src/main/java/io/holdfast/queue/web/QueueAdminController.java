@@ -184,7 +184,8 @@ class QueueAdminController {
         if (dataGroupReplies.stream().allMatch(dataGroupReply -> dataGroupReply.replayed())) {
             mutation.replayed();
         }
-        return ResponseEntity.ok(new PauseView(queue.queue().value(), first.sending(), first.receiving()));
+        var warnings = first.sending() ? SubscriptionWarnings.ofSendPause(queue.settings()) : null;
+        return ResponseEntity.ok(new PauseView(queue.queue().value(), first.sending(), first.receiving(), warnings));
     }
 
     /** During an upgrade, the older command that sets both directions is used if it has the same effect. */

@@ -274,7 +274,14 @@ final class QueueStatsResponses {
 
     /** Whether sending and receiving are paused. */
     @Schema(name = "QueuePause")
-    record PauseView(String queue, boolean sendingPaused, boolean receivingPaused) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record PauseView(
+            String queue,
+            boolean sendingPaused,
+            boolean receivingPaused,
+
+            @Schema(description = "Effects on the topic of a subscription; absent if there are none") @Nullable
+            List<String> warnings) {}
 
     /** A redrive and its progress. */
     @Schema(name = "Redrive")

@@ -24,6 +24,7 @@ import io.holdfast.queue.web.QueueStatsResponses.RedriveStatusView;
 import io.holdfast.queue.web.QueueStatsResponses.StatsView;
 import io.holdfast.queue.web.TopicResponses.PublicationView;
 import io.holdfast.queue.web.TopicResponses.PublishBatchView;
+import io.holdfast.queue.web.TopicResponses.TopicPageView;
 import io.holdfast.web.Api;
 import io.holdfast.web.openapi.ApiDocs;
 import io.holdfast.web.openapi.OperationDocs;
@@ -86,6 +87,7 @@ class QueueWebConfiguration {
                 OperationDocs.of("settleMessages", SettledView.class),
                 OperationDocs.of("publishMessage", PublicationView.class),
                 OperationDocs.of("publishMessages", PublishBatchView.class),
+                OperationDocs.of("listTopics", TopicPageView.class),
                 OperationDocs.of("getQueue", QueueView.class),
                 OperationDocs.of("listQueues", QueuePageView.class),
                 OperationDocs.of("deleteQueue", DeletedView.class).removes(),

@@ -1,5 +1,6 @@
 package io.holdfast.queue.web;
 
+import io.holdfast.queue.Subject;
 import io.holdfast.queue.service.DeliveryClaims;
 import io.holdfast.queue.service.Envelope;
 import io.holdfast.queue.service.QueueProblems;
@@ -60,11 +61,10 @@ final class ReceiveReply {
     /** Writes the unchanged body of a message, and everything else about it in headers. */
     void raw(ReceivedMessage receivedMessage, DataGroupMutation mutation) throws IOException {
         var attributes = attributeHeaders(receivedMessage.envelope());
-        if (attributes.entrySet().stream()
-                        .mapToInt(header ->
-                                header.getKey().length() + header.getValue().length() + ": \r\n".length())
-                        .sum()
-                > ATTRIBUTE_BYTES_MAX) {
+        int attributeBytes = attributes.entrySet().stream()
+                .mapToInt(header -> header.getKey().length() + header.getValue().length() + ": \r\n".length())
+                .sum();
+        if (attributeBytes > ATTRIBUTE_BYTES_MAX) {
             // No other request can deliver the message: a retry of this one is refused too.
             claims.release(List.of(receivedMessage));
             throw new ProblemException(QueueProblems.headersTooLarge(receivedMessage.id()));
@@ -81,6 +81,10 @@ final class ReceiveReply {
         response.setHeader(HEADER + "Visibility-Millis", Long.toString(lease.visibilityMillis()));
         if (lease.group() != null) {
             response.setHeader(SendOptions.GROUP, ContentTypes.headerValue(lease.group()));
+        }
+        var subject = attributes.get(SendOptions.ATTRIBUTE + Subject.ATTRIBUTE);
+        if (subject != null && attributeBytes + subject.length() <= ATTRIBUTE_BYTES_MAX) {
+            response.setHeader(SendOptions.SUBJECT, subject);
         }
         attributes.forEach(response::setHeader);
         write(

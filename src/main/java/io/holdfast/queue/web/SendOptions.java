@@ -27,6 +27,7 @@ record SendOptions(
     static final String PRIORITY = "Holdfast-Priority";
     static final String DELAY = "Holdfast-Delay";
     static final String DELIVER_AT = "Holdfast-Deliver-At";
+    static final String SUBJECT = "Holdfast-Subject";
     static final String TTL = "Holdfast-Ttl";
 
     /** Prefix of headers with an attribute of the message. */
@@ -97,7 +98,7 @@ record SendOptions(
         return Math.max(0, until.toMillis());
     }
 
-    private static @Nullable String option(DataGroupMutation mutation, String header, @Nullable String otherwise) {
+    static @Nullable String option(DataGroupMutation mutation, String header, @Nullable String otherwise) {
         var value = mutation.request().getHeader(header);
         if (value != null) {
             mutation.addToFingerprint(header + ':' + value);

@@ -14,6 +14,27 @@ final class TopicResponses {
 
     private TopicResponses() {}
 
+    /** A topic with at least one subscription. */
+    @Schema(name = "Topic")
+    record TopicView(
+            String topic,
+
+            @Schema(description = "Queues that subscribe to it, including temporary ones")
+            int subscriptions,
+
+            @Schema(description = "Subscriptions that end with a session")
+            int temporary) {}
+
+    /** A page of topics. */
+    @Schema(name = "TopicPage")
+    record TopicPageView(
+            List<TopicView> topics,
+
+            @Schema(description = "Cursor for the next page; null on the last page")
+            @JsonInclude(JsonInclude.Include.ALWAYS)
+            @Nullable
+            String cursor) {}
+
     /** An accepted publication. */
     @Schema(name = "Publication")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -29,7 +50,7 @@ final class TopicResponses {
             @Schema(description = "Queues that already had its deduplication id")
             int duplicates,
 
-            @Schema(description = "Full or paused queues that missed it")
+            @Schema(description = "Queues with `whenFull: skip` that missed it")
             int skipped) {
 
         static PublicationView of(Publication publication) {

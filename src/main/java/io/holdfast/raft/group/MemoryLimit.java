@@ -4,7 +4,9 @@ import io.holdfast.cluster.ClusterNode;
 import io.holdfast.cluster.NoRoomException;
 import io.holdfast.cluster.StateMemory;
 import io.holdfast.cluster.UsageTally;
+import io.holdfast.core.FanOutCommand;
 import io.holdfast.core.Limit;
+import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.Request;
 import io.holdfast.core.UsageReport;
 import io.holdfast.core.UsageSource;
@@ -22,8 +24,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -256,12 +261,60 @@ public final class MemoryLimit implements StateMemory, UsageSource {
         var consumers = group.state().read(replica -> replica.consumersOf(request.command()));
         for (var node : tracked) {
             var reason = shares.refusal(request, consumers, node.stateBytes(), node.stateBytesMax());
-            if (reason != null && (node.node().equals(peerDirectory.self().node()) || isIn(group, node.node()))) {
+            if (reason != null && holds(node, group)) {
                 refusals.increment();
                 throw new NoRoomException(NoRoomException.Resource.MEMORY, describe(node) + "; " + reason);
             }
         }
         shares.admitted(request, consumers);
+    }
+
+    /**
+     * Checks a request, without the subscribers that can skip it and have no room.
+     *
+     * @param requireRoom throws a {@link NoRoomException} if there is no memory or disk space for a request
+     * @return the request to propose instead; null if it is unchanged
+     */
+    @Nullable
+    Request fit(LocalGroup group, Request request, Consumer<Request> requireRoom) {
+        var reduced = withoutLargeSubscribers(group, request);
+        try {
+            requireRoom.accept(reduced == null ? request : reduced);
+            return reduced;
+        } catch (NoRoomException e) {
+            if (MemoryShares.canSkip(request)) {
+                var command = (FanOutCommand) request.command();
+                var all = group.state().read(replica -> replica.consumersOf(command));
+                var minimal = request.withCommand(command.skipping(all));
+                if (!group.state().read(replica -> replica.growsBy(minimal))) {
+                    return minimal;
+                }
+            }
+            throw e;
+        }
+    }
+
+    private @Nullable Request withoutLargeSubscribers(LocalGroup group, Request request) {
+        if (tracked.isEmpty() || !MemoryShares.canSkip(request)) {
+            return null;
+        }
+        var command = (FanOutCommand) request.command();
+        var members = tracked.stream().filter(node -> holds(node, group)).toList();
+        var skipping = group.state().read(replica -> replica.consumersOf(command)).stream()
+                .filter(consumer -> members.stream()
+                        .anyMatch(node -> shares.mustSkip(request, consumer, node.stateBytes(), node.stateBytesMax())))
+                .toList();
+        shares.admitted(request, Set.copyOf(skipping));
+        return skipping.isEmpty() ? null : request.withCommand(command.skipping(skipping));
+    }
+
+    private boolean holds(PeerResponse.Capacity node, LocalGroup group) {
+        return node.node().equals(peerDirectory.self().node()) || isIn(group, node.node());
+    }
+
+    @Override
+    public void identifySubscribers(Function<LimitConsumer, @Nullable Subscriber> subscribers) {
+        shares.identifySubscribers(subscribers);
     }
 
     /** Reports this node's memory, and the tables of its replicas. */
