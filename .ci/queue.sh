@@ -5,10 +5,10 @@ SLOTS=3
 JOB_SECONDS=1800
 
 JOBS=()
-declare -A STAGE WIDTH NEEDS
-while read -r name stage width needs; do
+declare -A STAGE WIDTH LOCK NEEDS
+while read -r name stage width lock needs; do
   JOBS+=("$name")
-  STAGE[$name]=$stage WIDTH[$name]=$width NEEDS[$name]=$needs
+  STAGE[$name]=$stage WIDTH[$name]=$width LOCK[$name]=$lock NEEDS[$name]=$needs
 done < <(grep -v '^#' .ci/jobs)
 
 # The state of a selected job is waiting, running, passed, failed or blocked.
@@ -46,10 +46,18 @@ is_ready() { # job; marks it if it can never run
   done
 }
 
+is_lock_free() { # lock
+  local job
+  for job in "${!session[@]}"; do
+    [ "$1" = - ] || [ "$1" != "${LOCK[$job]}" ] || return 1
+  done
+}
+
 start_ready_jobs() {
   local job
   for job in "${JOBS[@]}"; do
     is_ready "$job" || continue
+    is_lock_free "${LOCK[$job]}" || continue
     if [ "${WIDTH[$job]}" -le "$free_slots" ]; then
       start_job "$job"
     elif [ $((free_slots + ${#session[@]})) -eq "$SLOTS" ]; then

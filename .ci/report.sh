@@ -54,14 +54,21 @@ repeat_command() { # class, report
   esac
 }
 
-# Prints each failed test with its message and its frames in this project, and the commands that repeat them.
+# Prints each failed test with its message and its frames in this project.
+print_failed_tests() { # lines for each
+  # shellcheck disable=SC2016 # a program for awk
+  find_reports -name '*.txt' -exec awk -v lines="$1" '
+    FNR == 1 { left = 0 }
+    /<<< (FAILURE|ERROR)!$/ { left = lines }
+    left > 0 && (!/^\tat / || /io\.holdfast/) { print substr($0, 1, 600); left-- }' {} +
+}
+
+# Ends with a summary, because a viewer may show only the end of a long log.
 print_failures() {
   local failures class report
-  # shellcheck disable=SC2016 # a program for awk
-  find_reports -name '*.txt' -exec awk '
-    FNR == 1 { left = 0 }
-    /<<< (FAILURE|ERROR)!$/ { left = 20 }
-    left > 0 && (!/^\tat / || /io\.holdfast/) { print substr($0, 1, 600); left-- }' {} +
+  print_failed_tests 20
+  printf '\nSummary of the failures:\n'
+  print_failed_tests 4
   list_classes | while read -r _ _ failures _ class report _; do
     if [ "$failures" -gt 0 ]; then echo "Repeat the class: $(repeat_command "$class" "$report")"; fi
   done
