@@ -61,13 +61,15 @@ final class QueueTraffic {
         return null;
     }
 
-    private Void consume(boolean combines) throws InterruptedException {
+    /** A receive throws if its short wait ends during an election, so it is retried. */
+    private Void consume(boolean combines) throws Exception {
         var messages = List.<ReceivedMessage>of();
         while (isConsuming) {
             if (!combines) {
                 queue.acknowledge(messages);
             }
-            messages = queue.acknowledgeAndReceive(combines ? messages : List.of(), 1, Duration.ofSeconds(1));
+            var done = combines ? messages : List.<ReceivedMessage>of();
+            messages = Waits.whenAvailable(() -> queue.acknowledgeAndReceive(done, 1, Duration.ofSeconds(1)));
             messages.forEach(this::check);
         }
         return null;
