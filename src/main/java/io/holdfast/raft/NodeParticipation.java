@@ -15,11 +15,13 @@ import io.holdfast.raft.membership.DataGroupMemberships;
 import io.holdfast.raft.membership.OutdatedDisk;
 import io.holdfast.raft.ratis.RatisServer;
 import io.holdfast.raft.storage.DataDirectory;
+import io.holdfast.raft.storage.SharedStorage;
 import io.holdfast.raft.transport.PeerPort;
 import io.holdfast.raft.verify.RebuildDecision;
 import io.holdfast.store.Identity;
 import io.holdfast.store.Quarantine;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -41,13 +43,19 @@ final class NodeParticipation {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     /** The data directory, and the components that may replace its contents at startup. */
-    record Disk(DataDirectory data, ClusterRestore restore, OutdatedDisk outdated, RebuildDecision rebuild) {}
+    record Disk(
+            DataDirectory data,
+            ClusterRestore restore,
+            OutdatedDisk outdated,
+            RebuildDecision rebuild,
+            SharedStorage storage) {}
 
     private final NodeSetup setup;
     private final DataDirectory data;
     private final ClusterRestore restore;
     private final OutdatedDisk outdatedDisk;
     private final RebuildDecision rebuild;
+    private final SharedStorage storage;
     private final LocalGroups groups;
     private final ClusterBootstrap clusterBootstrap;
     private final ClusterMembership clusterMembership;
@@ -81,6 +89,7 @@ final class NodeParticipation {
         this.restore = disk.restore();
         this.outdatedDisk = disk.outdated();
         this.rebuild = disk.rebuild();
+        this.storage = disk.storage();
         this.groups = groups;
         this.clusterBootstrap = clusterBootstrap;
         this.clusterMembership = clusterMembership;
@@ -146,6 +155,8 @@ final class NodeParticipation {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (UncheckedIOException e) {
+            storage.failed(e);
         } catch (RuntimeException e) {
             refusal = "the outdated data cannot be replaced (" + e + "); fix the cause and restart this node";
         }

@@ -154,7 +154,7 @@ final class RaftNode {
         this.participation = new NodeParticipation(
                 setup,
                 identity,
-                new NodeParticipation.Disk(data, restore, outdatedDisk, verifier.rebuild()),
+                new NodeParticipation.Disk(data, restore, outdatedDisk, verifier.rebuild(), sharedStorage),
                 groups,
                 clusterBootstrap,
                 clusterMembership,

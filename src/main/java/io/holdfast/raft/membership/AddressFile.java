@@ -23,6 +23,7 @@ final class AddressFile {
     private final Path file;
     private final PeerDirectory peerDirectory;
     private Map<String, String> stored = Map.of();
+    private boolean hasWarned;
 
     AddressFile(Path dataDir, PeerDirectory peerDirectory) {
         this.file = dataDir.resolve("peer-addresses");
@@ -52,13 +53,17 @@ final class AddressFile {
         if (current.equals(stored)) {
             return;
         }
-        stored = current;
         var text = new StringBuilder();
         current.forEach((peer, address) -> text.append(peer + "/" + address + "\n"));
         try {
             AtomicFile.write(file, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
+            stored = current;
+            hasWarned = false;
         } catch (IOException e) {
-            LOG.warn("cannot write {}: {}", file, e.toString());
+            if (!hasWarned) {
+                LOG.warn("cannot write {}; retrying: {}", file, e.toString());
+            }
+            hasWarned = true;
         }
     }
 }
