@@ -46,6 +46,25 @@ class PeerAddressChangeTest {
         }
     }
 
+    /** The leader and the moved follower each know only the other's old address. */
+    @Test
+    void twoNodesThatHaveMovedFindEachOtherThroughAThird() throws IOException {
+        try (var cluster = LocalCluster.open(root, 1, 0).startAll()) {
+            cluster.grow("n2", "n3");
+            cluster.awaitContact();
+            cluster.stop("n2");
+            cluster.stop("n3");
+            cluster.move("n3", "127.0.0.1:" + Ports.free()).restart("n3");
+            cluster.awaitReady("n3");
+            cluster.transferLeadership(LocalCluster.COORDINATION, "n3");
+
+            cluster.move("n2", "127.0.0.1:" + Ports.free()).restart("n2");
+
+            cluster.awaitReady("n2");
+            cluster.awaitContact();
+        }
+    }
+
     @Test
     void nodeThatAnswersPingsButReceivesNoEntriesDoesNotCount() throws IOException {
         try (var cluster = LocalCluster.open(root, 3, 1).startAll()) {

@@ -13,6 +13,7 @@ import io.holdfast.raft.peer.PeerRequest;
 import io.holdfast.raft.peer.PeerResponse;
 import io.holdfast.store.Identity;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,11 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Exchanges {@link GreetingMessage}s with the other nodes, which works without a leader. See docs/internals/membership.md. */
 public final class GreetingExchange {
 
     private static final long TIMEOUT_MILLIS = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger(GreetingExchange.class);
 
     private final String clusterName;
     private final PeerDirectory peerDirectory;
@@ -83,14 +87,22 @@ public final class GreetingExchange {
         var addresses = isSearching
                         || peerDirectory.others().isEmpty()
                         || (here != null && groups.getFirst().leader() == null)
-                ? peerDirectory.allAddresses()
+                ? searchAddresses()
                 : peerDirectory.others().stream().map(ClusterNode::address).toList();
+        latest.keySet().removeIf(node -> peerDirectory.node(node) == null);
         if (!identity.get().removed()) {
             var unused = greet(
                     addresses, here == null ? List.of() : here.getRaftConf().getCurrentPeers());
         }
-        latest.keySet().removeIf(node -> peerDirectory.node(node) == null);
         addressFile.update();
+    }
+
+    /** Includes the addresses that others know, because two nodes may each have missed the other's move. */
+    private Collection<String> searchAddresses() {
+        var addresses = new LinkedHashSet<>(peerDirectory.allAddresses());
+        latest.values().forEach(greeting -> addresses.addAll(greeting.knownAddresses()));
+        addresses.remove(peerDirectory.self().address());
+        return addresses;
     }
 
     private CompletableFuture<Void> greet(Collection<String> addresses, Collection<RaftPeer> voters) {
@@ -107,7 +119,10 @@ public final class GreetingExchange {
                                 }
                             }
                         })
-                        .exceptionally(_ -> null))
+                        .exceptionally(failure -> {
+                            LOG.debug("the greeting of {} has failed: {}", address, failure.toString());
+                            return null;
+                        }))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -135,13 +150,16 @@ public final class GreetingExchange {
         var leaderless = groupNames.stream()
                 .filter(group -> now - leaderMillis.getOrDefault(group, startMillis) >= FailureDetector.FAILED_MILLIS)
                 .toList();
+        boolean isAnyLeaderless =
+                latest.values().stream().anyMatch(other -> !other.leaderless().isEmpty());
         return new GreetingMessage(
                 clusterName,
                 self.clusterId(),
                 conflicts.restoredFrom(),
                 self.peer(),
                 peerDirectory.self().address(),
-                leaderless);
+                leaderless,
+                isAnyLeaderless ? List.copyOf(peerDirectory.announcements().values()) : List.of());
     }
 
     /** The groups in which no leader reaches the node, according to its last greeting. */

@@ -9,9 +9,16 @@ import java.util.List;
  * @param restoredFrom the id of the cluster whose backup this node has restored; empty if there is none
  * @param address its configured peer address
  * @param leaderless the groups in which no leader has reached it for several seconds, whether it is a member or not
+ * @param knownAddresses the addresses that other nodes have announced to it; empty while all of them have leaders
  */
 public record GreetingMessage(
-        String cluster, String clusterId, String restoredFrom, String peer, String address, List<String> leaderless) {
+        String cluster,
+        String clusterId,
+        String restoredFrom,
+        String peer,
+        String address,
+        List<String> leaderless,
+        List<String> knownAddresses) {
 
     public String node() {
         return PeerDirectory.nodeOf(peer);
