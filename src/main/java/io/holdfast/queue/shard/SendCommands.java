@@ -2,6 +2,8 @@ package io.holdfast.queue.shard;
 
 import static io.holdfast.core.FeatureBound.RECLAMATION;
 import static io.holdfast.core.FeatureBound.REVISED_RULES;
+
+import io.holdfast.core.FeatureBound;
 import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand.Send;
 import io.holdfast.queue.QueueLimits;
