@@ -5,6 +5,7 @@ import io.github.resilience4j.core.IntervalFunction;
 import io.holdfast.cluster.CircuitBreakers;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.NodeRuntime;
 import io.holdfast.cluster.QueueMirrorControl;
 import io.holdfast.concurrent.PeriodicTask;
@@ -47,6 +48,7 @@ class MirrorConfiguration {
 
     @Bean
     MirrorWorker queueMirror(
+            FeatureLevel featureLevel,
             CoordinationGroup coordinationGroup,
             DataGroups groups,
             MirrorStore store,
@@ -59,7 +61,7 @@ class MirrorConfiguration {
                 coordinationGroup,
                 store,
                 mirror,
-                () -> new QueueRestore(coordinationGroup, groups, store, mirror.queues(), clock),
+                () -> new QueueRestore(coordinationGroup, groups, store, mirror.queues(), clock, featureLevel),
                 properties);
     }
 

@@ -4,7 +4,9 @@ import io.holdfast.cluster.ClusterException;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.DataGroupReply;
 import io.holdfast.cluster.DataGroups;
+import io.holdfast.cluster.FeatureLevel;
 import io.holdfast.cluster.QueueMirrorControl.Restored;
+import io.holdfast.core.FeatureMissingException;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.Rejection;
 import io.holdfast.core.Request;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores the queues of another cluster from the mirror. A restore that ended early continues where it stopped: at
- * most the messages of one request are sent again, and under the same idempotency key.
+ * most the messages of one request are sent again, and under the same idempotency key. It is done only if no message
+ * was refused, because the mirror then starts to follow this cluster, and loses what this cluster lacks.
  */
 final class QueueRestore {
 
@@ -50,6 +53,7 @@ final class QueueRestore {
     private final MirrorStore store;
     private final MirroredQueues mirrored;
     private final InstantSource clock;
+    private final FeatureLevel featureLevel;
     private final @Nullable SlotTable table;
 
     private volatile Restored restored = new Restored(false, 0, 0, 0, 0, "");
@@ -59,12 +63,14 @@ final class QueueRestore {
             DataGroups groups,
             MirrorStore store,
             MirroredQueues mirrored,
-            InstantSource clock) {
+            InstantSource clock,
+            FeatureLevel featureLevel) {
         this.coordinationGroup = coordinationGroup;
         this.groups = groups;
         this.store = store;
         this.mirrored = mirrored;
         this.clock = clock;
+        this.featureLevel = featureLevel;
         this.table = groups.count() == 0 ? null : SlotTable.striped(groups.count());
     }
 
@@ -80,7 +86,7 @@ final class QueueRestore {
                 restore(queue.getKey(), queue.getValue());
             }
             restored = with(restored, true, "");
-        } catch (MirrorStore.Unreachable | ClusterException | IllegalStateException e) {
+        } catch (MirrorStore.Unreachable | ClusterException | FeatureMissingException | IllegalStateException e) {
             restored = with(restored, false, String.valueOf(e.getMessage()));
         }
     }
@@ -105,7 +111,43 @@ final class QueueRestore {
         }
     }
 
+    /** A queue may hold more than its limits allow, because lowering them deletes nothing. */
     private void restore(QueueName queue, QueueSettings settings) {
+        try {
+            define(queue, withoutSizeLimits(settings));
+            MirrorStream.of(queue, settings).forEach(this::restore);
+        } finally {
+            define(queue, settings);
+        }
+        var now = restored;
+        restored = new Restored(false, now.queues() + 1, now.messages(), now.refused(), now.expired(), "");
+    }
+
+    private static QueueSettings withoutSizeLimits(QueueSettings settings) {
+        return new QueueSettings(
+                settings.shards(),
+                settings.visibilityMillis(),
+                settings.failuresMax(),
+                settings.attemptsMax(),
+                settings.backoffMillis(),
+                settings.backoffMillisMax(),
+                settings.ttlMillis(),
+                settings.expiry(),
+                settings.deduplicationMillis(),
+                QueueLimits.MESSAGES_MAX,
+                QueueLimits.BYTES_MAX,
+                settings.inFlightMax(),
+                settings.onFailure(),
+                settings.deadMillis(),
+                settings.deduplicationMode(),
+                settings.subscription(),
+                settings.session(),
+                settings.groupConcurrency(),
+                settings.rate(),
+                settings.groupRate());
+    }
+
+    private void define(QueueName queue, QueueSettings settings) {
         var define = new Define(queue, settings, QueueCatalogCommand.ANY_VERSION);
         var defined =
                 coordinationGroup.submit(new Request(null, 0, null, define)).result();
@@ -113,13 +155,9 @@ final class QueueRestore {
             throw new IllegalStateException("the queue " + queue + " could not be created: " + defined);
         }
         for (var stream : MirrorStream.of(queue, settings)) {
-            submit(
-                    stream,
-                    new Request(null, 0, null, new Configure(stream.shard(), made.birth(), made.version(), settings)));
-            restore(stream);
+            var command = new Configure(stream.shard(), made.birth(), made.version(), settings, featureLevel.agreed());
+            submit(stream, new Request(null, 0, null, command));
         }
-        var now = restored;
-        restored = new Restored(false, now.queues() + 1, now.messages(), now.refused(), now.expired(), "");
     }
 
     private void restore(MirrorStream stream) {
@@ -158,41 +196,57 @@ final class QueueRestore {
         var text = "restore/" + shard + "/" + number;
         boolean isKey =
                 text.length() <= IdempotencyKey.KEY_LENGTH_MAX && text.chars().allMatch(c -> c > 0x20 && c < 0x7f);
-        return isKey ? text : "restore/" + UUID.nameUUIDFromBytes(MirrorKeys.bytes(text));
+        return isKey ? text : hashed(text);
+    }
+
+    private static String hashed(String text) {
+        return "restore/" + UUID.nameUUIDFromBytes(MirrorKeys.bytes(text));
     }
 
     private void send(MirrorStream stream, List<MirrorRow> rows) {
         long now = clock.millis();
-        var newMessages = new ArrayList<NewMessage>();
-        for (var row : rows) {
-            if (!row.isExpired(now)) {
-                newMessages.add(row.newMessage(now));
-            }
-        }
-        long taken = 0;
-        if (!newMessages.isEmpty()) {
-            var key =
-                    new IdempotencyKey("", keyOf(stream.shard(), rows.getFirst().number()));
-            var dataGroupReply = submit(
-                    stream, new Request(key, rows.getLast().number(), null, new Send(stream.shard(), newMessages)));
-            taken = taken(dataGroupReply);
-        }
+        var live = rows.stream().filter(row -> !row.isExpired(now)).toList();
+        List<SendOutcome> outcomes = live.isEmpty()
+                ? List.of()
+                : send(stream, rows, live.stream().map(row -> row.newMessage(now)).toList());
+        int taken = (int) outcomes.stream().takeWhile(SendOutcome.SENT::equals).count();
         var all = restored;
         restored = new Restored(
                 false,
                 all.queues(),
                 all.messages() + taken,
-                all.refused() + newMessages.size() - taken,
-                all.expired() + rows.size() - newMessages.size(),
+                all.refused() + outcomes.size() - taken,
+                all.expired() + rows.size() - live.size(),
                 "");
+        if (taken < outcomes.size()) {
+            if (taken > 0) {
+                store.putProgress(stream, live.get(taken - 1).number());
+            }
+            throw new IllegalStateException("the queue " + stream.shard().queue()
+                    + " refused a message, because a client has paused it or changed its limits; the mirror is intact."
+                    + " Stop the clients, and resume the queue");
+        }
     }
 
-    private static long taken(DataGroupReply dataGroupReply) {
+    /** An earlier restore may have left a refusal under the key, which must not decide this attempt. */
+    private List<SendOutcome> send(MirrorStream stream, List<MirrorRow> rows, List<NewMessage> messages) {
+        var command = new Send(stream.shard(), messages);
+        var key = keyOf(stream.shard(), rows.getFirst().number());
+        while (true) {
+            var reply = submit(
+                    stream,
+                    new Request(new IdempotencyKey("", key), rows.getLast().number(), null, command));
+            var outcomes = outcomes(reply);
+            if (!reply.replayed() || outcomes.stream().allMatch(SendOutcome.SENT::equals)) {
+                return outcomes;
+            }
+            key = hashed(key);
+        }
+    }
+
+    private static List<SendOutcome> outcomes(DataGroupReply dataGroupReply) {
         return switch (dataGroupReply.result()) {
-            case Sent sent ->
-                sent.messages().stream()
-                        .filter(one -> one.fate() == SendOutcome.SENT)
-                        .count();
+            case Sent sent -> sent.messages().stream().map(one -> one.fate()).toList();
             case Rejection rejection -> throw new IllegalStateException("a send was rejected: " + rejection);
             default -> throw new IllegalStateException("unexpected result of a send: " + dataGroupReply.result());
         };

@@ -5,6 +5,7 @@ import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.holdfast.cache.redis.CommandTimeout;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Request;
 import io.holdfast.placement.HashSlots;
 import io.holdfast.placement.SlotTable;
@@ -73,7 +74,7 @@ final class MirrorFixture implements AutoCloseable {
                 consensus,
                 store,
                 mirror,
-                () -> new QueueRestore(consensus, groups, store, mirror.queues(), clock),
+                () -> new QueueRestore(consensus, groups, store, mirror.queues(), clock, () -> FeatureBound.CURRENT),
                 new MirrorProperties(true, "holdfast", Duration.ofMillis(50)));
     }
 

@@ -1,6 +1,5 @@
 package io.holdfast.queue.redis;
 
-import io.holdfast.core.FeatureBound;
 import static io.holdfast.queue.redis.MirrorFixture.JOBS;
 import static io.holdfast.queue.redis.MirrorFixture.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.QueueMirrorControl.Refusal;
 import io.holdfast.cluster.QueueMirrorControl.State;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
 import io.holdfast.core.SessionId;
@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the mirror with a real Redis, failures of Redis and of the cluster included. */
 @NeedsRedis
@@ -322,6 +323,47 @@ class MirrorTest {
                 .isEqualTo(cluster.messages().stream().map(MessageView::message).toList());
         assertThat(cluster.worker.view().state()).isEqualTo(State.KEEPING);
         assertThat(cluster.define(settings).created()).isFalse();
+    }
+
+    @Test
+    void restoreKeepsMessagesBeyondLoweredLimits() {
+        cluster.define(QueueSettings.DEFAULT);
+        send(50);
+        ObjectNode fields = JsonMapper.shared().valueToTree(QueueSettings.DEFAULT);
+        var lowered = JsonMapper.shared()
+                .treeToValue(fields.put("messagesMax", 10).put("bytesMax", 20), QueueSettings.class);
+        cluster.define(lowered);
+        cluster.mirror();
+        lose("new");
+
+        restore();
+        cluster.mirror();
+
+        assertThat(cluster.messages()).hasSize(50);
+        assertThat(cluster.mirrored()).hasSize(50);
+        assertThat(new MirroredQueues(cluster.store, JsonMapper.shared()).settings())
+                .containsEntry(JOBS.queue(), lowered);
+        assertThat(send(1)).as("the number of a refused message").containsExactly(0L);
+    }
+
+    @Test
+    void refusedMessageFailsTheRestoreAndKeepsTheMirror() {
+        cluster.define(QueueSettings.DEFAULT);
+        var numbers = send(5);
+        cluster.mirror();
+        lose("new");
+        cluster.store.own("restoring:new");
+        cluster.define(QueueSettings.DEFAULT);
+        cluster.ask(new QueueCommand.Pause(JOBS, true, false, 0));
+
+        assertThat(cluster.worker.restore()).isNull();
+        Eventually.until(() -> cluster.worker.view().restored().failure().contains("jobs refused a message"));
+        cluster.mirror();
+        assertThat(cluster.mirrored()).isEqualTo(numbers);
+
+        cluster.ask(new QueueCommand.Pause(JOBS, false, false, 0));
+        restore();
+        assertThat(cluster.messages()).hasSize(5);
     }
 
     @Test
