@@ -301,6 +301,16 @@ public final class ElectionMachine implements Machine<ElectionCommand>, SharedTa
     }
 
     @Override
+    public boolean growsBy(ElectionCommand command) {
+        if (!(command instanceof Campaign campaign)) {
+            return true;
+        }
+        var election = table.elections.get(campaign.election());
+        return election == null
+                || !(election.isLedBy(campaign.candidate()) || election.waiter(campaign.candidate()) != null);
+    }
+
+    @Override
     public long heapBytes() {
         return table.heapBytes();
     }

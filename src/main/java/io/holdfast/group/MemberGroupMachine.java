@@ -267,6 +267,18 @@ public final class MemberGroupMachine implements Machine<MemberGroupCommand>, Sh
     }
 
     @Override
+    public boolean growsBy(MemberGroupCommand command) {
+        if (!(command instanceof Join join)) {
+            return true;
+        }
+        var group = groups.get(join.group());
+        var present = group == null ? null : group.member(join.member());
+        return present == null
+                || !present.session().equals(join.session())
+                || join.value().length() > present.value().length();
+    }
+
+    @Override
     public long heapBytes() {
         return (long) groups.size() * GROUP_HEAP_BYTES + (long) members * MEMBER_HEAP_BYTES + valueBytes;
     }

@@ -59,7 +59,8 @@ final class AcquireCommands {
         return queue(at, command.owner(), command.wants(), false, command.options(), events);
     }
 
-    private @Nullable LockHold heldAlready(Acquire command) {
+    @Nullable
+    LockHold heldAlready(Acquire command) {
         for (var lockRequest : command.wants()) {
             var lock = table.locks.get(lockRequest.lock());
             var hold = lock == null ? null : lock.holdOf(command.owner());

@@ -231,6 +231,11 @@ public final class LockMachine implements Machine<LockCommand>, GuardVerifier, S
     }
 
     @Override
+    public boolean growsBy(LockCommand command) {
+        return !(command instanceof Acquire acquire) || acquireCommands.heldAlready(acquire) == null;
+    }
+
+    @Override
     public long heapBytes() {
         return table.heapBytes();
     }

@@ -11,6 +11,7 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.core.CommandOutcome;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Machine;
 import io.holdfast.core.QueryableMachine;
@@ -81,6 +82,11 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
 
     @Override
     public CommandOutcome<CacheResult> apply(Stamp at, CacheCommand command) {
+        return apply(at, command, FeatureBound.FIRST);
+    }
+
+    @Override
+    public CommandOutcome<CacheResult> apply(Stamp at, CacheCommand command, int level) {
         var step = CacheStepContext.of(at);
         var result = switch (command) {
             case CacheCommand.Configure configure -> configure(step, configure);
@@ -88,17 +94,17 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
             case CacheCommand.OpenNode open -> nodes.open(step, open);
             case CacheCommand.RenewNode renew -> nodes.renew(step, renew);
             case CacheCommand.ExpireNode expire -> nodes.expire(step, expire);
-            default -> applyToPart(step, command);
+            default -> applyToPart(step, command, level);
         };
         return new CommandOutcome<>(result, step.events());
     }
 
-    private CacheResult applyToPart(CacheStepContext step, CacheCommand command) {
+    private CacheResult applyToPart(CacheStepContext step, CacheCommand command, int level) {
         var partition = find(command.cache());
         if (partition == null) {
             return new Refused(Reason.NO_CACHE, 0);
         }
-        var writeCommands = new WriteCommands(partition, step);
+        var writeCommands = new WriteCommands(partition, step, level);
         var removalCommands = new RemovalCommands(partition, step);
         var result = switch (command) {
             case CacheCommand.Write write -> writeCommands.write(write);
@@ -269,6 +275,12 @@ public final class CacheMachine implements Machine<CacheCommand>, QueryableMachi
         return cachePartitions.values().stream()
                 .mapToLong(partition -> partition.byVersion.size())
                 .sum();
+    }
+
+    @Override
+    public boolean growsBy(CacheCommand command) {
+        var partition = find(command.cache());
+        return partition == null || NetGrowth.isPositive(partition, command);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.holdfast.cache.CacheResult.Reason;
 import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.partition.EntryRow.Kind;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Text;
 import java.util.ArrayList;
@@ -28,7 +29,21 @@ final class WriteCommands {
     /** The growth of the batch items that are accepted, but not written yet. */
     private long acceptedBytes;
 
+    /** Whether a limit refuses only what adds to the limited quantity. */
+    private final boolean judgesNetGrowth;
+
+    /** Whether an atomic batch fits as a whole, so that the size of its items is not checked. */
+    private boolean fitsAsAWhole;
+
+    /** Whether an atomic batch as a whole adds nothing to the data that waits to be written back. */
+    private boolean keepsBacklog;
+
     WriteCommands(CachePartition partition, CacheStepContext step) {
+        this(partition, step, FeatureBound.FIRST);
+    }
+
+    WriteCommands(CachePartition partition, CacheStepContext step, int level) {
+        this.judgesNetGrowth = level >= FeatureBound.ISOLATION;
         this.partition = partition;
         this.step = step;
     }
@@ -93,12 +108,13 @@ final class WriteCommands {
     private @Nullable Reason room(String key, @Nullable EntryRow row, long weight) {
         if (!partition.settings.evicts()) {
             long growth = growth(key, row, weight);
-            return growth > 0 && partition.bytes + acceptedBytes + growth > partition.bytesMax
+            return !fitsAsAWhole && growth > 0 && partition.bytes + acceptedBytes + growth > partition.bytesMax
                     ? Reason.SIZE_LIMIT
                     : null;
         }
         var full = overflow(row, weight);
-        return full == null && partition.isBacklogFull() ? Reason.BACKLOG : full;
+        boolean replacesBacklog = keepsBacklog || (judgesNetGrowth && backlogGrowth(key, row, weight) <= 0);
+        return full == null && !replacesBacklog && partition.isBacklogFull() ? Reason.BACKLOG : full;
     }
 
     /** Returns {@code FULL} if the cache has no room for the new entry in place of the row. */
@@ -110,7 +126,7 @@ final class WriteCommands {
     private @Nullable Reason overflow(@Nullable EntryRow row, long weight) {
         long more = weight - (row == null ? 0 : row.bytes());
         long most = partition.bytesMax + Math.max(partition.bytesMax / 4, CacheLimits.ROOM_BYTES_MIN);
-        return more > 0 && partition.bytes + more > most ? Reason.FULL : null;
+        return !fitsAsAWhole && more > 0 && partition.bytes + more > most ? Reason.FULL : null;
     }
 
     private static long growth(String key, @Nullable EntryRow row, long weight) {
@@ -240,17 +256,22 @@ final class WriteCommands {
     }
 
     CacheResult writeAll(CacheCommand.WriteAll command) {
+        if (judgesNetGrowth && command.atomic()) {
+            judgeAsAWhole(command.items());
+        }
         var found = new ArrayList<ItemResult>(command.items().size());
         boolean refused = false;
         long weight = 0;
         for (var item : command.items()) {
             var row = partition.current(item.key(), step);
-            weight += weight(item.draft().content());
+            long growth = growth(item.key(), row, weight(item.draft().content()));
+            boolean counts = growth > 0 || !judgesNetGrowth;
+            weight += counts ? weight(item.draft().content()) : 0;
             var reason = refusal(item.key(), row, item.ifVersion(), item.draft());
             if (reason == null && partition.settings.evicts()) {
-                reason = overflow(null, weight);
+                reason = counts ? overflow(null, weight) : null;
             } else if (reason == null) {
-                acceptedBytes += growth(item.key(), row, weight(item.draft().content()));
+                acceptedBytes += growth;
             }
             refused |= reason != null;
             found.add(new ItemResult(reason == null ? step.sequence() : versionOf(row), !isShown(row), reason));
@@ -266,6 +287,22 @@ final class WriteCommands {
             }
         }
         return new CacheResult.Batched(found, true, partition.isCrowded());
+    }
+
+    private void judgeAsAWhole(List<CacheCommand.Item> items) {
+        long growth = 0;
+        long backlog = 0;
+        for (var item : items) {
+            var row = partition.current(item.key(), step);
+            growth += growth(item.key(), row, weight(item.draft().content()));
+            backlog += backlogGrowth(item.key(), row, weight(item.draft().content()));
+        }
+        fitsAsAWhole = growth <= 0 || partition.bytes + growth <= partition.bytesMax;
+        keepsBacklog = backlog <= 0;
+    }
+
+    private static long backlogGrowth(String key, @Nullable EntryRow row, long weight) {
+        return Text.bytesOf(key) + weight - (row != null && row.dirty ? row.weight() : 0);
     }
 
     CacheResult deleteAll(CacheCommand.DeleteAll command) {

@@ -17,6 +17,7 @@ import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.FillLease;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.InMemoryKeyValueStore;
 import io.holdfast.core.KeyValueStore;
 import io.holdfast.core.Payload;
@@ -93,7 +94,7 @@ final class CacheFixture {
     }
 
     CacheResult ask(CacheCommand command) {
-        var commandOutcome = machine.apply(new Stamp(++sequence, now), command);
+        var commandOutcome = machine.apply(new Stamp(++sequence, now), command, FeatureBound.CURRENT);
         happened.addAll(commandOutcome.events());
         return commandOutcome.result();
     }

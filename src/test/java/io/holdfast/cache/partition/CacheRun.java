@@ -324,7 +324,7 @@ final class CacheRun {
         var at = next();
         var events = new ArrayList<Event>();
         var known = command.cache() == null ? BackingStoreWatermark.START : store(command.cache());
-        var actual = machine.apply(at, command);
+        var actual = machine.apply(at, command, NaiveCache.levelAt(at));
         var cache = command.cache() == null ? null : naive.get(command.cache());
         if (cache != null) {
             cache.undecided = undecided(command, actual.result());

@@ -15,6 +15,7 @@ import io.holdfast.cache.CacheSettings.Backing;
 import io.holdfast.cache.EntryContent;
 import io.holdfast.cache.Freshness;
 import io.holdfast.core.Event;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.Payload;
 import io.holdfast.core.Stamp;
 import java.math.BigInteger;
@@ -101,6 +102,10 @@ final class NaiveCache {
     /** The sizes of the entries that the current command is going to write. */
     private final Map<String, Long> accepted = new TreeMap<>();
 
+    private boolean judgesNetGrowth;
+    private boolean batchFits;
+    private boolean batchKeepsBacklog;
+
     private final Map<String, Long> changed = new LinkedHashMap<>();
     private final Map<String, Long> purged = new LinkedHashMap<>();
     private long cleared = -1;
@@ -162,8 +167,26 @@ final class NaiveCache {
         }
     }
 
+    /** Mixes the rules of old and new log entries. */
+    static int levelAt(Stamp step) {
+        return step.sequence() % 2 == 0 ? FeatureBound.FIRST : FeatureBound.ISOLATION;
+    }
+
     CacheResult apply(CacheCommand command) {
         accepted.clear();
+        judgesNetGrowth = levelAt(at) >= FeatureBound.ISOLATION;
+        batchFits = false;
+        batchKeepsBacklog = false;
+        if (judgesNetGrowth && command instanceof CacheCommand.WriteAll all && all.atomic()) {
+            long size = bytes();
+            long backlog = 0;
+            for (var item : all.items()) {
+                size += growth(item.key(), weight(item.draft()));
+                backlog += backlogGrowth(item.key(), weight(item.draft()));
+            }
+            batchFits = size <= Math.max(bytes(), bytesMax);
+            batchKeepsBacklog = backlog <= 0;
+        }
         return switch (command) {
             case CacheCommand.Write write -> write(write);
             case CacheCommand.Delete delete -> {
@@ -221,13 +244,17 @@ final class NaiveCache {
 
     private @Nullable Reason room(String key, long weight) {
         if (settings.evicts()) {
-            return room(had(key), weight);
+            var reason = room(had(key), weight);
+            boolean keepsBacklog = batchKeepsBacklog || backlogGrowth(key, weight) <= 0;
+            return reason == Reason.BACKLOG && judgesNetGrowth && keepsBacklog ? null : reason;
         }
         var sizes = new TreeMap<String, Long>();
         entries.forEach((other, entry) -> sizes.put(other, entry.bytes(other)));
         sizes.putAll(accepted);
         sizes.put(key, weight + key.getBytes(StandardCharsets.UTF_8).length);
-        if (sizes.get(key) > had(key) && sizes.values().stream().reduce(0L, Long::sum) > bytesMax) {
+        if (!batchFits
+                && sizes.get(key) > had(key)
+                && sizes.values().stream().reduce(0L, Long::sum) > bytesMax) {
             return Reason.SIZE_LIMIT;
         }
         accepted.put(key, sizes.get(key));
@@ -236,7 +263,7 @@ final class NaiveCache {
 
     private @Nullable Reason room(long had, long weight) {
         long most = bytesMax + Math.max(bytesMax / 4, 4 << 20);
-        if (weight > had && bytes() + weight - had > most) {
+        if (!batchFits && weight > had && bytes() + weight - had > most) {
             return Reason.FULL;
         }
         return isBacked() && dirtyBytes() > bytesMax / 2 ? Reason.BACKLOG : null;
@@ -267,6 +294,17 @@ final class NaiveCache {
         }
         boolean adds = !entries.containsKey(key) && !dirty.containsKey(key);
         return adds && isBacked() && dirtyBytes() > bytesMax / 2 ? Reason.BACKLOG : null;
+    }
+
+    private long growth(String key, long weight) {
+        return weight + key.getBytes(StandardCharsets.UTF_8).length - had(key);
+    }
+
+    private long backlogGrowth(String key, long weight) {
+        if (!dirty.containsKey(key)) {
+            return growth(key, weight) + had(key);
+        }
+        return dirty.get(key) ? weight - 200 : growth(key, weight);
     }
 
     private long had(String key) {
@@ -381,9 +419,10 @@ final class NaiveCache {
         var each = new ArrayList<ItemResult>();
         long weight = 0;
         for (var item : all.items()) {
-            weight += weight(item.draft());
+            boolean counts = !judgesNetGrowth || growth(item.key(), weight(item.draft())) > 0;
+            weight += counts ? weight(item.draft()) : 0;
             var reason = refusal(item.key(), item.ifVersion(), item.draft());
-            reason = reason == null && room(0, weight) == Reason.FULL ? Reason.FULL : reason;
+            reason = reason == null && counts && room(0, weight) == Reason.FULL ? Reason.FULL : reason;
             each.add(new ItemResult(
                     reason == null ? at.sequence() : versionOf(item.key()), !isShown(item.key()), reason));
         }
