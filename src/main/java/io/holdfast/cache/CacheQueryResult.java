@@ -199,7 +199,7 @@ public sealed interface CacheQueryResult extends RemoteQueryResult {
      *
      * @param birth identifies the cache; 0 if this data group has no partition of it
      * @param tooLarge whether the entries exceed the limits of a view, and are omitted
-     * @param validMillis the time until the first entry expires; if not positive, retry as for {@link Kind#DUE}
+     * @param validMillis the time until the first entry expires; if not positive, it is {@link Kind#DUE}
      */
     record PrefixEntries(long birth, List<PrefixEntry> entries, boolean tooLarge, long validMillis)
             implements CacheQueryResult {

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /** Reads the entries of a prefix linearizably from all data groups that may have some. */
@@ -58,9 +59,9 @@ final class PrefixReader {
         }
     }
 
-    /** Repeats the read while the cache is being recreated, or the log has yet to record an expiry. */
+    /** Repeats the read while the cache is being recreated. */
     private PrefixView readUntilValid(OfPrefix query) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        long start = System.nanoTime();
         do {
             var cache = cacheRouter.current(query.cache());
             if (cache.settings().backing() != CacheSettings.Backing.NONE) {
@@ -69,14 +70,37 @@ final class PrefixReader {
             }
             var parts = cacheRouter.each(groups(query), group -> {
                 cacheRouter.ensurePartition(cache, group);
-                return cacheRouter.group(group).ask(query);
+                return readSettled(() -> cacheRouter.group(group).ask(query), start);
             });
-            if (parts.stream().allMatch(part -> part.birth() == cache.birth() && part.validMillis() > 0)) {
+            if (parts.stream().allMatch(part -> part.birth() == cache.birth())) {
                 return merge(query.prefix(), parts);
             }
             Thread.sleep(RETRY_INTERVAL);
-        } while (System.nanoTime() - deadline < 0);
-        throw new NoLeaderException("the log has not recorded yet which entries of " + query.cache() + " have ended");
+        } while (System.nanoTime() - start < TIMEOUT.toNanos());
+        throw new NoLeaderException(query.cache() + " is repeatedly deleted and created again");
+    }
+
+    /**
+     * Reads one group until its log has recorded every expiry up to the start of the view. Entries that have become due
+     * since then are included, because they existed during the request.
+     */
+    static PrefixEntries readSettled(Supplier<PrefixEntries> group, long startNanos) {
+        while (true) {
+            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            var part = group.get();
+            if (part.validMillis() > -elapsedMillis) {
+                return part;
+            }
+            if (elapsedMillis >= TIMEOUT.toMillis()) {
+                throw new NoLeaderException("the log has not recorded yet which entries have expired");
+            }
+            try {
+                Thread.sleep(RETRY_INTERVAL);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new NoLeaderException("this node is stopping");
+            }
+        }
     }
 
     private static PrefixView merge(String prefix, List<PrefixEntries> parts) {
