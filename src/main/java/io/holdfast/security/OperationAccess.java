@@ -57,6 +57,7 @@ final class OperationAccess {
             .row(WRITER, NAMED, "defineQueue", "sendMessage", "sendMessages", "cancelMessage", "rescheduleMessage")
             .row(WRITER, NAMED, "receiveMessages", "settleMessages", "acknowledgeMessage", "extendMessage")
             .row(WRITER, NAMED, "failMessage", "releaseMessage", "buryMessage")
+            .row(WRITER, NAMED, "patchQueue")
             // Also requires an operator, or the creator of the queue.
             .row(WRITER, NAMED, "deleteQueue")
             .row(OPERATOR, NAMED, "pauseQueue", "resumeQueue", "purgeQueue")
@@ -75,7 +76,7 @@ final class OperationAccess {
             .row(WRITER, NAMED, "defineCache", "putCacheEntry", "deleteCacheEntry", "patchCacheEntry")
             .row(WRITER, NAMED, "incrementCacheEntry", "putCacheEntries", "deleteCacheEntries")
             .row(WRITER, NAMED, "renewFillLease", "returnFillLease")
-            .row(WRITER, NAMED, "purgeCache", "purgeCacheTag")
+            .row(WRITER, NAMED, "purgeCache", "purgeCacheTag", "patchCache", "deleteCachePrefix")
             // The operation requires an operator unless the caller has created the cache.
             .row(WRITER, NAMED, "deleteCache")
             .row(OPERATOR, NAMED, "clearCache")

@@ -6,6 +6,7 @@ import io.holdfast.core.FencingToken;
 import io.holdfast.core.Limit;
 import io.holdfast.core.Machine;
 import io.holdfast.core.Owner;
+import io.holdfast.core.Quota;
 import io.holdfast.core.RowSink;
 import io.holdfast.core.RowSource;
 import io.holdfast.core.SessionId;
@@ -376,6 +377,17 @@ public final class SemaphoreMachine implements Machine<SemaphoreCommand>, Shared
     @Override
     public SessionIndex<?, ?> sessionIndex() {
         return table.sessionIndex;
+    }
+
+    /** Returns the commands that create the current semaphores in an empty machine. */
+    public List<Define> definitions() {
+        return table.semaphores.values().stream()
+                .map(one -> new Define(
+                        one.name,
+                        one.permits,
+                        false,
+                        one.creator == null ? null : new Quota(one.creator, Integer.MAX_VALUE)))
+                .toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.holdfast.web;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +28,26 @@ public interface DefinitionKind<S> {
     /** The settings that an export omits. */
     S defaults();
 
-    /** The maximum number of resources of this kind. */
-    int countMax();
+    /** The settings that have a default which follows from the others. An export omits them too. */
+    default Set<String> derived(S settings) {
+        return Set.of();
+    }
 
     /** Reads one page of the resources linearizably, ordered by name. */
     List<Stored<S>> list(String prefix, @Nullable String after, int limit);
 
-    /**
-     * Returns all settings that the resource would have after the request, in canonical form.
-     *
-     * @param current its settings, or null if it does not exist
-     * @throws ProblemException if the request would be rejected
-     */
-    S resolve(String name, S requested, @Nullable S current);
+    /** Starts a dry run from the current definitions, on behalf of the current caller. */
+    DryRun<S> dryRun();
+
+    /** Checks a series of definitions as if each had been applied before the next, without changing the cluster. */
+    interface DryRun<S> {
+
+        /**
+         * Returns all settings that the resource would have after the request, in canonical form.
+         *
+         * @param applies whether the caller may apply it, so that its quota and further permissions matter
+         * @throws ProblemException if the request would be rejected
+         */
+        S define(String name, S requested, boolean applies);
+    }
 }

@@ -41,6 +41,12 @@ class CacheQuotaTest {
                 null,
                 new CacheCatalogCommand.Define(name, CacheSettings.DEFAULT, Command.ANY_VERSION, quota))));
         try {
+            var plan = "/api/v1/definitions/plan";
+            assertThat(greedy.post(plan, "{\"caches\":{\"quota.last\":{}}}").status())
+                    .isEqualTo(200);
+            assertThat(greedy.post(plan, "{\"caches\":{\"quota.last\":{},\"quota.more\":{}}}")
+                            .detail())
+                    .contains("quota.more", "caches-max");
             assertThat(greedy.put(CACHES + "last", "{}").status()).isEqualTo(201);
             assertThat(greedy.put(CACHES + "more", "{}").code()).isEqualTo("cache-limit");
             assertThat(admin.with("writer").put(CACHES + "other", "{}").status())

@@ -41,4 +41,14 @@ class DefinitionsAccessTest {
         assertThat(admin.with("reader", "*:planned.a").get(export).status()).isEqualTo(403);
         assertThat(admin.with("reader", "queue:planned.").get(export).status()).isEqualTo(403);
     }
+
+    @Test
+    void planOfAWriterRequiresThePermissionToSubscribe() {
+        var file = "{\"queues\":{\"planned.a\":{\"topic\":\"secret\"}}}";
+
+        assertThat(admin.with("writer", "queue:planned.").post(PLAN, file).status())
+                .isEqualTo(403);
+        assertThat(admin.with("reader", "queue:planned.").post(PLAN, file).status())
+                .isEqualTo(200);
+    }
 }

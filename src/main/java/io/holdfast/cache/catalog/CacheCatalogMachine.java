@@ -78,7 +78,7 @@ public final class CacheCatalogMachine extends CatalogMachine<CacheCatalogComman
     }
 
     /** Why a cache cannot change to the new settings; null if it can. */
-    public static @Nullable Reason fixedSetting(CacheSettings old, CacheSettings next) {
+    private static @Nullable Reason fixedSetting(CacheSettings old, CacheSettings next) {
         if (old.backing() != next.backing()) {
             return Reason.BACKING_FIXED;
         }

@@ -54,6 +54,7 @@ public final class CacheRouter {
     private final ParallelCalls parallelCalls;
     private final BackingStore store;
     private final FeatureLevel featureLevel;
+    private final CounterCleanup counters;
     /**
      * For each cache name and data group, the latest creation version for which the group is known to have a
      * partition.
@@ -66,7 +67,9 @@ public final class CacheRouter {
             EntryAccess entryAccess,
             ParallelCalls parallelCalls,
             BackingStore store,
-            FeatureLevel featureLevel) {
+            FeatureLevel featureLevel,
+            CounterCleanup counters) {
+        this.counters = counters;
         this.featureLevel = featureLevel;
         this.coordinationGroup = coordinationGroup;
         this.entryRouter = entryRouter;
@@ -112,7 +115,7 @@ public final class CacheRouter {
     /** The cache according to this node's replica of the catalog. */
     @Nullable
     public CacheDefinition known(CacheName cache) {
-        return coordinationGroup.readLocal(CACHES, (caches, _) -> caches.find(cache));
+        return observed(coordinationGroup.readLocal(CACHES, (caches, _) -> caches.find(cache)));
     }
 
     /** The cache according to a linearizable read of the catalog. */
@@ -126,7 +129,14 @@ public final class CacheRouter {
 
     /** Like {@link #current}, but returns null if there is no such cache. */
     public @Nullable CacheDefinition find(CacheName cache) {
-        return coordinationGroup.read(CACHES, (caches, _) -> caches.find(cache));
+        return observed(coordinationGroup.read(CACHES, (caches, _) -> caches.find(cache)));
+    }
+
+    private @Nullable CacheDefinition observed(@Nullable CacheDefinition cache) {
+        if (cache != null) {
+            counters.observe(cache);
+        }
+        return cache;
     }
 
     /** Whether the group is known to have no partition of an earlier cache of that name. */

@@ -3,7 +3,6 @@ package io.holdfast.cache.service;
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.access.BackingStore;
 import io.holdfast.cache.access.CoherenceInspector;
-import io.holdfast.cache.access.CountersByCache;
 import io.holdfast.cache.access.EntryAccess;
 import io.holdfast.cache.access.EntryRouter;
 import io.holdfast.cache.access.FillLeases;
@@ -23,7 +22,6 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.ObjectProvider;
@@ -57,14 +55,16 @@ class CacheServiceConfiguration {
             EntryAccess entryAccess,
             ParallelCalls parallelCalls,
             ObjectProvider<BackingStore> store,
-            FeatureLevel featureLevel) {
+            FeatureLevel featureLevel,
+            CounterCleanup counters) {
         return new CacheRouter(
                 coordinationGroup,
                 entryRouter,
                 entryAccess,
                 parallelCalls,
                 store.getIfAvailable(() -> BackingStore.NONE),
-                featureLevel);
+                featureLevel,
+                counters);
     }
 
     @Bean
@@ -101,10 +101,10 @@ class CacheServiceConfiguration {
 
     /** The local catalog may lag, so a missing cache is looked up linearizably. */
     @Bean
-    PeriodicTask cacheCounterCleanup(CacheRouter cacheRouter, List<CountersByCache.Owner> owners) {
+    PeriodicTask cacheCounterCleanup(CacheRouter cacheRouter, CounterCleanup counters) {
         Predicate<CacheName> exists = cache -> cacheRouter.known(cache) != null || cacheRouter.find(cache) != null;
         return new PeriodicTask(
-                "cache-counter-reconciler", CacheMeters.PAUSE, () -> owners.forEach(owner -> owner.retain(exists)));
+                "cache-counter-reconciler", CacheMeters.PAUSE, () -> counters.retain(exists));
     }
 
     @Bean

@@ -3,8 +3,6 @@ package io.holdfast.cache.web;
 import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 
 import io.holdfast.cache.CacheName;
-import io.holdfast.cache.CacheSettings.Backing;
-import io.holdfast.cache.catalog.CacheCatalogCommand.Define;
 import io.holdfast.cache.catalog.CacheCatalogCommand.Delete;
 import io.holdfast.cache.catalog.CacheCatalogResult;
 import io.holdfast.cache.catalog.CacheCatalogResult.Defined;
@@ -21,17 +19,19 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Command;
 import io.holdfast.web.Api;
 import io.holdfast.web.CatalogQuotas;
+import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
-import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.CoordinationMutation;
+import io.holdfast.web.routing.SettingsPatches;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.HttpHeaders;
@@ -39,6 +39,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -60,15 +61,18 @@ class CacheController {
     private final CacheRouter cacheRouter;
     private final CacheSummaries summaries;
     private final Eviction eviction;
-    private final CatalogQuotas quotas;
+    private final CacheDefinitionKind definitions;
+    private final SettingsPatches patches;
 
     CacheController(
             CoordinationGroup coordinationGroup,
             CacheRouter cacheRouter,
             CacheSummaries summaries,
             Eviction eviction,
-            CatalogQuotas quotas) {
-        this.quotas = quotas;
+            CacheDefinitionKind definitions,
+            SettingsPatches patches) {
+        this.definitions = definitions;
+        this.patches = patches;
         this.eviction = eviction;
         this.coordinationGroup = coordinationGroup;
         this.cacheRouter = cacheRouter;
@@ -98,18 +102,46 @@ class CacheController {
             CoordinationMutation mutation) {
         var name = name(cache);
         mutation.addToFingerprint(ifMatch + "/" + ifNoneMatch);
-        if (cacheRouter.groupCount() == 0) {
-            throw new ProblemException(CacheProblems.noGroups());
-        }
-        long ifVersion = ifVersion(name, ifMatch, ifNoneMatch);
-        var settings = body.parse();
-        if (settings.backing() == Backing.REDIS && !cacheRouter.hasStore()) {
-            throw new ProblemException(CacheProblems.noStore(name));
-        }
-        return switch (mutation.submit(
-                new Define(name, settings, ifVersion, quotas.forCaches()), CacheCatalogResult.class)) {
+        var command = definitions.command(name, body, ifVersion(name, ifMatch, ifNoneMatch));
+        return switch (mutation.submit(command, CacheCatalogResult.class)) {
             case Defined defined ->
-                defined(new CacheDefinition(name, settings, defined.birth(), defined.version()), defined);
+                defined(new CacheDefinition(name, command.settings(), defined.birth(), defined.version()), defined);
+            case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
+            case Deleted deleted -> throw Results.unexpected(deleted);
+        };
+    }
+
+    @PatchMapping(
+            path = "/{cache}",
+            consumes = {MediaType.APPLICATION_JSON_VALUE, JsonMergePatch.MEDIA_TYPE})
+    @Operation(operationId = "patchCache", summary = "Change some settings of a cache", description = """
+            Applies a JSON merge patch (RFC 7396) with the fields of `PUT`: omitted settings keep their values, and \
+            null restores a default. Concurrent patches of different settings all take effect. \
+            Existing entries keep their lifetimes.""")
+    ResponseEntity<Object> patch(
+            @PathVariable String cache,
+            @Parameter(description = "The ETag that the cache must have")
+                    @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
+                    @Nullable
+                    String ifMatch,
+            @RequestBody Map<String, Object> body,
+            CoordinationMutation mutation) {
+        var name = name(cache);
+        mutation.addToFingerprint(String.valueOf(ifMatch));
+        long required = Precondition.of(ifMatch, null);
+        boolean isConditional = required > Command.NO_VERSION;
+        var result = mutation.compareAndSet(
+                () -> {
+                    var current = cacheRouter.current(name);
+                    var patched = patches.apply(definitions, CacheDefinitionKind.request(current.settings()), body);
+                    long ifVersion = isConditional ? required : current.version();
+                    return definitions.command(name, patched, ifVersion);
+                },
+                CacheCatalogResult.class,
+                isConditional ? null : new Refused(CacheCatalogResult.Reason.VERSION_DIFFERS));
+        return switch (result) {
+            // The result may be a replay, so only the catalog knows which settings belong to a version.
+            case Defined defined -> defined(cacheRouter.current(name), defined);
             case Refused(var reason) -> mutation.refuse(CacheProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };

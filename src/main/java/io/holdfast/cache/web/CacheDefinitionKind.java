@@ -4,11 +4,17 @@ import static io.holdfast.cache.catalog.CacheCatalogPrimitive.CACHES;
 
 import io.holdfast.cache.CacheName;
 import io.holdfast.cache.CacheSettings;
+import io.holdfast.cache.catalog.CacheCatalogCommand.Define;
 import io.holdfast.cache.catalog.CacheCatalogMachine;
+import io.holdfast.cache.catalog.CacheCatalogResult.Refused;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.core.Bounds;
+import io.holdfast.core.CatalogCopy;
+import io.holdfast.core.Command;
+import io.holdfast.core.Stamp;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.DefinitionKind;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
@@ -22,8 +28,10 @@ final class CacheDefinitionKind implements DefinitionKind<DefineCacheRequest> {
 
     private final CoordinationGroup coordinationGroup;
     private final CacheRouter cacheRouter;
+    private final CatalogQuotas quotas;
 
-    CacheDefinitionKind(CoordinationGroup coordinationGroup, CacheRouter cacheRouter) {
+    CacheDefinitionKind(CoordinationGroup coordinationGroup, CacheRouter cacheRouter, CatalogQuotas quotas) {
+        this.quotas = quotas;
         this.coordinationGroup = coordinationGroup;
         this.cacheRouter = cacheRouter;
     }
@@ -44,11 +52,6 @@ final class CacheDefinitionKind implements DefinitionKind<DefineCacheRequest> {
     }
 
     @Override
-    public int countMax() {
-        return CacheCatalogMachine.CACHES_MAX;
-    }
-
-    @Override
     public List<Stored<DefineCacheRequest>> list(String prefix, @Nullable String after, int limit) {
         var last = after == null ? null : new CacheName(after);
         return coordinationGroup.read(CACHES, (catalog, _) -> catalog.list(prefix, last, limit)).stream()
@@ -58,23 +61,38 @@ final class CacheDefinitionKind implements DefinitionKind<DefineCacheRequest> {
     }
 
     @Override
-    public DefineCacheRequest resolve(String name, DefineCacheRequest requested, @Nullable DefineCacheRequest current) {
-        var cache = RequestInput.name(CacheName::new, name);
-        var settings = requested.parse();
+    public DryRun<DefineCacheRequest> dryRun() {
+        var copy = coordinationGroup
+                .read(CACHES, (catalog, _) -> new CatalogCopy(catalog))
+                .loadInto(new CacheCatalogMachine(), CACHES.snapshotVersion());
+        return (name, requested, applies) -> {
+            var cache = RequestInput.name(CacheName::new, name);
+            var command = command(cache, requested, Command.ANY_VERSION);
+            var tried = applies ? command : new Define(cache, command.settings(), Command.ANY_VERSION);
+            if (copy.apply(new Stamp(copy.changed() + 1, 0), tried).result() instanceof Refused(var reason)) {
+                throw new ProblemException(CacheProblems.refused(cache, reason));
+            }
+            return request(command.settings());
+        };
+    }
+
+    /**
+     * The command with which the current caller defines a cache.
+     *
+     * @throws ProblemException if the settings are invalid, or this cluster does not support them
+     */
+    Define command(CacheName cache, DefineCacheRequest requested, long ifVersion) {
         if (cacheRouter.groupCount() == 0) {
             throw new ProblemException(CacheProblems.noGroups());
         }
-        var fixed = current == null ? null : CacheCatalogMachine.fixedSetting(current.parse(), settings);
-        if (fixed != null) {
-            throw new ProblemException(CacheProblems.refused(cache, fixed));
-        }
+        var settings = requested.parse();
         if (settings.backing() == CacheSettings.Backing.REDIS && !cacheRouter.hasStore()) {
             throw new ProblemException(CacheProblems.noStore(cache));
         }
-        return request(settings);
+        return new Define(cache, settings, ifVersion, quotas.forCaches());
     }
 
-    private static DefineCacheRequest request(CacheSettings settings) {
+    static DefineCacheRequest request(CacheSettings settings) {
         return new DefineCacheRequest(
                 settings.bytesMax(),
                 Bounds.duration(settings.windows().freshMillis()),

@@ -145,6 +145,9 @@ class CacheInspectionController {
                 entryLookup.version() == 0 || entryLookup.freshMillis() == CacheQueryResult.NEVER_EXPIRES
                         ? null
                         : entryLookup.freshMillis(),
+                entryLookup.windows().staleMillis(),
+                entryLookup.windows().errorMillis(),
+                entryLookup.tags(),
                 String.valueOf(entryReader.copy(name).copyState()),
                 HomeLineView.of(seen.home()),
                 seen.nodes().stream().map(NodeLineView::of).toList());

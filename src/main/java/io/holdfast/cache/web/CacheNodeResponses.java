@@ -42,6 +42,14 @@ final class CacheNodeResponses {
             @Nullable
             Long freshMillis,
 
+            @Schema(description = "How long the entry is still returned once it is stale")
+            long staleWhileRevalidateMillis,
+
+            @Schema(description = "How long the stale entry is kept for clients that accept stale content")
+            long staleIfErrorMillis,
+
+            List<String> tags,
+
             @Schema(description = "The state of this node's copy: M, E, S or I")
             String local,
 

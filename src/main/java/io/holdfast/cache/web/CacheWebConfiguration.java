@@ -83,6 +83,7 @@ class CacheWebConfiguration {
         return ApiDocs.of(
                 CacheProblems.class,
                 OperationDocs.of("defineCache", CacheView.class).common(),
+                OperationDocs.of("patchCache", CacheView.class),
                 OperationDocs.of("getCache", CacheView.class),
                 OperationDocs.of("listCaches", CachePageView.class),
                 OperationDocs.of("deleteCache", DeletedView.class).removes(),
@@ -101,6 +102,8 @@ class CacheWebConfiguration {
                 OperationDocs.of("listCacheEvents", EventsView.class).needsNoMajority(),
                 OperationDocs.of("purgeCache", PurgeView.class).removes(),
                 OperationDocs.of("purgeCacheTag", PurgeView.class).removes(),
+                OperationDocs.of("deleteCachePrefix", PurgeController.PrefixDeletionView.class)
+                        .removes(),
                 OperationDocs.of("clearCache", PurgeView.class).removes(),
                 OperationDocs.of("putCacheEntry", WrittenView.class).common(),
                 OperationDocs.of("getCacheEntry", ValueBody.class).common(),

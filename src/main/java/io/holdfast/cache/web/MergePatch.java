@@ -7,14 +7,13 @@ import io.holdfast.cache.access.ReadConsistency;
 import io.holdfast.cache.access.ReadResult;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.ValueCompression;
+import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.routing.StoredJson;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Applies merge patches to JSON entries (RFC 7396). */
 @Component
@@ -39,24 +38,7 @@ final class MergePatch {
         if (target == null) {
             throw new ProblemException(CacheProblems.notJson(key));
         }
-        return ValueCompression.content(content.type(), mapper.writeValueAsBytes(merge(target, change)));
-    }
-
-    private static JsonNode merge(JsonNode target, JsonNode patch) {
-        if (!(patch instanceof ObjectNode changes)) {
-            return patch;
-        }
-        var merged = target instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
-        changes.properties().forEach(change -> {
-            if (change.getValue().isNull()) {
-                merged.remove(change.getKey());
-            } else {
-                var old = merged.get(change.getKey());
-                merged.set(
-                        change.getKey(),
-                        merge(old == null ? JsonNodeFactory.instance.objectNode() : old, change.getValue()));
-            }
-        });
-        return merged;
+        return ValueCompression.content(
+                content.type(), mapper.writeValueAsBytes(JsonMergePatch.merge(target, change)));
     }
 }

@@ -13,6 +13,7 @@ import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
 import io.holdfast.cache.service.EntryWriter;
 import io.holdfast.cluster.OverloadedException;
+import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.routing.DataGroupMutation;
@@ -40,8 +41,6 @@ import tools.jackson.databind.JsonNode;
 @RequestMapping(EntryController.PATH)
 @Tag(name = "Caches")
 class PatchController {
-
-    static final String MERGE_PATCH = "application/merge-patch+json";
 
     /** How many times to retry the compare-and-set if other clients write the same entry. */
     private static final int ATTEMPTS_MAX = 20;
@@ -95,7 +94,7 @@ class PatchController {
         return replies.count(command, mutation);
     }
 
-    @PatchMapping(consumes = {MERGE_PATCH, "application/json"})
+    @PatchMapping(consumes = {JsonMergePatch.MEDIA_TYPE, "application/json"})
     @Operation(operationId = "patchCacheEntry", summary = "Change parts of a JSON entry", description = """
             Applies a JSON merge patch (RFC 7396): each field in the patch replaces the field of the same name, and \
             null removes it. The entry is read from its home, patched, and written if it has not changed in the \

@@ -8,9 +8,11 @@ import io.holdfast.cache.CacheResult.Refused;
 import io.holdfast.cache.catalog.CacheDefinition;
 import io.holdfast.cache.service.CacheProblems;
 import io.holdfast.cache.service.CacheRouter;
+import io.holdfast.cache.service.PrefixDeletion;
 import io.holdfast.cache.web.CacheResponses.PurgeView;
 import io.holdfast.core.FeatureBound;
 import io.holdfast.web.Api;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.DataGroupMutation;
@@ -22,6 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -44,15 +47,29 @@ class PurgeController {
             @Schema(description = "hard, the default: removes entries; soft: makes them stale") @Nullable
             String mode) {}
 
+    /** The result of a deletion by prefix. */
+    @Schema(name = "CachePrefixDeletion")
+    record PrefixDeletionView(
+            String cache,
+            String prefix,
+
+            @Schema(description = "The number of entries that this request has deleted")
+            long deleted,
+
+            @Schema(description = "Whether entries may be left for another request")
+            boolean more) {}
+
     private enum Mode {
         HARD,
         SOFT
     }
 
     private final CacheRouter cacheRouter;
+    private final PrefixDeletion prefixDeletion;
 
-    PurgeController(CacheRouter cacheRouter) {
+    PurgeController(CacheRouter cacheRouter, PrefixDeletion prefixDeletion) {
         this.cacheRouter = cacheRouter;
+        this.prefixDeletion = prefixDeletion;
     }
 
     @PostMapping("/purge")
@@ -88,6 +105,23 @@ class PurgeController {
         var command = RequestInput.valid(() ->
                 new Purge(cache.cache(), tags, mode == Mode.SOFT, cacheRouter.supports(FeatureBound.RECLAMATION)));
         return everywhere(command, new PurgeView(cache.cache().value(), tags, RequestInput.word(mode)), mutation);
+    }
+
+    @DeleteMapping("/entries")
+    @Operation(operationId = "deleteCachePrefix", summary = "Delete the entries of a prefix", description = """
+            Deletes up to 1,000 entries in each data group. While `more` is true, repeat the request with a new \
+            idempotency key. Entries that are created meanwhile may remain. The cache must not have a backing \
+            store.""")
+    PrefixDeletionView deletePrefix(
+            @PathVariable String cache,
+            @Parameter(description = "The beginning of the keys; must not be empty", example = "guest.") @RequestParam
+                    String prefix,
+            DataGroupMutation mutation) {
+        if (prefix.isEmpty()) {
+            throw ProblemException.badRequest("\"prefix\" must not be empty; to remove all entries, POST .../clear");
+        }
+        var outcome = prefixDeletion.delete(cacheRouter.cache(cache), prefix, mutation);
+        return new PrefixDeletionView(cache, prefix, outcome.deleted(), outcome.more());
     }
 
     @PostMapping("/clear")

@@ -10,7 +10,9 @@ import io.holdfast.web.Durations;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a queue; those that are left out get their defaults. */
@@ -123,7 +125,7 @@ record DefineQueueRequest(
                 or(failuresMax, other.failuresMax()),
                 or(attemptsMax, other.attemptsMax()),
                 backoffMillis,
-                Durations.millis("backoffMax", backoffMax, Math.max(backoffMillis, other.backoffMillisMax())),
+                Durations.millis("backoffMax", backoffMax, defaultBackoffMax(backoffMillis)),
                 Durations.millis("ttl", ttl, other.ttlMillis()),
                 RequestInput.choice("onExpiry", onExpiry, other.expiry()),
                 window(mode),
@@ -144,6 +146,26 @@ record DefineQueueRequest(
         checkDivisible("inFlightMax", settings.inFlightMax(), parts);
         checkDivisible("messagesMax", settings.messagesMax(), parts);
         return settings;
+    }
+
+    private static long defaultBackoffMax(long backoffMillis) {
+        return Math.max(backoffMillis, QueueSettings.DEFAULT.backoffMillisMax());
+    }
+
+    /** The fields of complete, canonical settings that {@link #parse} would derive from the others. */
+    Set<String> derived() {
+        var fields = new HashSet<String>();
+        long backoffMillis = Durations.millis("backoff", backoff, 0);
+        if (Durations.millis("backoffMax", backoffMax, 0) == defaultBackoffMax(backoffMillis)) {
+            fields.add("backoffMax");
+        }
+        if (RequestInput.word(QueueSettings.DeduplicationMode.PENDING).equals(deduplicationMode)) {
+            fields.add("deduplication");
+        }
+        if (groupConcurrency != null) {
+            fields.add("onFailure");
+        }
+        return fields;
     }
 
     private @Nullable Subscription subscription() {

@@ -3,12 +3,9 @@ package io.holdfast.queue.web;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.core.AccessRole;
 import io.holdfast.core.Command;
 import io.holdfast.queue.QueueName;
-import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.TopicName;
-import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogCommand.Delete;
 import io.holdfast.queue.catalog.QueueCatalogResult;
 import io.holdfast.queue.catalog.QueueCatalogResult.Defined;
@@ -22,6 +19,7 @@ import io.holdfast.queue.web.QueueResponses.QueuePageView;
 import io.holdfast.queue.web.QueueResponses.QueueView;
 import io.holdfast.web.Api;
 import io.holdfast.web.CatalogQuotas;
+import io.holdfast.web.JsonMergePatch;
 import io.holdfast.web.ListQuery;
 import io.holdfast.web.Page;
 import io.holdfast.web.Precondition;
@@ -29,9 +27,11 @@ import io.holdfast.web.RequestInput;
 import io.holdfast.web.ResourcePath;
 import io.holdfast.web.Results;
 import io.holdfast.web.routing.CoordinationMutation;
+import io.holdfast.web.routing.SettingsPatches;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.HttpHeaders;
@@ -39,6 +39,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -59,17 +60,20 @@ class QueueController {
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
     private final QueueSummaries summaries;
-    private final CatalogQuotas quotas;
+    private final QueueDefinitionKind definitions;
+    private final SettingsPatches patches;
 
     QueueController(
             CoordinationGroup coordinationGroup,
             ShardRouter shardRouter,
             QueueSummaries summaries,
-            CatalogQuotas quotas) {
+            QueueDefinitionKind definitions,
+            SettingsPatches patches) {
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
         this.summaries = summaries;
-        this.quotas = quotas;
+        this.definitions = definitions;
+        this.patches = patches;
     }
 
     @PutMapping(path = "/{queue}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -95,17 +99,48 @@ class QueueController {
         var name = name(queue);
         mutation.addToFingerprint(ifMatch + "/" + ifNoneMatch);
         long ifVersion = ifVersion(name, ifMatch, ifNoneMatch);
-        var known = shardRouter.known(name);
-        var settings = body.parse(
-                shardRouter.groupCount(), (known == null ? QueueSettings.DEFAULT : known.settings()).shards());
-        var topic = settings.topic();
-        if (topic != null) {
-            mutation.caller().require(AccessRole.WRITER, "subscription", topic.value());
-        }
-        var command = new Define(name, settings, ifVersion, quotas.forQueues());
+        var settings = definitions.parse(body, shardRouter.known(name));
+        var command = definitions.command(name, settings, ifVersion);
         return switch (mutation.submit(command, QueueCatalogResult.class)) {
             case Defined defined ->
                 defined(new QueueDefinition(name, settings, defined.birth(), defined.version(), null), defined);
+            case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
+            case Deleted deleted -> throw Results.unexpected(deleted);
+        };
+    }
+
+    @PatchMapping(
+            path = "/{queue}",
+            consumes = {MediaType.APPLICATION_JSON_VALUE, JsonMergePatch.MEDIA_TYPE})
+    @Operation(operationId = "patchQueue", summary = "Change some settings of a queue", description = """
+            Applies a JSON merge patch (RFC 7396) with the fields of `PUT`: omitted settings keep their values, and \
+            null restores a default. Concurrent patches of different settings all take effect. \
+            A rate is merged field by field, and `match` is replaced. A default that follows from other settings, \
+            such as `burst`, follows their change.""")
+    ResponseEntity<Object> patch(
+            @PathVariable String queue,
+            @Parameter(description = "The ETag that the queue must have")
+                    @RequestHeader(name = HttpHeaders.IF_MATCH, required = false)
+                    @Nullable
+                    String ifMatch,
+            @RequestBody Map<String, Object> body,
+            CoordinationMutation mutation) {
+        var name = name(queue);
+        mutation.addToFingerprint(String.valueOf(ifMatch));
+        long required = Precondition.of(ifMatch, null);
+        boolean isConditional = required > Command.NO_VERSION;
+        var result = mutation.compareAndSet(
+                () -> {
+                    var current = shardRouter.current(name);
+                    var patched = patches.apply(definitions, QueueDefinitionKind.request(current.settings()), body);
+                    long ifVersion = isConditional ? required : current.version();
+                    return definitions.command(name, definitions.parse(patched, current), ifVersion);
+                },
+                QueueCatalogResult.class,
+                isConditional ? null : new Refused(QueueCatalogResult.Reason.VERSION_DIFFERS));
+        return switch (result) {
+            // The result may be a replay, so only the catalog knows which settings belong to a version.
+            case Defined defined -> defined(shardRouter.current(name), defined);
             case Refused(var reason) -> mutation.refuse(QueueProblems.refused(name, reason));
             case Deleted deleted -> throw Results.unexpected(deleted);
         };

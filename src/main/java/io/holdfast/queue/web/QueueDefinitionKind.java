@@ -3,16 +3,29 @@ package io.holdfast.queue.web;
 import static io.holdfast.queue.catalog.QueueCatalogPrimitive.CATALOG;
 
 import io.holdfast.cluster.CoordinationGroup;
+import io.holdfast.cluster.FeatureLevel;
+import io.holdfast.core.AccessRole;
 import io.holdfast.core.Bounds;
+import io.holdfast.core.CatalogCopy;
+import io.holdfast.core.Command;
+import io.holdfast.core.Stamp;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueSettings;
+import io.holdfast.queue.catalog.QueueCatalogCommand;
+import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogMachine;
+import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
+import io.holdfast.queue.catalog.QueueDefinition;
 import io.holdfast.queue.service.QueueProblems;
 import io.holdfast.queue.service.ShardRouter;
+import io.holdfast.web.Caller;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.DefinitionKind;
 import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -22,8 +35,16 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
 
     private final CoordinationGroup coordinationGroup;
     private final ShardRouter shardRouter;
+    private final CatalogQuotas quotas;
+    private final FeatureLevel featureLevel;
 
-    QueueDefinitionKind(CoordinationGroup coordinationGroup, ShardRouter shardRouter) {
+    QueueDefinitionKind(
+            CoordinationGroup coordinationGroup,
+            ShardRouter shardRouter,
+            CatalogQuotas quotas,
+            FeatureLevel featureLevel) {
+        this.featureLevel = featureLevel;
+        this.quotas = quotas;
         this.coordinationGroup = coordinationGroup;
         this.shardRouter = shardRouter;
     }
@@ -44,14 +65,9 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
     }
 
     @Override
-    public int countMax() {
-        return QueueCatalogMachine.QUEUES_MAX;
-    }
-
-    @Override
     public List<Stored<DefineQueueRequest>> list(String prefix, @Nullable String after, int limit) {
         var last = after == null ? null : new QueueName(after);
-        return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list(prefix, last, countMax())).stream()
+        return coordinationGroup.read(CATALOG, (catalog, _) -> catalog.list(prefix, last, Integer.MAX_VALUE)).stream()
                 .filter(queue -> queue.settings().session() == null)
                 .limit(limit)
                 .map(queue -> new Stored<>(
@@ -60,23 +76,53 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
     }
 
     @Override
-    public DefineQueueRequest resolve(String name, DefineQueueRequest requested, @Nullable DefineQueueRequest current) {
-        var queue = RequestInput.name(QueueName::new, name);
-        if (requested.session() != null) {
-            throw ProblemException.badRequest("a definitions file cannot have temporary queues; omit \"session\"");
-        }
-        // Temporary queues are not listed, so they have no current settings.
-        var known = shardRouter.known(queue);
-        var settings = requested.parse(
-                shardRouter.groupCount(), (known == null ? QueueSettings.DEFAULT : known.settings()).shards());
-        var fixed = known == null ? null : QueueCatalogMachine.changedFixedSetting(known.settings(), settings);
-        if (fixed != null) {
-            throw new ProblemException(QueueProblems.refused(queue, fixed));
-        }
-        return request(settings);
+    public Set<String> derived(DefineQueueRequest settings) {
+        return settings.derived();
     }
 
-    private static DefineQueueRequest request(QueueSettings settings) {
+    @Override
+    public DryRun<DefineQueueRequest> dryRun() {
+        var copy = coordinationGroup
+                .read(CATALOG, (catalog, _) -> new CatalogCopy(catalog))
+                .loadInto(new QueueCatalogMachine(), CATALOG.snapshotVersion());
+        return (name, requested, applies) -> {
+            var queue = RequestInput.name(QueueName::new, name);
+            if (requested.session() != null) {
+                throw ProblemException.badRequest("a definitions file cannot have temporary queues; omit \"session\"");
+            }
+            var current = copy.find(queue);
+            var settings = parse(requested, current);
+            boolean changes = current == null || !current.settings().equals(settings);
+            var command = applies && changes
+                    ? command(queue, settings, Command.ANY_VERSION)
+                    : new Define(queue, settings, Command.ANY_VERSION);
+            var outcome = copy.apply(new Stamp(copy.changed() + 1, 0), command, featureLevel.agreed());
+            if (outcome.result() instanceof Refused(var reason)) {
+                throw new ProblemException(QueueProblems.refused(queue, reason));
+            }
+            return request(settings);
+        };
+    }
+
+    QueueSettings parse(DefineQueueRequest requested, @Nullable QueueDefinition current) {
+        return requested.parse(
+                shardRouter.groupCount(), (current == null ? QueueSettings.DEFAULT : current.settings()).shards());
+    }
+
+    /**
+     * The command with which the current caller defines a queue.
+     *
+     * @throws ProblemException if the caller may not subscribe to the queue's topic
+     */
+    QueueCatalogCommand command(QueueName queue, QueueSettings settings, long ifVersion) {
+        var topic = settings.topic();
+        if (topic != null) {
+            Caller.current().require(AccessRole.WRITER, "subscription", topic.value());
+        }
+        return new Define(queue, settings, ifVersion, quotas.forQueues());
+    }
+
+    static DefineQueueRequest request(QueueSettings settings) {
         var subscription = settings.subscription();
         return new DefineQueueRequest(
                 settings.shards(),
@@ -97,7 +143,7 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
                 subscription == null ? null : subscription.topic().value(),
                 subscription == null ? null : subscription.match(),
                 subscription == null ? null : RequestInput.word(subscription.whenFull()),
-                null,
+                Objects.toString(settings.session(), null),
                 settings.hasOrderedGroups() ? null : settings.groupConcurrency(),
                 RateRequest.of(settings.rate()),
                 RateRequest.of(settings.groupRate()));

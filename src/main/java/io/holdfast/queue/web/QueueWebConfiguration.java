@@ -79,6 +79,7 @@ class QueueWebConfiguration {
         return ApiDocs.of(
                 QueueProblems.class,
                 OperationDocs.of("defineQueue", QueueView.class).common(),
+                OperationDocs.of("patchQueue", QueueView.class),
                 OperationDocs.of("sendMessage", SentView.class).common(),
                 OperationDocs.of("receiveMessages", ReceivedPageView.class)
                         .common(),

@@ -2,6 +2,7 @@ package io.holdfast.queue.web;
 
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.holdfast.core.Bounds;
 import io.holdfast.queue.DeliveryRate;
 import io.holdfast.web.Durations;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A rate limit in the settings of a queue. */
 @Schema(name = "RateRequest", description = "Any interval T has at most burst + T * count / per deliveries")
+@JsonInclude(JsonInclude.Include.NON_NULL)
 record RateRequest(
         @Schema(description = "Deliveries per period: 1 to 1,000,000", requiredMode = REQUIRED) @Nullable
         Integer count,
@@ -24,8 +26,13 @@ record RateRequest(
 
     private static final long DEFAULT_PERIOD_MILLIS = 1_000;
 
+    /** Omits a default burst, so that it follows when the count or the period is edited. */
     static @Nullable RateRequest of(@Nullable DeliveryRate rate) {
-        return rate == null ? null : new RateRequest(rate.count(), Bounds.duration(rate.perMillis()), rate.burst());
+        if (rate == null) {
+            return null;
+        }
+        boolean isDefault = rate.equals(DeliveryRate.of(rate.count(), rate.perMillis()));
+        return new RateRequest(rate.count(), Bounds.duration(rate.perMillis()), isDefault ? null : rate.burst());
     }
 
     DeliveryRate parse(String field) {

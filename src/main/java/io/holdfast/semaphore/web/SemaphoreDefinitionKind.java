@@ -3,10 +3,15 @@ package io.holdfast.semaphore.web;
 import static io.holdfast.semaphore.SemaphorePrimitive.SEMAPHORES;
 
 import io.holdfast.cluster.CoordinationGroup;
-import io.holdfast.semaphore.SemaphoreLimits;
+import io.holdfast.core.Stamp;
+import io.holdfast.semaphore.SemaphoreCommand.Define;
+import io.holdfast.semaphore.SemaphoreMachine;
 import io.holdfast.semaphore.SemaphoreName;
+import io.holdfast.semaphore.SemaphoreResult.Refused;
 import io.holdfast.semaphore.web.SemaphoreRequests.DefineSemaphoreRequest;
+import io.holdfast.web.CatalogQuotas;
 import io.holdfast.web.DefinitionKind;
+import io.holdfast.web.ProblemException;
 import io.holdfast.web.RequestInput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +22,12 @@ import org.springframework.stereotype.Component;
 final class SemaphoreDefinitionKind implements DefinitionKind<DefineSemaphoreRequest> {
 
     private final CoordinationGroup coordinationGroup;
+    private final CatalogQuotas quotas;
+    private final SemaphoreProblems problems;
 
-    SemaphoreDefinitionKind(CoordinationGroup coordinationGroup) {
+    SemaphoreDefinitionKind(CoordinationGroup coordinationGroup, CatalogQuotas quotas, SemaphoreProblems problems) {
+        this.quotas = quotas;
+        this.problems = problems;
         this.coordinationGroup = coordinationGroup;
     }
 
@@ -38,11 +47,6 @@ final class SemaphoreDefinitionKind implements DefinitionKind<DefineSemaphoreReq
     }
 
     @Override
-    public int countMax() {
-        return SemaphoreLimits.SEMAPHORES_MAX;
-    }
-
-    @Override
     public List<Stored<DefineSemaphoreRequest>> list(String prefix, @Nullable String after, int limit) {
         var last = after == null ? null : new SemaphoreName(after);
         return coordinationGroup
@@ -54,9 +58,19 @@ final class SemaphoreDefinitionKind implements DefinitionKind<DefineSemaphoreReq
     }
 
     @Override
-    public DefineSemaphoreRequest resolve(
-            String name, DefineSemaphoreRequest requested, @Nullable DefineSemaphoreRequest current) {
-        return new DefineSemaphoreRequest(
-                requested.parse(RequestInput.name(SemaphoreName::new, name)).permits());
+    public DryRun<DefineSemaphoreRequest> dryRun() {
+        var copy = new SemaphoreMachine();
+        coordinationGroup
+                .read(SEMAPHORES, (semaphores, _) -> semaphores.definitions())
+                .forEach(define -> copy.apply(Stamp.ZERO, define));
+        return (name, requested, applies) -> {
+            var semaphore = RequestInput.name(SemaphoreName::new, name);
+            int permits = requested.parse(semaphore).permits();
+            var command = new Define(semaphore, permits, false, applies ? quotas.forSemaphores() : null);
+            if (copy.apply(Stamp.ZERO, command).result() instanceof Refused(var reason)) {
+                throw new ProblemException(problems.refused(semaphore, reason));
+            }
+            return new DefineSemaphoreRequest(permits);
+        };
     }
 }

@@ -5,7 +5,9 @@ import io.holdfast.web.Caller;
 import io.holdfast.web.DefinitionKind;
 import io.holdfast.web.DefinitionKind.Stored;
 import io.holdfast.web.ProblemException;
+import io.holdfast.web.ProblemType;
 import io.holdfast.web.RequestInput;
+import io.holdfast.web.SettingsJson;
 import io.holdfast.web.admin.DefinitionsPlan.Action;
 import io.holdfast.web.admin.DefinitionsPlan.Change;
 import io.holdfast.web.admin.DefinitionsPlan.Difference;
@@ -19,7 +21,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Exports the definitions of the cluster, and compares a definitions file with them. */
@@ -27,20 +28,21 @@ import tools.jackson.databind.json.JsonMapper;
 final class DefinitionsCatalog {
 
     private static final int PAGE_ROWS = 500;
-    private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
 
     private final DefinitionKind<?> queues;
     private final DefinitionKind<?> caches;
     private final DefinitionKind<?> semaphores;
     private final JsonMapper mapper;
     private final JsonInput input;
+    private final SettingsJson fields;
 
-    DefinitionsCatalog(List<DefinitionKind<?>> kinds, JsonMapper mapper, JsonInput input) {
+    DefinitionsCatalog(List<DefinitionKind<?>> kinds, JsonMapper mapper, JsonInput input, SettingsJson fields) {
         this.queues = named(kinds, "queue");
         this.caches = named(kinds, "cache");
         this.semaphores = named(kinds, "semaphore");
         this.mapper = mapper;
         this.input = input;
+        this.fields = fields;
     }
 
     private static DefinitionKind<?> named(List<DefinitionKind<?>> kinds, String name) {
@@ -57,7 +59,7 @@ final class DefinitionsCatalog {
     private <S> Map<String, Object> export(DefinitionKind<S> kind, String prefix) {
         var section = new LinkedHashMap<String, Object>();
         stored(kind, prefix)
-                .forEach((name, stored) -> section.put(name, differing(stored.settings(), kind.defaults())));
+                .forEach((name, stored) -> section.put(name, fields.declared(kind, stored.settings())));
         return section;
     }
 
@@ -97,32 +99,26 @@ final class DefinitionsCatalog {
             }
         });
         var stored = stored(kind, "");
-        var changes = wanted.entrySet().stream()
-                .map(entry -> change(kind, entry.getKey(), entry.getValue(), stored.get(entry.getKey())))
-                .filter(change -> change.action() == Action.CREATE
-                        || !change.differences().isEmpty())
-                .toList();
-        long created = changes.stream()
-                .filter(change -> change.action() == Action.CREATE)
-                .count();
-        if (stored.size() + created > kind.countMax()) {
-            throw ProblemException.badRequest(
-                    "the cluster would exceed its limit of %d %ss; define fewer, or delete some"
-                            .formatted(kind.countMax(), kind.kind()));
-        }
+        var dryRun = kind.dryRun();
+        var changes = new ArrayList<Change>();
+        wanted.forEach((name, requested) -> {
+            var change = change(kind, name, resolve(kind, dryRun, name, requested, caller), stored.get(name));
+            if (change.action() == Action.CREATE || !change.differences().isEmpty()) {
+                changes.add(change);
+            }
+        });
         return changes;
     }
 
-    private <S> Change change(DefinitionKind<S> kind, String name, Object requested, @Nullable Stored<S> stored) {
-        var resolved = resolve(kind, name, requested, stored == null ? null : stored.settings());
-        var settings = differing(resolved, kind.defaults());
+    private <S> Change change(DefinitionKind<S> kind, String name, S resolved, @Nullable Stored<S> stored) {
+        var settings = fields.declared(kind, resolved);
         var differences = new ArrayList<Difference>();
         if (stored == null) {
             settings.forEach((setting, value) -> differences.add(new Difference(setting, null, text(value))));
             return new Change(Action.CREATE, kind.kind(), name, null, settings, differences);
         }
-        var before = mapper.convertValue(stored.settings(), FIELDS);
-        differing(resolved, stored.settings())
+        var before = fields.all(stored.settings());
+        fields.differing(resolved, stored.settings())
                 .forEach((setting, value) ->
                         differences.add(new Difference(setting, text(before.get(setting)), text(value))));
         return new Change(Action.UPDATE, kind.kind(), name, stored.version(), settings, differences);
@@ -136,23 +132,23 @@ final class DefinitionsCatalog {
         };
     }
 
-    private <S> S resolve(DefinitionKind<S> kind, String name, Object requested, @Nullable S current) {
+    private <S> S resolve(
+            DefinitionKind<S> kind, DefinitionKind.DryRun<S> dryRun, String name, Object requested, Caller caller) {
         try {
-            return kind.resolve(name, input.convert(mapper.valueToTree(requested), kind.settingsType()), current);
+            return dryRun.define(
+                    name,
+                    input.convert(mapper.valueToTree(requested), kind.settingsType()),
+                    caller.access().allows(AccessRole.WRITER, kind.kind(), name));
         } catch (ProblemException e) {
+            if (e.problem().type().equals(ProblemType.FORBIDDEN)) {
+                throw e;
+            }
             throw invalid(kind, name, e.problem().detail());
         }
     }
 
     private static ProblemException invalid(DefinitionKind<?> kind, String name, String cause) {
         return ProblemException.badRequest(kind.kind() + " " + RequestInput.quoted(name) + ": " + cause);
-    }
-
-    /** The fields of {@code settings} that have another value in {@code baseline}. */
-    private Map<String, Object> differing(Object settings, Object baseline) {
-        var fields = mapper.convertValue(settings, FIELDS);
-        mapper.convertValue(baseline, FIELDS).forEach(fields::remove);
-        return fields;
     }
 
     /** Reads page by page, so that a large catalog does not block the state machine. */

@@ -4,9 +4,11 @@ import io.holdfast.cluster.CoordinationGroup;
 import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.cluster.NotLeaderException;
 import io.holdfast.cluster.OutcomeUnknownException;
+import io.holdfast.cluster.OverloadedException;
 import io.holdfast.cluster.RequestReply;
 import io.holdfast.core.AccessRole;
 import io.holdfast.core.Command;
+import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.ImplicitSession;
 import io.holdfast.core.Request;
 import io.holdfast.core.Result;
@@ -18,6 +20,7 @@ import io.holdfast.web.Results;
 import io.holdfast.web.SessionOwners;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +68,36 @@ public final class CoordinationMutation extends Mutation {
         if (implicitSession != null) {
             admitSession();
         }
-        RequestReply reply = commit(
+        return resultOf(commit(bufferedRequest.key(), implicitSession, command), expected);
+    }
+
+    /**
+     * Commits a command that is derived from the current state, and derives it again after each conflict. Every attempt
+     * has its own idempotency key, so a client's retry replays the conflicts and then the final result.
+     *
+     * @param conflict the result if the state has changed in between; null to make only one attempt
+     */
+    public <R extends Result> R compareAndSet(Supplier<Command> command, Class<R> expected, @Nullable R conflict) {
+        var key = bufferedRequest.key();
+        var reply = commit(key, null, command.get());
+        for (int attempt = 1; reply.result().equals(conflict); attempt++) {
+            if (bufferedRequest.age().compareTo(properties.requestTimeout()) > 0) {
+                throw new OverloadedException("too many concurrent changes of the same settings");
+            }
+            var part = DataGroupMutation.partOf(key.key()) + IdempotencyKey.PART + attempt;
+            reply = commit(new IdempotencyKey(key.principal(), part), null, command.get());
+        }
+        return resultOf(reply, expected);
+    }
+
+    private RequestReply commit(IdempotencyKey key, @Nullable ImplicitSession implicitSession, Command command) {
+        return commit(
                 CoordinationGroup.GROUP,
-                fingerprint -> persist(request(fingerprint, implicitSession, command)),
+                fingerprint -> persist(request(key, fingerprint, implicitSession, command)),
                 RequestReply::result);
+    }
+
+    private <R extends Result> R resultOf(RequestReply reply, Class<R> expected) {
         if (reply.replayed()) {
             replayed();
         }
@@ -81,9 +110,10 @@ public final class CoordinationMutation extends Mutation {
         return new CoordinationBatch(bufferedRequest, coordinationGroup);
     }
 
-    private Request request(long fingerprint, @Nullable ImplicitSession implicitSession, Command command) {
+    private Request request(
+            IdempotencyKey key, long fingerprint, @Nullable ImplicitSession implicitSession, Command command) {
         return new Request(
-                bufferedRequest.key(),
+                key,
                 fingerprint,
                 implicitSession,
                 bufferedRequest.guard(),

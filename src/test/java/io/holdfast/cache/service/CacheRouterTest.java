@@ -81,6 +81,7 @@ class CacheRouterTest {
                 mock(EntryAccess.class),
                 parallelCalls,
                 BackingStore.NONE,
-                () -> FeatureBound.CURRENT);
+                () -> FeatureBound.CURRENT,
+                new CounterCleanup(List.of()));
     }
 }

@@ -19,6 +19,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -301,7 +302,57 @@ class PrefixViewControllerTest {
         var stored = kind.list("viewed-" + CACHES.get(), null, 1).getFirst();
 
         assertThat(stored.settings().eviction()).isEqualTo("none");
-        assertThatThrownBy(() -> kind.resolve(stored.name(), kind.defaults(), stored.settings()))
+        assertThatThrownBy(() -> kind.dryRun().define(stored.name(), kind.defaults(), false))
                 .hasMessageContaining("to or from none");
+    }
+
+    @Test
+    void deletionByPrefixRemovesOnlyItsKeysAndOnlyOnce() {
+        writeBatch(cache, 20);
+        write("b.1", "1");
+        var path = cache + "/entries?prefix=a.";
+        var key = UUID.randomUUID().toString();
+
+        assertThat(http.delete(path, "Idempotency-Key", key).string("deleted")).isEqualTo("20");
+        write("a.later", "1");
+
+        assertThat(http.delete(path, "Idempotency-Key", key).string("deleted")).isEqualTo("20");
+        assertThat(http.delete(cache + "/entries?prefix=").status()).isEqualTo(400);
+        assertThat(http.delete(cache + "/entries").status()).isEqualTo(400);
+        assertThat(http.delete(path + "x".repeat(600)).status()).isEqualTo(400);
+        assertThat(http.get(cache + "/view").json().findValuesAsString("key")).containsExactly("a.later", "b.1");
+    }
+
+    @Test
+    void deletionByPrefixReportsThatMoreMayBeLeft() {
+        var items = IntStream.range(0, 1_000)
+                .mapToObj("{\"key\":\"{t}%d\",\"value\":1}"::formatted)
+                .toList();
+        http.post(cache + "/entries/batch-put", "{\"items\":" + items + "}");
+        write("%7Bt%7D", "1");
+        var path = cache + "/entries?prefix=%7Bt%7D";
+
+        assertThat(http.delete(path).text()).contains("\"deleted\":1000,\"more\":true");
+        assertThat(http.delete(path).text()).contains("\"deleted\":1,\"more\":false");
+    }
+
+    @Test
+    void recreatedCacheCountsOnlyItsOwnReads() {
+        http.get(cache + "/entries/a");
+        http.get(cache + "/entries/a");
+        http.delete(cache);
+        create();
+        http.get(cache + "/entries/a");
+
+        assertThat(http.get(cache + "/stats").json().at("/gets/miss").asInt()).isOne();
+    }
+
+    @Test
+    void lineShowsWhatAReplacementWouldReset() {
+        var lifetime = "max-age=600, stale-while-revalidate=2, stale-if-error=3";
+        http.put(cache + "/entries/a", "1", "Cache-Tag", "sale", "Cache-Control", lifetime);
+
+        assertThat(http.get(cache + "/entries/a/line").text())
+                .contains("\"tags\":[\"sale\"]", "RevalidateMillis\":2000", "staleIfErrorMillis\":3000");
     }
 }

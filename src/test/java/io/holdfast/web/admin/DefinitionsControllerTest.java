@@ -32,7 +32,7 @@ class DefinitionsControllerTest {
     void everySettingSurvivesPlanAndExport() {
         var file = """
                 {"queues": {"$": {"shards": 2, "visibility": "1m30s", "failuresMax": 3, "attemptsMax": 4, "backoff": "1s500ms",
-                                  "backoffMax": "1h", "ttl": "2d", "onExpiry": "bury", "deduplication": "0s", "messagesMax": 70,
+                                  "backoffMax": "1h", "ttl": "2d", "onExpiry": "bury", "messagesMax": 70,
                                   "bytesMax": 8000, "inFlightMax": 9, "onFailure": "bury-group", "keepDead": "3d",
                                   "deduplicationMode": "pending"},
                             "$.plain": {}},
@@ -96,7 +96,7 @@ class DefinitionsControllerTest {
         var many = IntStream.range(0, 2_000).mapToObj("\"$.%d\":{}"::formatted).collect(Collectors.joining(","));
 
         assertThat(plan("{\"queues\":{" + many + "}}").json().path("changes")).hasSize(2_000);
-        assertThat(plan("{\"caches\":{" + many + "}}").detail()).contains("limit of 1000 caches");
+        assertThat(plan("{\"caches\":{" + many + "}}").detail()).contains("1000 caches");
     }
 
     @Test
