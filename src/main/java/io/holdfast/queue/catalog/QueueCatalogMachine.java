@@ -80,7 +80,7 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     }
 
     /** Why the command would be rejected under the rules of this feature level; null if it would succeed. */
-    public @Nullable Reason refusal(Define command, int level) {
+    private @Nullable Reason refusal(Define command, int level) {
         var old = find(command.queue());
         if (!holds(command.ifVersion(), old)) {
             return Reason.VERSION_DIFFERS;
@@ -128,7 +128,7 @@ public final class QueueCatalogMachine extends CatalogMachine<QueueCatalogComman
     }
 
     /** Why a queue cannot change from the old settings to the new ones; null if it can. */
-    public static @Nullable Reason changedFixedSetting(QueueSettings old, QueueSettings next) {
+    private static @Nullable Reason changedFixedSetting(QueueSettings old, QueueSettings next) {
         if (old.shards() != next.shards()) {
             return Reason.SHARDS_FIXED;
         }

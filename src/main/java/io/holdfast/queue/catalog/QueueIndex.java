@@ -28,8 +28,8 @@ final class QueueIndex<K extends Comparable<K>> {
     }
 
     void remove(@Nullable K key, QueueName queue) {
-        if (key != null && of(key).remove(queue) && of(key).isEmpty()) {
-            queues.remove(key);
+        if (key != null) {
+            queues.computeIfPresent(key, (_, names) -> names.remove(queue) && names.isEmpty() ? null : names);
         }
     }
 }

@@ -85,13 +85,13 @@ record DefineQueueRequest(
         @Nullable
         String topic,
 
-        @Schema(description = "1 to 16 patterns for the subject, in which * is one word and # any number; by default #")
+        @Schema(description = "0 to 128 patterns for the subject, in which * is one word and # any number; by default #")
         @Nullable
         List<String> match,
 
         @Schema(
                 description =
-                        "What a full or paused subscription does with a publication: reject, the default, or skip, the default with a session")
+                        "What a subscription does with a publication that it cannot accept: reject, the default, or skip, the default with a session")
         @Nullable
         String whenFull,
 

@@ -119,7 +119,19 @@ final class QueueDefinitionKind implements DefinitionKind<DefineQueueRequest> {
         if (topic != null) {
             Caller.current().require(AccessRole.WRITER, "subscription", topic.value());
         }
-        return new Define(queue, settings, ifVersion, quotas.forQueues());
+        return operatesForeignTemporary(queue)
+                ? new QueueCatalogCommand.Amend(queue, settings, ifVersion)
+                : new Define(queue, settings, ifVersion, quotas.forQueues());
+    }
+
+    /** Whether the caller is an operator of a temporary queue whose session belongs to another principal. */
+    private boolean operatesForeignTemporary(QueueName name) {
+        var queue = shardRouter.known(name);
+        var caller = Caller.current();
+        return queue != null
+                && queue.settings().session() != null
+                && !caller.principal().equals(Objects.requireNonNullElse(queue.creator(), ""))
+                && caller.access().allows(AccessRole.OPERATOR, "queue", name.value());
     }
 
     static DefineQueueRequest request(QueueSettings settings) {

@@ -67,6 +67,9 @@ final class QueueResponses {
             @Nullable
             List<Integer> pendingShards,
 
+            @Schema(description = "Settings that are probably mistakes; absent if there are none") @Nullable
+            List<String> warnings,
+
             @Schema(description = "Present only in lists requested with `stats`") @Nullable
             SummaryView stats) {
 
@@ -104,6 +107,7 @@ final class QueueResponses {
                     RateView.of(settings.rate()),
                     RateView.of(settings.groupRate()),
                     pending,
+                    SubscriptionWarnings.of(settings),
                     stats);
         }
     }

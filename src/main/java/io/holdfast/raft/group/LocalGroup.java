@@ -65,8 +65,7 @@ public final class LocalGroup implements AutoCloseable {
     private final ProposalBatcher proposalBatcher;
     private final Reconfiguration membershipChanges;
     private final GroupGates gates;
-    private final MemoryLimit memory;
-    private final DiskLimit disk;
+    private final RoomCheck room;
     private final List<LeaderResponder> responders;
     private final GroupTimePoll timePoll;
     private final GroupListener listener;
@@ -125,8 +124,7 @@ public final class LocalGroup implements AutoCloseable {
         leaderTasks.attach(proposalBatcher);
         this.membershipChanges = dependencies.membershipChanges().get();
         this.gates = dependencies.gates();
-        this.memory = dependencies.memory();
-        this.disk = dependencies.disk();
+        this.room = new RoomCheck(this, dependencies);
         this.timePoll = new GroupTimePoll(this, dependencies.peerClients());
         this.listener = new GroupListener(this, proposer, proposalBatcher, gates, timePoll, onChange);
     }
@@ -282,7 +280,13 @@ public final class LocalGroup implements AutoCloseable {
     /** Proposes the requests together. Each future fails on its own, with a {@link ClusterException}. */
     public List<CompletableFuture<RequestOutcome>> submitAll(List<Request> requests) {
         requireToTakeRequests();
-        return proposalBatcher.submitAll(requests, this::requireRoom);
+        return proposalBatcher.submitAll(requests, room::require);
+    }
+
+    /** Checks that this node takes the request and has room for it; see {@link RoomCheck#fit}. */
+    RoomCheck.Admission fit(Request request, byte[] bytes) {
+        requireToTakeRequests();
+        return room.fit(request, bytes);
     }
 
     /**
@@ -291,8 +295,6 @@ public final class LocalGroup implements AutoCloseable {
      * @return the gate's pass, which is notified of the request's outcome; null if the gate does not track it
      */
     ProposalGate.@Nullable Pass admit(Request request, Payload note) {
-        requireToTakeRequests();
-        requireRoom(request);
         return gates.of(name).admit(request, note);
     }
 
@@ -311,11 +313,6 @@ public final class LocalGroup implements AutoCloseable {
             throw e;
         }
         return ProposalBatcher.await(outcome);
-    }
-
-    private void requireRoom(Request request) {
-        memory.require(this, request);
-        disk.require(this, request);
     }
 
     private void requireToLead() {

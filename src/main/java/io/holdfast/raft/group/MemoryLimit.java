@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -269,32 +268,9 @@ public final class MemoryLimit implements StateMemory, UsageSource {
         shares.admitted(request, consumers);
     }
 
-    /**
-     * Checks a request, without the subscribers that can skip it and have no room.
-     *
-     * @param requireRoom throws a {@link NoRoomException} if there is no memory or disk space for a request
-     * @return the request to propose instead; null if it is unchanged
-     */
+    /** Returns a request that skips the subscribers for which a member lacks memory; null if there are none. */
     @Nullable
-    Request fit(LocalGroup group, Request request, Consumer<Request> requireRoom) {
-        var reduced = withoutLargeSubscribers(group, request);
-        try {
-            requireRoom.accept(reduced == null ? request : reduced);
-            return reduced;
-        } catch (NoRoomException e) {
-            if (MemoryShares.canSkip(request)) {
-                var command = (FanOutCommand) request.command();
-                var all = group.state().read(replica -> replica.consumersOf(command));
-                var minimal = request.withCommand(command.skipping(all));
-                if (!group.state().read(replica -> replica.growsBy(minimal))) {
-                    return minimal;
-                }
-            }
-            throw e;
-        }
-    }
-
-    private @Nullable Request withoutLargeSubscribers(LocalGroup group, Request request) {
+    Request withoutLargeSubscribers(LocalGroup group, Request request) {
         if (tracked.isEmpty() || !MemoryShares.canSkip(request)) {
             return null;
         }

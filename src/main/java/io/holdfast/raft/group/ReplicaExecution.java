@@ -35,8 +35,9 @@ public final class ReplicaExecution implements LeaderResponder.LeaderContext {
         if (responderResult != null) {
             return new DataGroupReply(responderResult, 0, false, null);
         }
-        var pass = group.admit(request, note);
-        var outcome = group.submit(request, bytes, pass);
+        var admission = group.fit(request, bytes);
+        var pass = group.admit(admission.request(), note);
+        var outcome = group.submit(admission.request(), admission.encoding().bytes(), pass);
         var attachment = group.state().read(replica -> replica.attachment(request.command(), outcome.result()));
         return new DataGroupReply(
                 outcome.result(),
