@@ -37,7 +37,7 @@ class TopicAccessTest {
     }
 
     @Test
-    void onlyItsPrincipalChangesOrDeletesATemporaryQueue() {
+    void otherWritersCannotChangeOrDeleteATemporaryQueue() {
         var owner = admin.with("writer");
         var other = admin.with("writer");
         var settings = "{\"session\":\"" + owner.session() + "\"}";
@@ -46,5 +46,16 @@ class TopicAccessTest {
         assertThat(other.put(QUEUE + "b", settings).status()).isEqualTo(403);
         assertThat(other.delete(QUEUE + "b").status()).isEqualTo(403);
         assertThat(owner.delete(QUEUE + "b").status()).isEqualTo(200);
+    }
+
+    @Test
+    void operatorLimitsTheTemporaryQueueOfAnotherPrincipal() {
+        var owner = admin.with("writer");
+        var session = "{\"session\":\"" + owner.session() + '"';
+        owner.put(QUEUE + "c", session + "}");
+
+        assertThat(admin.with("operator").put(QUEUE + "c", session + ",\"messagesMax\":5}").status()).isEqualTo(200);
+        assertThat(owner.get(QUEUE + "c").string("messagesMax")).isEqualTo("5");
+        assertThat(admin.put(QUEUE + "d", session + "}").status()).isEqualTo(403);
     }
 }

@@ -4,6 +4,7 @@ import static io.holdfast.queue.SettingsVariant.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.SessionId;
 import io.holdfast.core.Stamp;
 import io.holdfast.queue.QueueName;
@@ -13,6 +14,7 @@ import io.holdfast.queue.catalog.QueueCatalogCommand.Define;
 import io.holdfast.queue.catalog.QueueCatalogResult.Reason;
 import io.holdfast.queue.catalog.QueueCatalogResult.Refused;
 import io.holdfast.testing.Rows;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -24,21 +26,28 @@ class TemporaryQueuesTest {
 
     private QueueCatalogMachine catalog = new QueueCatalogMachine();
     private long sequence;
+    private int level = FeatureBound.TOPICS;
 
     private QueueCatalogResult define(String name, SettingsVariant variant) {
-        return catalog.apply(
-                        new Stamp(++sequence, 0), new Define(new QueueName(name), variant.build(), Command.ANY_VERSION))
-                .result();
+        return apply(new Define(new QueueName(name), variant.build(), Command.ANY_VERSION));
+    }
+
+    private QueueCatalogResult apply(QueueCatalogCommand command) {
+        return catalog.apply(new Stamp(++sequence, 0), command, level).result();
+    }
+
+    private void reload() {
+        var rows = new Rows();
+        catalog.save(rows);
+        catalog = new QueueCatalogMachine();
+        catalog.load(rows.source(), 1);
     }
 
     @Test
     void limitsOfSessionsAndTopicsSurviveASnapshotAndEndWithTheSession() {
         IntStream.range(0, 100)
                 .forEach(i -> define("q" + i, settings().topic("t").session(SESSION)));
-        var rows = new Rows();
-        catalog.save(rows);
-        catalog = new QueueCatalogMachine();
-        catalog.load(rows.source(), 1);
+        reload();
 
         assertThat(define("more", settings().topic("t"))).isEqualTo(new Refused(Reason.SUBSCRIPTIONS_MAX));
         assertThat(define("more", settings().session(SESSION))).isEqualTo(new Refused(Reason.SESSION_QUEUES_MAX));
@@ -57,5 +66,40 @@ class TemporaryQueuesTest {
 
         assertThat(catalog.sessionEnded(new Stamp(++sequence, 0), SESSION)).isEmpty();
         assertThat(catalog.subscriptions(TOPIC)).hasSize(1);
+    }
+
+    @Test
+    void temporaryAndPermanentSubscriptionsHaveSeparateLimits() {
+        level = FeatureBound.ISOLATION;
+        IntStream.range(0, 1_000).forEach(i -> define("t" + i, settings().topic("t").session(new SessionId(2, i))));
+        IntStream.range(0, 100).forEach(i -> define("p" + i, settings().topic("t")));
+        reload();
+
+        assertThat(define("more", settings().topic("t"))).isEqualTo(new Refused(Reason.SUBSCRIPTIONS_MAX));
+        assertThat(define("more", settings().topic("t").session(SESSION)))
+                .isEqualTo(new Refused(Reason.TEMPORARY_SUBSCRIPTIONS_MAX));
+        catalog.sessionEnded(new Stamp(++sequence, 0), new SessionId(2, 0));
+        assertThat(catalog.topics("", null, 9)).containsExactly(new QueueCatalogMachine.TopicSummary(TOPIC, 1_099, 999));
+    }
+
+    @Test
+    void snapshotKeepsTheNamesThatWereDeletedFromLevel7() {
+        for (var name : List.of("before", "after")) {
+            define(name, settings());
+            apply(new QueueCatalogCommand.Delete(new QueueName(name), Command.ANY_VERSION));
+            level = FeatureBound.ISOLATION;
+        }
+        reload();
+
+        assertThat(catalog.mayHavePredecessor(new QueueName("before"))).isFalse();
+        assertThat(catalog.mayHavePredecessor(new QueueName("after"))).isTrue();
+    }
+
+    @Test
+    void amendmentNeverCreatesAQueue() {
+        var settings = settings().session(SESSION).build();
+
+        assertThat(apply(new QueueCatalogCommand.Amend(new QueueName("q"), settings, Command.ANY_VERSION)))
+                .isEqualTo(new Refused(Reason.NO_QUEUE));
     }
 }

@@ -1,15 +1,19 @@
 package io.holdfast.queue.service;
 
-import io.holdfast.core.FeatureBound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.DataGroup;
+import io.holdfast.cluster.NoLeaderException;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
+import io.holdfast.core.Payload;
 import io.holdfast.core.Request;
+import io.holdfast.queue.NewMessage;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.QueueQuery.ListShards;
 import io.holdfast.queue.QueueQueryResult.ShardMark;
+import io.holdfast.queue.QueueResult;
 import io.holdfast.queue.QueueSettings;
 import io.holdfast.queue.SettingsVariant;
 import io.holdfast.queue.Shard;
@@ -24,6 +28,7 @@ import io.holdfast.web.ReplicaDataGroups;
 import io.holdfast.web.SwitchableFeatureLevel;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,7 +55,7 @@ class ShardReconcilerTest {
 
     private QueueCatalogResult ask(QueueCatalogCommand command) {
         return (QueueCatalogResult)
-                consensus.submit(new Request(null, 0, null, command)).result();
+                consensus.submit(new Request(null, 0, null, null, command, FeatureBound.CURRENT, 0)).result();
     }
 
     private void define(int shardCount, int failuresMax) {
@@ -196,6 +201,50 @@ class ShardReconcilerTest {
         subscribe(topics.get(groups.group(0)));
         shardRouter.drop(JOBS, deleted);
         assertThat(marks()).hasSize(1).isEqualTo(marks(0));
+    }
+
+    @Test
+    void recreatedQueueContinuesItsIdsInAnyGroup() {
+        var visited = new HashSet<DataGroup>();
+        var ids = new ArrayList<Long>();
+        var shard = new Shard(JOBS, 0);
+        var send = new QueueCommand.Send(shard, List.of(new NewMessage(null, null, 0, 0, 0, 0, Payload.NONE)));
+        for (int life = 0; life < 12; life++) {
+            if (life % 3 == 0) {
+                define(1, 5);
+                reconciler.reconcile(all());
+            } else {
+                subscribe("t" + life);
+            }
+            var group = shardRouter.groupOf(shardRouter.current(JOBS), shard);
+            visited.add(group);
+            for (int i = 0; i < 10; i++) {
+                var sent = (QueueResult.Sent) ShardRouter.propose(group, send).result();
+                ids.add(sent.messages().getFirst().message());
+            }
+            ask(new QueueCatalogCommand.Delete(JOBS, Command.ANY_VERSION));
+        }
+
+        assertThat(visited).hasSize(2);
+        assertThat(ids).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void onlyTheCreationOfARecreatedQueueNeedsTheOtherGroups() {
+        define(1, 5);
+        var home = shardRouter.groupOf(shardRouter.current(JOBS), new Shard(JOBS, 0));
+        var other = groups.group(1 - all().indexOf(home));
+        other.failNext(() -> new NoLeaderException("an election is in progress"));
+        assertThat(shardRouter.configure(shardRouter.current(JOBS))).isEmpty();
+
+        ask(new QueueCatalogCommand.Delete(JOBS, Command.ANY_VERSION));
+        define(1, 5);
+        assertThat(shardRouter.configure(shardRouter.current(JOBS))).containsExactly(0);
+        assertThat(reconciler.reconcile(all())).isTrue();
+
+        define(1, 7);
+        other.failNext(() -> new NoLeaderException("an election is in progress"));
+        assertThat(shardRouter.configure(shardRouter.current(JOBS))).isEmpty();
     }
 
     private void subscribe(String topic) {

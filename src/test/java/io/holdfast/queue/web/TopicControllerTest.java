@@ -11,6 +11,7 @@ import io.holdfast.web.EdgeTest;
 import io.holdfast.web.Http;
 import io.holdfast.web.InMemoryCoordinationGroup;
 import io.holdfast.web.ReplicaDataGroups;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -124,25 +125,110 @@ class TopicControllerTest {
     }
 
     @Test
-    void tooManyOrTooLargeCopiesAreRejected() {
-        IntStream.range(0, 21).forEach(i -> api.put("q" + i, "{'topic':'$t'}"));
-        var large = "{'text':'" + "x".repeat(250_000) + "'}";
+    void tooLargeCopiesAreRejected() {
+        IntStream.range(0, 53).forEach(i -> api.put("q" + i, "{'topic':'$t'}"));
+        var messages = Collections.nCopies(8, "{'text':'" + "x".repeat(250_000) + "'}");
 
-        for (var messages : List.of(Collections.nCopies(100, "{'body':1}"), List.of(large, large))) {
-            var answer = api.post("topics/$t/messages/batch", "{'messages':" + messages + "}");
-            assertThat(answer.status()).isEqualTo(413);
-            assertThat(answer.detail()).contains("copies");
-        }
+        var answer = api.post("topics/$t/messages/batch", "{'messages':" + messages + "}");
+
+        assertThat(answer.status()).isEqualTo(413);
+        assertThat(answer.detail()).contains("copies");
         assertThat(api.stat("q0", "/ready")).isEqualTo("0");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"a..b", "a.*", "a.", "a&attribute.subject=b"})
-    void invalidSubjectIsRejected(String subject) {
-        var answer = publish("?subject=" + subject);
+    @Test
+    void subjectIsAnyTextAndReplacesTheAttribute() {
+        api.put("all", "{'topic':'$t'}");
+        api.put("some", "{'topic':'$t','match':['a.#.*.z']}");
+        var subjects = List.of("Your order #7 has shipped.", "a.*", "a..z", "a.".repeat(200) + "z");
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.detail()).contains("subject");
+        publish("?attribute.subject=old", "Holdfast-Subject", "new");
+        subjects.forEach(subject -> publish("", "Holdfast-Attribute-Subject", subject));
+
+        assertThat(api.peek("all", "/attributes/subject")).hasSize(5).startsWith("new").containsAll(subjects);
+        assertThat(api.peek("some", "/attributes/subject")).isEqualTo(subjects.subList(2, 4));
+        assertThat(api.post("queues/$all/receive?raw=true", "{}").header("Holdfast-Subject")).isEqualTo("new");
+    }
+
+    @Test
+    void unmatchedMessageIsCountedOnceAndFailsIfMandatory(@Autowired MeterRegistry meters) {
+        api.put("a", "{'topic':'$t','match':['a']}");
+
+        assertThat(publish("?subject=b", "Idempotency-Key", api.prefix).status()).isEqualTo(200);
+        assertThat(publish("?subject=b", "Idempotency-Key", api.prefix).status()).isEqualTo(200);
+        assertThat(publish("?subject=b&mandatory=true").code()).isEqualTo("subject-unmatched");
+        assertThat(publish("?optional=true&mandatory=true").status()).isEqualTo(400);
+        var batch = api.post(
+                "topics/$t/messages/batch?mandatory=true", "{'messages':[{'body':1},{'body':1,'subject':'a'}]}");
+
+        assertThat(batch.json().findValuesAsString("status")).containsExactly("422", "201");
+        assertThat(meters.get("holdfast.topic.unmatched").tag("topic", api.expand("$t")).counter().count())
+                .isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'$t','match':['orders.>']", "'$t','match':['a/+/b']", "'$t','match':[' a']", "'$t.*'"})
+    void probableMistakeIsAcceptedWithAWarning(String subscription) {
+        var answer = api.put("a", "{'topic':" + subscription + "}");
+
+        assertThat(answer.status()).isEqualTo(201);
+        assertThat(answer.json().path("warnings")).hasSize(1);
+        assertThat(api.put("b", "{'topic':'$c#','match':['c++.*']}").json().has("warnings")).isFalse();
+    }
+
+    @Test
+    void adviceOfThePauseWarningUnblocksPublishers() {
+        api.put("a", "{'topic':'$t'}");
+        var warning = api.post("queues/$a/pause", "{}").json().at("/warnings/0").asString();
+        assertThat(publish("").code()).isEqualTo("queue-paused");
+
+        var paused = api.post("queues/$a/pause", warning.substring(warning.indexOf('{')));
+
+        assertThat(paused.json().has("warnings")).isFalse();
+        assertThat(paused.string("receivingPaused")).isEqualTo("true");
+        assertThat(publish("").status()).isEqualTo(201);
+    }
+
+    @Test
+    void subscriptionWithoutPatternsKeepsItsBacklogAndGetsNothing() {
+        var patterns = IntStream.range(0, 128).mapToObj(i -> "'p" + i + "'").toList();
+        api.put("a", "{'topic':'$t','match':" + patterns + "}");
+        publish("?subject=p127");
+
+        api.put("a", "{'topic':'$t','match':[]}");
+
+        assertThat(publish("?subject=p127").status()).isEqualTo(200);
+        assertThat(api.stat("a", "/ready")).isEqualTo("1");
+        assertThat(api.get("definitions?prefix=$").findValue("match")).hasToString("[]");
+    }
+
+    @Test
+    void retryOfABatchThatMadeNoCopyIsExecutedAgain() {
+        api.put("a", "{'topic':'$t','match':['a'],'messagesMax':1}");
+        publish("?subject=a");
+        var batch = "{'messages':[{'body':1,'subject':'a'},{'body':1,'subject':'b'}]}";
+        var first = api.post("topics/$t/messages/batch", batch, "Idempotency-Key", api.prefix);
+        api.post("queues/$a/purge", "{}");
+
+        var retry = api.post("topics/$t/messages/batch", batch, "Idempotency-Key", api.prefix);
+
+        assertThat(first.json().findValuesAsString("status")).containsExactly("429", "200");
+        assertThat(retry.json().findValuesAsString("status")).containsExactly("201", "200");
+    }
+
+    @Test
+    void topicsAreListedPageByPage() {
+        var session = api.post("sessions", "{'ttl':'10m'}").string("session");
+        api.put("a", "{'topic':'$t'}");
+        api.put("b", "{'topic':'$t','session':'" + session + "'}");
+        api.put("c", "{'topic':'$u'}");
+
+        var page = api.get("topics?prefix=$&limit=1");
+
+        assertThat(page.path("topics")).hasToString(api.expand("[{'topic':'$t','subscriptions':2,'temporary':1}]"));
+        assertThat(api.get("topics?prefix=$&cursor=" + page.path("cursor").asString()).findValuesAsString("topic"))
+                .containsExactly(api.expand("$u"));
+        api.delete("sessions/" + session);
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.holdfast.raft.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.cluster.StateMemory.Subscriber;
 import io.holdfast.cluster.UsageTally;
 import io.holdfast.core.Command;
+import io.holdfast.core.FeatureBound;
 import io.holdfast.core.IdempotencyKey;
 import io.holdfast.core.LimitConsumer;
 import io.holdfast.core.Owner;
@@ -14,10 +16,13 @@ import io.holdfast.lock.LockCommand;
 import io.holdfast.lock.LockMode;
 import io.holdfast.lock.LockName;
 import io.holdfast.queue.NewMessage;
+import io.holdfast.queue.PublishCommand;
 import io.holdfast.queue.QueueCommand;
 import io.holdfast.queue.QueueName;
 import io.holdfast.queue.Shard;
+import io.holdfast.queue.TopicName;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -91,5 +96,27 @@ class MemorySharesTest {
         assertThat(locks("bulk", 85)).isFalse();
         assertThat(sends("bulk", "jobs", 85)).isFalse();
         assertThat(sends("billing", "jobs", 85)).isTrue();
+    }
+
+    @Test
+    void stalledSubscriberSkipsAndOnlyItsCreatorIsCharged() {
+        var tap = LimitConsumer.queue("tap");
+        var billing = LimitConsumer.queue("billing");
+        var subscribers = Map.of(tap, new Subscriber("dev", true), billing, new Subscriber("dev", false));
+        shares.identifySubscribers(subscribers::get);
+        var entry = new PublishCommand.Entry("", new NewMessage(null, null, 0, 0, 0, 0, Payload.NONE), false);
+        var command = new PublishCommand(new TopicName("t"), List.of(entry), 2);
+        var publish = new Request(new IdempotencyKey("shop", "k"), 0, null, null, command, FeatureBound.ISOLATION, 0);
+        shares.admitted(publish, subscribers.keySet());
+        tally.heap(tap, 70);
+        shares.update(tally);
+
+        assertThat(shares.mustSkip(publish, tap, 79, 100)).isFalse();
+        assertThat(shares.mustSkip(publish, tap, 80, 100)).isTrue();
+        assertThat(shares.mustSkip(publish, billing, 90, 100)).isFalse();
+        assertThat(shares.refusal(publish, subscribers.keySet(), 90, 100)).isNull();
+        assertThat(sends("shop", "mail", 90)).isTrue();
+        assertThat(sends("dev", "scratch", 90)).isFalse();
+        assertThat(sends("shop", "tap", 90)).isFalse();
     }
 }
