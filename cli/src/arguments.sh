@@ -102,11 +102,11 @@ check_options() { # command and its arguments
   done
 }
 
-# Separates the options that check_options has accepted from the one operand, if the command has one. Sets OPTIONS and NAME.
-parse_arguments() { # command, description of the operand or nothing, arguments...
-  local command=$1 operand=$2 ended="" count=0
-  OPTIONS=() NAME=""
-  shift 2
+# Separates the options that check_options has accepted from the operands. Sets OPTIONS and OPERANDS.
+split_arguments() { # command, arguments...
+  local command=$1 ended=""
+  OPTIONS=() OPERANDS=()
+  shift
   while [ $# -gt 0 ]; do
     case $ended$1 in
       --) ended='=' ;;
@@ -120,10 +120,17 @@ parse_arguments() { # command, description of the operand or nothing, arguments.
           OPTIONS+=("$1=yes")
         fi
         ;;
-      *) NAME=$1 count=$((count + 1)) ;;
+      *) OPERANDS+=("$1") ;;
     esac
     shift
   done
+}
+
+# Like split_arguments, for a command with one operand or none. Also sets NAME.
+parse_arguments() { # command, description of the operand or nothing, arguments...
+  local command=$1 operand=$2 count
+  split_arguments "$1" "${@:3}"
+  NAME=${OPERANDS[0]:-} count=${#OPERANDS[@]}
   if [ -z "$operand" ]; then
     [ "$count" -eq 0 ] || misused "$command: unexpected argument '$NAME'"
   elif [ "$count" -ne 1 ] || [ -z "$NAME" ]; then
@@ -155,6 +162,22 @@ option() { # name; prints its value in OPTIONS, "yes" if it takes none, or nothi
   local given
   for given in ${OPTIONS[@]+"${OPTIONS[@]}"}; do
     case $given in "$1="*) say "${given#*=}" ;; esac
+  done
+}
+
+option_members() { # OPTION[=FIELD]..., without dashes; prints ,"field":"value" for each that is in OPTIONS
+  local name value
+  for name in "$@"; do
+    value=$(option "--${name%=*}")
+    [ -z "$value" ] || printf ',"%s":%s' "${name#*=}" "$(quote "$value")"
+  done
+}
+
+option_query() { # options without dashes; prints &name=value for each that is in OPTIONS
+  local name value
+  for name in "$@"; do
+    value=$(option "--$name")
+    [ -z "$value" ] || printf '&%s=%s' "$name" "$(encoded "$value")"
   done
 }
 
@@ -194,7 +217,8 @@ parse_output_option() { # command and its arguments; sets REST, and OUTPUT
     deadlocks\ * | session\ * | group\ * | definitions\ * | load\ * | regions\ * | node\ * | version\ *) ;;
     'queue list' | 'queue stats' | 'queue describe' | 'cache list' | 'cache stats' | 'cache describe' | 'keys list') ;;
     'queue peek' | 'queue message' | 'queue groups' | 'queue pause' | 'queue resume' | 'topic describe') ;;
-    'backup inspect' | 'cache view' | 'cache watch') [ $# -gt 4 ] || return 0 ;;
+    'queue consumers' | 'queue retry' | 'queue deliver' | 'topic list') ;;
+    schedule\ * | 'topic listen' | 'backup inspect' | 'cache view' | 'cache watch') [ $# -gt 4 ] || return 0 ;;
     'cache line') [ $# -gt 5 ] || return 0 ;;
     *) return 0 ;;
   esac

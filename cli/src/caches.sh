@@ -23,7 +23,7 @@ cache_list() {
   local lines
   parse_prefix "cache list" "$@"
   if ! is_for_reading; then pages "/caches?limit=500&prefix=$PREFIX" caches cache; return; fi
-  lines=$(rows_with_stats cache stats.entries stats.bytes maxBytes) || exit
+  lines=$(rows_with_stats cache "prefix=$PREFIX" stats.entries stats.bytes maxBytes) || exit
   printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '$5 != "" { $2 = "at least " $2 } { print }' |
     print_table "CACHE ENTRIES SIZE:size LIMIT:size"
 }
@@ -117,7 +117,23 @@ cache_put() {
   esac
 }
 
+delete_prefix() { # arguments of cache delete
+  local deleted=0
+  parse_arguments "cache delete" cache "$@"
+  confirm "delete the entries of $NAME whose keys begin with '$(option --prefix)'"
+  while :; do
+    call DELETE "/caches/$(encoded "$NAME")/entries?prefix=$(encoded "$(option --prefix)")" "" 30
+    [ "$STATUS" = 200 ] || fail_request "stopped after $deleted key(s)"
+    deleted=$((deleted + $(member deleted)))
+    print_if_json || true
+    [ "$(member more)" = true ] || break
+  done
+  [ "$OUTPUT" = json ] || say "Deleted $deleted key(s) of $NAME."
+}
+
 cache_delete() {
+  split_arguments "cache delete" "$@"
+  if [ -n "$(option --prefix)" ]; then delete_prefix "$@"; return; fi
   if [ $# -gt 2 ] && [[ $1 = -- || ($2 = -- && $1 != --yes) ]]; then
     operands "$@"
     set -- "${REST[@]}"
@@ -152,7 +168,7 @@ cache_line() {
   if print_if_json; then return; fi
   if ! is_for_reading; then say "$ANSWER"; return; fi
   fields Key=key State=state Version=version Group=group Home=home Age:time=ageMillis "Fresh for:time=freshMillis" \
-    Dirty:flag=dirty | columns
+    Dirty:flag=dirty "Tags=tags.*" | columns
   print_section Copies "NODE STATE VERSION READABLE:flag CLIENTS" nodes node state version readable 'clients.*'
 }
 

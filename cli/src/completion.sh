@@ -51,7 +51,8 @@ complete() { # words of a command line, the last one perhaps unfinished
   {
     case $#/${1:-} in
       0/ | 1/* | 2/help) say "$COMMANDS" | tr ' ' '\n' | sort -u ;;
-      2/queue | 2/topic | 2/cache | 2/session | 2/group | 2/definitions | 2/regions | 2/node | 2/keys | 2/backup | 2/context | 2/audit)
+      2/queue | 2/schedule | 2/topic | 2/cache | 2/session | 2/group | \
+        2/definitions | 2/regions | 2/node | 2/keys | 2/backup | 2/context | 2/audit)
         actions_of "$1" ;;
       2/completion) printf '%s\n' bash zsh fish ;;
       2/mirror) printf '%s\n' restore discard ;;
@@ -59,7 +60,9 @@ complete() { # words of a command line, the last one perhaps unfinished
       2/lock | 2/unlock | 2/locks | 2/who | 2/why) names locks lock "$part" ;;
       2/semaphores) names semaphores semaphore "$part" ;;
       2/elections) names elections election "$part" ;;
-      3/queue) names queues queue "$part" ;;
+      3/queue | 3/schedule) names queues queue "$part" ;;
+      4/schedule) names "queues/$(encoded "$3")/schedules" schedule "$part" ;;
+      3/topic) names topics topic "$part" ;;
       3/group) names groups group "$part" ;;
       3/cache) names caches cache "$part" ;;
     esac
@@ -68,8 +71,8 @@ complete() { # words of a command line, the last one perhaps unfinished
   done
 }
 
-names() { # list, field, prefix; prints the first matching names, with a short timeout for interactive use
+names() { # path of a list, field, prefix; prints the first matching names, with a short timeout for interactive use
   ASKED=$(nodes_to_ask)
   call GET "/$1?limit=100&prefix=$(encoded "$3")" "" 2
-  [ "$STATUS" != 200 ] || rows "$1" "$2"
+  [ "$STATUS" != 200 ] || rows "${1##*/}" "$2"
 }

@@ -16,6 +16,7 @@ define() { # queue or cache, name, settings as JSON
     200 | 201) ;;
     *) fail_request "$2 was not created" ;;
   esac
+  print_warnings
   if print_if_json; then return; fi
   if [ "$STATUS" = 201 ]; then say "Created $2."; else say "Changed $2."; fi
 }
@@ -24,7 +25,7 @@ current_settings() { # prints the settings of the queue or cache in ANSWER in re
   local name value period
   printf '%s' "$ANSWER" | json members | while IFS=$PART read -r name value; do
     case $name=$value in
-      queue=* | cache=* | version=* | birth=* | pending* | *=null) ;;
+      queue=* | cache=* | version=* | birth=* | pending* | warnings=* | *=null) ;;
       *Millis=*) say "${name%Millis} \"$(exact_duration "$value")\"" ;;
       rate=* | groupRate=*)
         period=$(say "$value" | json values perMillis)
@@ -35,12 +36,12 @@ current_settings() { # prints the settings of the queue or cache in ANSWER in re
   done
 }
 
-# Lists the queues or caches with PREFIX. A node counts only its own replicas, so incomplete rows are requested separately.
+# Lists queues or caches. A node counts only its own replicas, so incomplete rows are requested separately.
 # The last field of a row is empty unless it is still incomplete.
-rows_with_stats() { # queue or cache, fields...
-  local kind=$1 line
-  shift
-  pages "/${kind}s?stats=true&limit=50&prefix=$PREFIX" "${kind}s" "$kind" "$@" stats.unavailableGroups.0 | while IFS= read -r line; do
+rows_with_stats() { # queue or cache, query, fields...
+  local kind=$1 query=$2 line
+  shift 2
+  pages "/${kind}s?stats=true&limit=50&$query" "${kind}s" "$kind" "$@" stats.unavailableGroups.0 | while IFS= read -r line; do
     if [ -n "${line##*"$PART"}" ]; then
       call GET "/${kind}s/$(encoded "${line%%"$PART"*}")/stats" "" 3
       if [ "$STATUS/$(member unavailable.0)$(member unavailableGroups.0)" = 200/ ]; then
@@ -56,6 +57,7 @@ describe() { # queue or cache, arguments...
   parse_arguments "$1 describe" "$@"
   fetch "/$1s/$(encoded "$NAME")"
   if print_if_json; then return; fi
+  print_warnings
   settings=$(current_settings)
   OUTPUT=table
   "$1_stats" "$NAME"
@@ -88,25 +90,22 @@ delete_definition() { # queue or cache, arguments...
 
 change_settings() { # queue or cache, name, settings as JSON
   [ $# -eq 3 ] || misused "$1 set: expected a name, and settings as one argument"
-  local path before after names name value old kept="" given=${3#"${3%%[![:space:]]*}"} changed="" mode
+  local path before after name value old given=${3#"${3%%[![:space:]]*}"} changed=""
   case $given in '{'*'"'*) ;; *) misused "$1 set: settings must be a JSON object, such as '{\"ttl\":\"1h\"}'" ;; esac
   path=/$1s/$(encoded "$2")
   fetch "$path"
   before=$(current_settings)
-  mode=$(say "$given" | json values deduplicationMode | tr '[:upper:]' '[:lower:]')
-  names=$'\n'$(say "$given" | json members)
-  while read -r name value; do
-    # A change of the deduplication mode does not carry over the old window.
-    [ "$name" != deduplication ] || [ -z "$mode" ] || [ "$mode" = "$(member deduplicationMode)" ] || continue
-    [[ $names = *$'\n'"$name$PART"* ]] || kept="$kept\"$name\":$value,"
-  done <<<"$before"
-  call PUT "$path" "{$kept${given#?}" 15 "If-Match: \"$(member version)\""
+  call PATCH "$path" "$given" 15
+  [ "$STATUS" != 405 ] || fail "the cluster runs an earlier release: finish its upgrade, or use the script that its leader serves at /cli/holdfast"
   [ "$STATUS" = 200 ] || fail_request "$2 was not changed"
+  print_warnings
   if print_if_json; then return; fi
   after=$(current_settings)
   for name in $(printf '%s\n' "$after" "$before" | awk '!seen[$1]++ { print $1 }'); do
-    old=$(say "$before" | sed -n "s/^$name //p") old=${old:-none}
-    value=$(say "$after" | sed -n "s/^$name //p") value=${value:-none}
+    old=$(say "$before" | sed -n "s/^$name //p")
+    old=${old:-none}
+    value=$(say "$after" | sed -n "s/^$name //p")
+    value=${value:-none}
     [ "$old" = "$value" ] || { say "$name: ${old//\"/} -> ${value//\"/}"; changed=yes; }
   done
   [ -n "$changed" ] || say "$2 has these settings already."
@@ -132,7 +131,7 @@ definitions_apply() {
   case $STATUS in 400 | 413) fail_request "nothing was applied" ;; esac
   require_supported "definitions files"
   ANSWER=$(cat "$WORK/answer")
-  rows changes action kind name version settings >"$WORK/changes"
+  rows changes action kind queue name version settings >"$WORK/changes"
   creates=$(grep -c ^CREATE "$WORK/changes") || true
   updates=$(grep -c ^UPDATE "$WORK/changes") || true
   unchanged=$(member unchanged)
@@ -148,9 +147,9 @@ definitions_apply() {
 }
 
 print_plan() { # of ANSWER
-  local action kind name differences setting before after
-  rows changes action kind name differences | while IFS=$PART read -r action kind name differences; do
-    if [ "$action" = CREATE ]; then say "create $kind $name"; else say "update $kind $name"; fi
+  local action kind queue name differences setting before after
+  rows changes action kind queue name differences | while IFS=$PART read -r action kind queue name differences; do
+    if [ "$action" = CREATE ]; then say "create $kind $name${queue:+ of $queue}"; else say "update $kind $name${queue:+ of $queue}"; fi
     say "{\"all\":${differences:-[]}}" | json rows all setting before after | while IFS=$PART read -r setting before after; do
       if [ "$action" = CREATE ]; then say "  $setting: $after"; else say "  $setting: ${before:-none} -> ${after:-none}"; fi
     done
@@ -158,13 +157,13 @@ print_plan() { # of ANSWER
 }
 
 apply_changes() { # their number; reads them from standard input
-  local action kind name version settings condition applied=0
-  while IFS=$PART read -r action kind name version settings; do
+  local action kind queue name version settings condition applied=0
+  while IFS=$PART read -r action kind queue name version settings; do
     condition=""
     if [ "$action" = CREATE ]; then condition='If-None-Match: *'; elif [ -n "$version" ]; then condition="If-Match: \"$version\""; fi
-    call PUT "/${kind}s/$(encoded "$name")" "$settings" 30 "$condition"
+    call PUT "${queue:+/queues/$(encoded "$queue")}/${kind}s/$(encoded "$name")" "$settings" 30 "$condition"
     case $STATUS in
-      200 | 201) applied=$((applied + 1)) ;;
+      200 | 201) applied=$((applied + 1)); print_warnings ;;
       *) fail_request "stopped at the $kind $name, after $applied of $1 changes" ;;
     esac
   done

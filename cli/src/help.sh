@@ -23,7 +23,8 @@ Locks and sessions:
 Queues:
   holdfast queue create NAME [SETTINGS]    create a queue, or replace all its settings; they are JSON: '{"shards":3,"ttl":"1d"}'
   holdfast queue set NAME SETTINGS         change these settings of a queue, and keep the others
-  holdfast queue list [PREFIX]             list the queues with their message counts; in a pipe, only their names
+  holdfast queue list [PREFIX] [--search WORDS] [--sort KEY]
+                             list the queues with their message counts; in a pipe, only their names. Searches names and topics
   holdfast queue describe NAME             show the state, message counts and settings of a queue
   holdfast queue send NAME [--group G] [--delay 30s] [--ttl 1h] [--priority 0-9] [--id ID] [--type TYPE] [BODY]
                              send a message, from the argument or standard input; prints its id
@@ -32,23 +33,43 @@ Queues:
                              standard input, and is acknowledged if the command succeeds, or marked as failed if not
   holdfast queue peek NAME [ready|in-flight|delayed|dead]   show the first messages, without receiving them
   holdfast queue message NAME ID           show one message with its attributes, last failure and body
-  holdfast queue groups NAME               list the message groups of a queue, and what each waits for
+  holdfast queue groups NAME [--sort -ready] [--paused]
+                             list the message groups of a queue, and what each waits for; or the largest, or the paused ones
+  holdfast queue consumers NAME            list the consumers of a queue on all nodes
   holdfast queue stats NAME                show the number of messages by state, and their size and age
-  holdfast queue pause NAME [--only send|receive] [--for 10m]
-                             pause sending and receiving, or only one of them; by default until the queue is resumed
-  holdfast queue resume NAME               resume sending and receiving
+  holdfast queue pause NAME [--group G] [--only send|receive] [--for 10m]
+                             pause sending and receiving, or only one of them; by default until the queue or group is resumed
+  holdfast queue resume NAME [--group G]   resume sending and receiving
   holdfast queue redrive NAME [REASON]     make dead messages ready again; REASON filters by prefix of reason or last failure
-  holdfast queue purge NAME [STATE...]     delete messages; by default all but those in flight
+  holdfast queue retry NAME ID...          make exactly these dead messages ready again
+  holdfast queue deliver NAME ID           make a delayed message ready now
+  holdfast queue purge NAME [--group G] [STATE...]
+                             delete messages; by default all but those in flight
   holdfast queue delete NAME [--yes]       delete a queue and all its messages
   holdfast mirror [restore|discard]        show the state of the queue mirror in Redis; restore the queues that another cluster
                              left in it, into a cluster without queues; or discard them
   holdfast restore           the same as mirror restore; for a backup, see backup restore
 
+Schedules:
+  holdfast schedule create QUEUE NAME [--cron EXPRESSION] [--zone ZONE] [--every 5m] [--overlap skip|allow] [--catch-up 1h]
+                             [--group G] [--ttl 1h] [--priority 0-9] [--type TYPE] BODY
+                             create or replace a schedule, which sends the message at the times of --cron or --every
+  holdfast schedule list QUEUE [--prefix PREFIX]
+                             list the schedules with their next times; in a pipe, only their names
+  holdfast schedule describe QUEUE NAME    show the next times, the last message, and why occurrences were skipped
+  holdfast schedule pause QUEUE NAME       send nothing until the schedule is resumed
+  holdfast schedule resume QUEUE NAME      continue with the next occurrence
+  holdfast schedule run QUEUE NAME         send the message now; prints its id
+  holdfast schedule delete QUEUE NAME [--yes]   delete a schedule, but not the messages that it has sent
+
 Topics:
-  holdfast topic publish NAME [--subject S] [--optional] [--group G] [--delay 30s] [--ttl 1h] [--priority 0-9] [--id ID] [--type TYPE] [BODY]
-                             send a message to all matching subscriptions; with --optional, there need not be any
-  holdfast topic listen NAME [PATTERN...]  subscribe with a temporary queue, and print each body and a newline
-  holdfast topic list                      list the topics that have subscriptions
+  holdfast topic publish NAME [--subject S] [--optional | --mandatory] [--group G] [--delay 30s] [--ttl 1h] [--priority 0-9]
+                             [--id ID] [--type TYPE] [BODY]
+                             send a message to all matching subscriptions; with --optional, there need not be any;
+                             with --mandatory, one must match
+  holdfast topic listen NAME [PATTERN...]  subscribe with a temporary queue, and print each body and a newline;
+                             on a terminal with its subject, and with -o json as one document per line
+  holdfast topic list [PREFIX]             list the topics that have subscriptions
   holdfast topic describe NAME             list the subscriptions of a topic: the queues with the setting "topic"
 
 Caches:
@@ -63,6 +84,8 @@ Caches:
   holdfast cache put NAME KEY [--ttl 5m] [--tag TAG]... [--type TYPE] [VALUE]
                              write a value, from the argument or standard input; with --ttl 0s it never expires
   holdfast cache delete NAME KEY           delete an entry
+  holdfast cache delete NAME --prefix PREFIX [--yes]
+                             delete the entries whose keys have this prefix
   holdfast cache delete NAME [--yes]       delete a cache and all its entries
   holdfast cache purge NAME [TAG...]       invalidate the entries with one of the tags; without a tag, all entries
   holdfast cache line NAME KEY             show the home node of an entry, and the copies on other nodes
@@ -70,7 +93,7 @@ Caches:
 
 Definitions and backups:
   holdfast definitions export [--prefix PREFIX]
-                             print the settings of all queues, caches and semaphores as JSON
+                             print the settings of all queues, schedules, caches and semaphores as JSON
   holdfast definitions apply FILE [--dry-run] [--yes]
                              show how the file (- for standard input) differs from the cluster, then create and update what it
                              defines; deletes nothing. A dry run only shows the differences
@@ -148,14 +171,42 @@ Settings (queue describe shows their values):
   onExpiry                   "drop" or "bury"
   deduplicationMode          "window", for the duration in deduplication, or "pending"
   messagesMax, bytesMax, inFlightMax   limits of the whole queue
+  groupMessagesMax           the limit of messages in each group
   topic, match               the topic to subscribe to, which cannot be changed later, and patterns: ["eu.*.paid","refund.#"]
   whenFull                   "reject" or "skip": what a full or paused subscription does with a publication
   groupConcurrency           messages in flight per group; makes groups unordered, and must be given at creation
   rate, groupRate            deliveries of the queue and of each group: {"count":100,"per":"1s","burst":10}
 
-In queue set, null resets a setting.
+In queue set, null resets a setting, and a rate keeps the fields that you omit.
 
 Example: holdfast queue set jobs '{"visibility":"2m","failuresMax":3}'
+TEXT
+      ;;
+    'queue list')
+      cat <<'TEXT'
+
+Sort keys: name, topic, ready, inFlight, delayed, dead, bytes, oldestReadyMillis, oldestBlockedMillis and usedPercent.
+A leading minus sorts in descending order.
+
+Example: holdfast queue list --sort -dead
+TEXT
+      ;;
+    'queue receive')
+      cat <<'TEXT'
+
+The command gets HOLDFAST_QUEUE, HOLDFAST_MESSAGE (the id), HOLDFAST_ATTEMPT, HOLDFAST_FENCE and HOLDFAST_SUBJECT.
+TEXT
+      ;;
+    'schedule create')
+      cat <<'TEXT'
+
+  --cron       five fields, six with seconds, or a macro such as @daily
+  --zone       the time zone of the expression; by default UTC
+  --every      a fixed interval instead of an expression; at least 1s
+  --overlap    whether to skip an occurrence while the previous message is unfinished (the default)
+  --catch-up   how late a missed occurrence may still be sent
+
+Example: holdfast schedule create reports nightly --cron '30 2 * * *' --zone Europe/Berlin '{"kind":"daily"}'
 TEXT
       ;;
     'cache create' | 'cache set')
@@ -179,7 +230,8 @@ TEXT
       cat <<'TEXT'
 
 The file has the settings of queue create and cache create. Omitted settings are reset to their defaults.
-  {"queues": {"jobs": {"ttl": "1d"}}, "caches": {"users": {}}, "semaphores": {"db": {"permits": 3}}}
+  {"queues": {"jobs": {"ttl": "1d"}}, "caches": {"users": {}}, "semaphores": {"db": {"permits": 3}},
+   "schedules": {"jobs": {"nightly": {"cron": "@daily", "message": {"text": "report"}}}}}
 TEXT
       ;;
     lock\ *)

@@ -133,6 +133,10 @@ is_json() {
     }'
 }
 
+is_json_document() { # text; whether it is a valid object or array
+  case $1 in '{'*'}' | '['*']') printf '%s' "$1" | is_json ;; *) return 1 ;; esac
+}
+
 # Indents compact JSON. Strings are copied unchanged.
 indent_json() {
   LC_ALL=C awk -v RS='"' '
@@ -183,4 +187,8 @@ encoded() { # text; prints it percent-encoded for a path or query
     url=$url$c
   done
   printf '%s' "$url"
+}
+
+decoded() { # percent-encoded text; prints it decoded
+  printf '%b' "$(printf '%s' "$1" | sed 's/\\/%5C/g; s/%00//g; s/%/\\x/g')"
 }

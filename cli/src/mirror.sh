@@ -44,4 +44,5 @@ restore() {
   done
   say "Restored $(member restore.queues) queues with $(member restore.messages) messages; refused $(member restore.refused), \
 expired $(member restore.expired)."
+  [ "$(member restore.refused)" = 0 ] || fail "the restore is incomplete, because messages were refused"
 }

@@ -5,6 +5,15 @@ print_if_json() { # with -o json, prints the response and succeeds; otherwise fa
   printf '%s' "$ANSWER"
 }
 
+print_warnings() { # of ANSWER, on standard error
+  local number=0 warning
+  [[ $ANSWER = *'"warnings"'* ]] || return 0
+  while warning=$(member "warnings.$number") && [ -n "$warning" ]; do
+    note "holdfast: warning: $warning"
+    number=$((number + 1))
+  done
+}
+
 # Whether to format for a person. In a pipe, commands keep the formats that scripts parse.
 is_for_reading() { [ "$OUTPUT" = table ] || { [ "$OUTPUT" = text ] && [ -t 1 ]; }; }
 

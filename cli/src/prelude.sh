@@ -18,7 +18,7 @@ NOTHING=75
 LOST=76
 DENIED=77
 
-COMMANDS="status node locks who why deadlocks lock unlock session semaphores elections group queue topic cache definitions events backup \
+COMMANDS="status node locks who why deadlocks lock unlock session semaphores elections group queue schedule topic cache definitions events backup \
 mirror restore keys certs audit doctor load regions verify context completion version help"
 
 say() { printf '%s\n' "$*"; }

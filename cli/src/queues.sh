@@ -2,7 +2,7 @@
 
 queue() {
   case ${1:-} in
-    create | set | send | receive | peek | message | stats | redrive | purge) dispatch_named queue "$@" ;;
+    create | set | send | receive | peek | message | stats | redrive | retry | deliver) dispatch_named queue "$@" ;;
     *) dispatch queue "$@" ;;
   esac
 }
@@ -16,21 +16,39 @@ queue_describe() { describe queue "$@"; }
 queue_delete() { delete_definition queue "$@"; }
 
 queue_list() {
-  local lines
-  parse_prefix "queue list" "$@"
-  if ! is_for_reading; then pages "/queues?limit=500&prefix=$PREFIX" queues queue; return; fi
-  lines=$(rows_with_stats queue stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused}) || exit
+  local lines query
+  split_arguments "queue list" "$@"
+  [ "${#OPERANDS[@]}" -le 1 ] || misused "queue list: expected at most one prefix"
+  query=prefix=$(encoded "${OPERANDS[0]:-}")$(option_query search sort)
+  if ! is_for_reading; then pages "/queues?limit=500&$query" queues queue; return; fi
+  lines=$(rows_with_stats queue "$query" \
+    stats.{ready,inFlight,delayed,dead,bytes,oldestReadyMillis,sendingPaused,receivingPaused,full,oldestBlockedMillis}) || exit
   printf '%s' "$lines" | awk -F "$PART" -v OFS="$PART" '{
     $8 = $8 == "true" ? ($9 == "true" ? "paused" : "sending paused") : ($9 == "true" ? "receiving paused" : "active")
-    if ($10 != "") $8 = "unavailable; counts are incomplete"
+    if ($10 == "true") $8 = $8 == "active" ? "full" : "full, " $8
+    if ($11 + 0 > $7 + 0) $7 = $11
+    if ($12 != "") $8 = "unavailable; counts are incomplete"
     print
   }' | print_table "QUEUE READY IN-FLIGHT DELAYED DEAD SIZE:size OLDEST:time STATE"
 }
 
 queue_groups() {
+  local path titles="GROUP READY IN-FLIGHT DELAYED BLOCKED:flag WAITS-FOR"
   parse_arguments "queue groups" queue "$@"
-  print_list "GROUP READY IN-FLIGHT DELAYED BLOCKED:flag WAITS-FOR" "/queues/$(encoded "$NAME")/groups?limit=100" \
-    groups group ready inFlight delayed blocked waitReason
+  path="/queues/$(encoded "$NAME")/groups?limit=100$(option_query sort)"
+  [ -z "$(option --paused)" ] || path="$path&paused=true"
+  if is_for_reading; then titles="$titles DEAD OLDEST:time SEND-PAUSED:flag RECEIVE-PAUSED:flag"; fi
+  print_list "$titles" "$path" groups group ready inFlight delayed blocked waitReason dead oldestMillis sendingPaused receivingPaused
+}
+
+queue_consumers() {
+  parse_arguments "queue consumers" queue "$@"
+  print_list "CONSUMER WAITING IN-FLIGHT IDLE:time NODES ADDRESSES" "/queues/$(encoded "$NAME")/consumers?limit=100" \
+    consumers consumer waiting inFlight idleMillis 'nodes.*' 'addresses.*'
+}
+
+queue_or_group() { # prints what a command with NAME and --group applies to
+  if [ -n "$(option --group)" ]; then say "the group $(option --group) of $NAME"; else say "$NAME"; fi
 }
 
 queue_pause() {
@@ -43,17 +61,23 @@ queue_pause() {
     *) misused "queue pause: --only must be send or receive, not '$(option --only)'" ;;
   esac
   time=$(option --for)
-  [ -z "$time" ] || body="$body,\"for\":$(quote "$time")"
-  call POST "/queues/$(encoded "$NAME")/pause" "{$body}" 15
+  call POST "/queues/$(encoded "$NAME")/pause" "{$body$(option_members for group)}" 15
   [ "$STATUS" = 200 ] || fail_request
-  print_if_json || say "Paused $what $NAME${time:+ for $time}."
+  [ -z "$(member warnings.0)" ] || note "holdfast: warning: $NAME is a subscription, so its topic now rejects the publications \
+that it would get. To pause only its consumers, resume it, and pause it with --only receive"
+  print_if_json || say "Paused $what $(queue_or_group)${time:+ for $time}."
 }
 
 queue_resume() {
   parse_arguments "queue resume" queue "$@"
-  call POST "/queues/$(encoded "$NAME")/resume" "" 15
+  if [ -n "$(option --group)" ]; then
+    # An earlier release would ignore the group in a request to /resume, and resume the queue.
+    call POST "/queues/$(encoded "$NAME")/pause" "{\"send\":false,\"receive\":false$(option_members group)}" 15
+  else
+    call POST "/queues/$(encoded "$NAME")/resume" "" 15
+  fi
   [ "$STATUS" = 200 ] || fail_request
-  print_if_json || say "Resumed $NAME."
+  print_if_json || say "Resumed $(queue_or_group)."
 }
 
 # Sends one message to a queue or topic, and sets ANSWER. check_options has rejected the options that the command lacks.
@@ -72,7 +96,7 @@ post_message() { # command, name, arguments...
         esac
         shift 2
         ;;
-      --optional) path="${path}optional=true&"; shift ;;
+      --optional | --mandatory) path="$path${1#--}=true&"; shift ;;
       --) ended='='; shift ;;
       -?*) misused "$command: unknown option '$1'; put a value that begins with a dash after --" ;;
       *) [ -z "$given" ] || misused "$command: expected one body; quote it if it contains spaces"; body=$1 given=yes; shift ;;
@@ -81,7 +105,7 @@ post_message() { # command, name, arguments...
   require_header_safe --type "$type"
   make_work_dir
   if [ -n "$given" ] && [ "$body" != - ]; then printf '%s' "$body" >"$WORK/body"; else cat >"$WORK/body"; fi
-  case $body in '{'*'}' | '['*']') if [ -z "$type" ] && is_json <"$WORK/body"; then type=application/json; fi ;; esac
+  if [ -z "$type" ] && is_json_document "$body"; then type=application/json; fi
   exchange POST "${path%[?&]}" "$WORK/body" 15 -H "Content-Type: ${type:-text/plain}"
   case $STATUS in
     200 | 201) ;;
@@ -152,7 +176,8 @@ queue_receive() {
   HOLDFAST_MESSAGE=$(header holdfast-message-id)
   HOLDFAST_ATTEMPT=$(header holdfast-attempt)
   HOLDFAST_FENCE=$(header holdfast-fence)
-  export HOLDFAST_QUEUE=$name HOLDFAST_MESSAGE HOLDFAST_ATTEMPT HOLDFAST_FENCE
+  HOLDFAST_SUBJECT=$(decoded "$(header holdfast-subject)")
+  export HOLDFAST_QUEUE=$name HOLDFAST_MESSAGE HOLDFAST_ATTEMPT HOLDFAST_FENCE HOLDFAST_SUBJECT
   cp "$WORK/answer" "$WORK/message"
   visibility=$(header holdfast-visibility-millis)
   extend_visibility "$receipt" "${visibility:-30000}" &
@@ -215,6 +240,7 @@ queue_stats() {
       "Oldest in flight:time=oldestInFlightMillis" "Message groups=groups" "Blocked groups=blockedGroups" \
       "Waiting consumers=waiters" "Sending paused:flag=sendingPaused" "Receiving paused:flag=receivingPaused" \
       Runnable=runnable "Throttled groups=throttledGroups" "Waits for=waitReason" "Missed publications=counts.skipped" \
+      Full:flag=full "Oldest blocked:time=oldestBlockedMillis" "Paused groups=pausedGroups" "Missing nodes=missingNodes.*" \
       "Resumes in:limit=pauseRemainingMillis" "Unavailable shards=unavailable.*" | columns
     return
   fi
@@ -245,19 +271,43 @@ queue_redrive() {
   fi
 }
 
+queue_retry() {
+  [ $# -ge 2 ] || misused "queue retry: expected a queue and the ids of dead messages"
+  local id ids="" skipped
+  for id in "${@:2}"; do ids="$ids,$(quote "$id")"; done
+  call POST "/queues/$(encoded "$1")/redrive" "{\"ids\":[${ids#,}]}" 15
+  [ "$STATUS" = 200 ] || fail_request
+  print_if_json || say "Redrove $(member redriven) dead message(s) of $1."
+  skipped=$(rows skipped id code | awk -F "$PART" '{ printf ", %s (%s)", $1, $2 }')
+  [ -z "$skipped" ] || fail "not redriven:${skipped#,}"
+}
+
+queue_deliver() {
+  if [ $# -ne 2 ] || [ -z "$2" ]; then misused "queue deliver: expected a queue and a message id"; fi
+  require_path_safe "$2"
+  call PATCH "/queues/$(encoded "$1")/messages/$(encoded "$2")" '{"delay":"0s"}' 15
+  [ "$STATUS" = 200 ] || fail_request
+  print_if_json || say "The message $2 is ready."
+}
+
 queue_purge() {
-  local name=$1 states="" state body="" upto="" purged=0
-  shift
-  for state in "$@"; do states="$states,$(quote "$state")"; done
-  [ -z "$states" ] || body="\"states\":[${states#,}]"
+  local states="" i body upto="" purged=0
+  split_arguments "queue purge" "$@"
+  NAME=${OPERANDS[0]:-}
+  [ -n "$NAME" ] || misused "queue purge: specify a queue"
+  [ "${!#}" != -- ] || [ "$NAME" = -- ] || misused "queue purge: expected a state after --"
+  require_path_safe "$NAME"
+  for ((i = 1; i < ${#OPERANDS[@]}; i++)); do states="$states,$(quote "${OPERANDS[i]}")"; done
+  body=${states:+,\"states\":[${states#,}]}$(option_members group)
+  body=${body#,}
   # Each request purges for a few seconds; the next one continues where it stopped.
   while :; do
-    call POST "/queues/$(encoded "$name")/purge" "{$body${upto:+${body:+,}\"upTo\":$upto}}" 30
+    call POST "/queues/$(encoded "$NAME")/purge" "{$body${upto:+${body:+,}\"upTo\":$upto}}" 30
     [ "$STATUS" = 200 ] || fail_request
     purged=$((purged + $(member purged)))
     upto=$(member upTo)
     print_if_json || true
     [ -n "$upto" ] || break
   done
-  [ "$OUTPUT" = json ] || say "Forgot $purged messages of $name."
+  [ "$OUTPUT" = json ] || say "Forgot $purged messages of $(queue_or_group)."
 }

@@ -94,6 +94,7 @@ with_command_hints() { # code, detail
   case $1 in
     queue-unknown) say "${2%; create it*}; see $SELF queue list, or $SELF queue create" ;;
     cache-unknown) say "${2%; create it*}; see $SELF cache list, or $SELF cache create" ;;
+    schedule-unknown) say "${2%; create it*}; see $SELF schedule list, or $SELF schedule create" ;;
     version-differs) say "${2/ does not have the required version;*/ was changed by another client}; run the command again" ;;
     lock-held) replace_advice "$2" 'send "wait": "30s"' 'add --wait 30s' ;;
     too-few-voters)
@@ -167,11 +168,12 @@ make_work_dir() { # creates a temporary directory, which is deleted on exit
 
 # Fetches all pages of a list; prints one line per item, or the raw pages with -o json.
 pages() { # path with a query, list, fields...
-  local path=$1 cursor=""
+  local path=$1 cursor="" incomplete='"(missingNodes|unavailable)":\[[^]]'
   shift
   while :; do
     fetch "$path&cursor=$(encoded "$cursor")"
     if ! print_if_json; then rows "$@"; fi
+    [[ ! $ANSWER =~ $incomplete ]] || note "holdfast: warning: the list may be incomplete, because a node or shard did not respond"
     cursor=$(member cursor)
     [ -n "$cursor" ] || return 0
   done

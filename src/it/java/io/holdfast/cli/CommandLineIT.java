@@ -69,6 +69,67 @@ class CommandLineIT {
     }
 
     @Test
+    void subjectsAndRisksOfASubscriptionAreShown() {
+        assertThat(run(0, "holdfast queue create cli.sub '{\"topic\":\"cli.u\",\"match\":[\"a.>\",\"b.*\"]}'"))
+                .contains("warning:");
+        assertThat(run(0, "holdfast topic publish cli.u --subject a.eu x")).contains("was dropped");
+        run(1, "holdfast topic publish cli.u --subject a.eu --mandatory x");
+        assertThat(follow("topic listen cli.u -o json", "Listening", "topic publish cli.u --subject b.5%41 news"))
+                .contains("\"subject\":\"b.5%41\"");
+        assertThat(run(0, "holdfast queue receive cli.sub --wait 10s -- printenv HOLDFAST_SUBJECT"))
+                .isEqualTo("b.5%41\n");
+        assertThat(run(0, "holdfast queue pause cli.sub; holdfast queue delete cli.sub --yes"))
+                .contains("--only receive");
+    }
+
+    @Test
+    void singleMessagesAndGroupsAreManaged() {
+        assertThat(run(0, """
+                holdfast queue create cli.ops '{"failuresMax":1,"groupRate":{"count":60,"per":"1h"}}'
+                holdfast queue set cli.ops '{"groupRate":{"count":30}}'
+                id=$(holdfast queue send cli.ops --delay 1h x)
+                holdfast queue deliver cli.ops "$id"
+                holdfast queue receive cli.ops --wait 10s -- false || true
+                holdfast queue retry cli.ops "$id"
+                holdfast queue consumers cli.ops
+                holdfast queue send cli.ops --group acme x
+                holdfast queue pause cli.ops --group acme
+                holdfast queue groups cli.ops --sort -ready
+                holdfast queue purge cli.ops --group acme
+                holdfast queue resume cli.ops --group acme
+                holdfast queue list --search CLI.OPS --sort -dead
+                holdfast queue delete cli.ops --yes"""))
+                .contains("-> {count:30,per:1h", "Redrove 1 ", "\ncli-", "group-paused", "Forgot 1 ", "\ncli.ops\n");
+    }
+
+    @Test
+    void scheduleIsCreatedRunAndRestoredFromAnExport() {
+        assertThat(run(0, """
+                holdfast queue create cli.cron
+                holdfast schedule create cli.cron leap --cron '30 2 29 2 *' --zone Europe/Berlin $'two\\nlines'
+                holdfast definitions export --prefix cli.cron >cron.json
+                holdfast schedule delete cli.cron leap --yes
+                holdfast definitions apply cron.json
+                holdfast schedule pause cli.cron leap
+                holdfast schedule list cli.cron -o table
+                holdfast schedule run cli.cron leap
+                holdfast schedule resume cli.cron leap
+                holdfast schedule describe cli.cron leap
+                holdfast queue receive cli.cron --wait 10s --ack
+                holdfast queue delete cli.cron --yes"""))
+                .contains("-02-29T02:30", "create schedule leap of cli.cron", " paused\n", "Last message", "two\nlines");
+    }
+
+    @Test
+    void keysAreDeletedByPrefix() {
+        assertThat(run(0, """
+                holdfast cache create cli.prefix
+                for key in a.1 b.1; do holdfast cache put cli.prefix $key x; done
+                holdfast cache delete cli.prefix --prefix a. --yes
+                holdfast cache keys cli.prefix""")).endsWith("Deleted 1 key(s) of cli.prefix.\nb.1\n");
+    }
+
+    @Test
     void watchPrintsEveryNewView() {
         run(0, "holdfast cache create cli.config '{\"eviction\":\"none\"}'");
 

@@ -37,7 +37,7 @@ class CommandLineInputTest {
     /** The commands that send no text of the user, or only a whole file. */
     private static final Pattern WITHOUT_TEXT = Pattern.compile(
             "status|deadlocks|mirror|restore|load|doctor|verify|version"
-                    + "|certs|completion|(backup|context|audit) .*|keys (list|mint)|regions (list|clear)|topic list|definitions apply");
+                    + "|certs|completion|(backup|context|audit) .*|keys (list|mint)|regions (list|clear)|definitions apply");
 
     /** Each @ stands for a different text with special characters. */
     private static final List<String> CALLS = List.of("""
@@ -51,6 +51,11 @@ class CommandLineInputTest {
             cache create -- @; cache set -- @ '{"ttl":"1s"}'; cache list -- @; cache describe -- @; cache keys x@ -- @
             cache view x@ -- @; cache watch x@ -- @; cache get x@ -- @; cache put x@ -- @ @; cache put c k --tag @ --tag @ v
             cache delete x@ -- @; cache delete --yes -- @; cache purge x@ -- @ @; cache line x@ -- @; cache stats -- @
+            queue list --search @ --sort @; queue consumers -- @; queue retry x@ -- @ @; queue deliver x@ -- @
+            queue pause q --group @; queue resume q --group @; queue purge --group @ -- @; topic list -- @
+            schedule create --cron @ --zone @ --group @ --type @ -- @ @ @; schedule list --prefix @ -- @
+            schedule describe -- @ @; schedule pause -- @ @; schedule resume -- @ @; schedule run -- @ @
+            schedule delete --yes -- @ @; cache delete --yes --prefix @ -- @
             definitions export --prefix @; keys create --ttl @ -- @ @ @; keys revoke -- @""".split("; |\n"));
 
     @TempDir
@@ -172,16 +177,12 @@ class CommandLineInputTest {
     }
 
     @Test
-    void setReplacesOnlyTheGivenSettings() {
-        node.answers(200, """
-                {"ttlMillis":1000,"deduplicationMillis":7200000,"deduplicationMode":"window","topic":"1\\"","match":["a","b"],
-                 "rate":{"count":5,"perMillis":60000,"burst":1}}""");
+    void setSendsOnlyTheGivenSettings() {
+        run("queue set q '{\"ttl\":null}'");
 
-        run("queue set q '{\"ttl\":null,\"deduplicationMode\":\"WINDOW\"}'");
-
-        assertThat(node.requests().getLast().body()).isEqualTo("""
-                {"deduplication":"2h","topic":"1\\"","match":["a","b"],"rate":{"count":5,"per":"1m","burst":1},\
-                "ttl":null,"deduplicationMode":"WINDOW"}""");
+        var request = node.requests().getLast();
+        assertThat(request.line()).isEqualTo("PATCH /api/v1/queues/q");
+        assertThat(request.body()).isEqualTo("{\"ttl\":null}");
     }
 
     @ParameterizedTest

@@ -82,6 +82,14 @@ class CommandLineOperationsTest {
                 "cache delete a key --yes",
                 "cache delete a --yes key",
                 "cache delete a ''",
+                "cache delete a --prefix '' --yes",
+                "cache delete a key --prefix k --yes",
+                "cache delete a --prefix k",
+                "queue purge a --group ''",
+                "queue retry a",
+                "schedule create q s body",
+                "schedule create q s --cron 0 2 body",
+                "schedule delete q .. --yes",
                 "session end",
                 "node remove n1",
                 "regions prefer",
@@ -213,6 +221,27 @@ class CommandLineOperationsTest {
         assertThat(run("queue list -o table").output().replaceAll(" +", " "))
                 .contains("a 1 active\nb 7 active\nc 0 unavailable");
         assertThat(run("cache list -o table").output().replaceAll(" +", " ")).endsWith("d 2 1.5 KiB 1 MiB\n");
+    }
+
+    @Test
+    void topicsAreListedWithAKeyForQueuesOnly() {
+        node.answers(403, "{}").answers(200, "{\"queues\":[{\"topic\":\"t\"},{\"queue\":\"q\"},{\"topic\":\"t\"}]}");
+
+        assertThat(run("topic list")).isEqualTo(new Outcome(0, "t\n"));
+    }
+
+    @Test
+    void incompleteListOfConsumersHasAWarning() {
+        node.answers(200, "{\"consumers\":[],\"missingNodes\":[\"n3\"]}");
+
+        assertThat(run("queue consumers q").output()).contains("may be incomplete");
+    }
+
+    @Test
+    void restoreWithRefusedMessagesFails() {
+        node.answers(202, "{}").answers(200, "{\"restore\":{\"done\":true,\"refused\":40}}");
+
+        assertThat(run("restore").exitCode()).isOne();
     }
 
     @Test
